@@ -158,7 +158,7 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	var state meeting.State
 	for _, s := range view.Streams {
 		if s.Stream == protocol.ItemStream("m", "i") {
-			state, _ = state.RestoreItem("i", s.Snapshot)
+			state, _ = state.Restore(meeting.ItemStream("i"), s.Snapshot)
 		}
 	}
 	vote, _ := state.Contents["i"].FindVote("v")

@@ -5,10 +5,7 @@ package protocol
 
 import (
 	"encoding/json"
-	"strings"
 	"time"
-
-	"phonghop/shared/text"
 )
 
 // Version is the protocol version. A client and a server with different versions cannot communicate; the older one is
@@ -130,118 +127,4 @@ type Position struct {
 	Stream string `json:"stream"`
 	Epoch  string `json:"epoch,omitempty"`
 	Seq    uint64 `json:"seq,omitempty"`
-}
-
-// RoomStream is the name of the roster's stream.
-const RoomStream = "room"
-
-// MeetingStream returns the name of a meeting's stream.
-func MeetingStream(meeting string) string { return "meeting/" + meeting }
-
-// ItemStream returns the name of an agenda item's stream.
-func ItemStream(meeting, item string) string { return "item/" + meeting + "/" + item }
-
-// SecretariatStream returns the name of the event stream that holds the secretaries' private data for an agenda item.
-// If item is "", it returns the corresponding stream for the whole meeting.
-func SecretariatStream(meeting, item string) string {
-	if item == "" {
-		return "desk/" + meeting
-	}
-	return "desk/" + meeting + "/" + item
-}
-
-// InboxStream returns the name of a participant's inbox stream, which holds their service requests and the
-// announcements addressed to them.
-func InboxStream(meeting, person string) string { return "box/" + meeting + "/" + person }
-
-// AbsenceStream returns the name of the stream that holds a meeting's reasons for absence. Only the meeting's
-// secretaries and chairs may read it.
-func AbsenceStream(meeting string) string { return "absence/" + meeting }
-
-// ScriptStream returns the name of the stream that holds the chair's script for an agenda item. Only the secretaries
-// and chairs who see the item may read it.
-func ScriptStream(meeting, item string) string { return "script/" + meeting + "/" + item }
-
-// InkStream returns the name of the stream of a document's shared annotation layer. Clients subscribe to it while the
-// document is open.
-func InkStream(meeting, item, document string) string {
-	return "ink/" + meeting + "/" + item + "/" + document
-}
-
-// PrivateStream returns the name of the event stream that holds the user's private notes in a meeting. The name
-// contains no person ID, because the server always resolves it to the user who is signed in on the connection.
-func PrivateStream(meeting string) string { return "person/" + meeting }
-
-// TasksStream returns the name of the stream of a person's tasks. Only that person may read it.
-func TasksStream(person string) string { return "tasks/" + person }
-
-// StreamName is a parsed stream name. Meeting is empty for the room stream. Item is empty for a meeting stream.
-// Document is set for an annotation layer. Private is true for the user's private stream, and Secretariat is true for a
-// secretariat stream. Person is the owner of an inbox or, if Meeting is empty, of a task stream.
-type StreamName struct {
-	Meeting, Item, Document string
-	Private, Secretariat    bool
-	Person                  string
-	Absence                 bool // the meeting's AbsenceStream
-	Script                  bool // the item's ScriptStream
-}
-
-// IsTasks reports whether the name is that of a task stream.
-func (s StreamName) IsTasks() bool { return s.Meeting == "" && s.Person != "" }
-
-// ParseStream parses a stream name. ok is false if the name is malformed.
-func ParseStream(name string) (s StreamName, ok bool) {
-	if name == RoomStream {
-		return s, true
-	}
-	kind, rest, _ := strings.Cut(name, "/")
-	switch kind {
-	case "meeting":
-		return StreamName{Meeting: rest}, text.ValidID(rest)
-	case "item", "script":
-		m, i, _ := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Item: i, Script: kind == "script"}, text.ValidID(m) && text.ValidID(i)
-	case "desk":
-		m, i, of := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Item: i, Secretariat: true}, text.ValidID(m) && of == (i != "") && (!of || text.ValidID(i))
-	case "box":
-		m, p, _ := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Person: p}, text.ValidID(m) && text.ValidID(p)
-	case "absence":
-		return StreamName{Meeting: rest, Absence: true}, text.ValidID(rest)
-	case "tasks":
-		return StreamName{Person: rest}, text.ValidID(rest)
-	case "ink":
-		m, rest, _ := strings.Cut(rest, "/")
-		i, d, _ := strings.Cut(rest, "/")
-		return StreamName{Meeting: m, Item: i, Document: d}, text.ValidID(m) && text.ValidID(i) && text.ValidID(d)
-	case "person":
-		return StreamName{Meeting: rest, Private: true}, text.ValidID(rest)
-	}
-	return s, false
-}
-
-// String returns the stream name in its wire form.
-func (s StreamName) String() string {
-	switch {
-	case s.Private:
-		return PrivateStream(s.Meeting)
-	case s.IsTasks():
-		return TasksStream(s.Person)
-	case s.Person != "":
-		return InboxStream(s.Meeting, s.Person)
-	case s.Script:
-		return ScriptStream(s.Meeting, s.Item)
-	case s.Absence:
-		return AbsenceStream(s.Meeting)
-	case s.Secretariat:
-		return SecretariatStream(s.Meeting, s.Item)
-	case s.Document != "":
-		return InkStream(s.Meeting, s.Item, s.Document)
-	case s.Item != "":
-		return ItemStream(s.Meeting, s.Item)
-	case s.Meeting != "":
-		return MeetingStream(s.Meeting)
-	}
-	return RoomStream
 }

@@ -30,10 +30,6 @@ func inkStream(meetingID string, layerID meeting.LayerID) string {
 	return protocol.InkStream(meetingID, string(layerID.Item), string(layerID.Document))
 }
 
-func layerIDOf(name protocol.StreamName) meeting.LayerID {
-	return meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)}
-}
-
 // OpenLayer subscribes to a document's shared layer while the document is on screen. The meeting must be open too.
 func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 	var e Effects
@@ -81,7 +77,7 @@ func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, 
 		effects.markChanged(inkStream(sub.id, layerID))
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
-	sub.confirmedState = sub.confirmedState.WithoutLayer(layerID)
+	sub.confirmedState = sub.confirmedState.Without(meeting.InkStream(layerID))
 	if !l.isOpen && l.pendingResponses == 0 {
 		delete(sub.layers, layerID)
 	}

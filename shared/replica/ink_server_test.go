@@ -31,7 +31,7 @@ var (
 
 const (
 	layerStream = "ink/m1/i1/d1"
-	noteStream  = "person/m1"
+	noteStream  = "private_notes/m1"
 	testEpoch   = "e1"
 )
 
@@ -79,7 +79,7 @@ func (d *inkServer) execute(by, id string, c meeting.Command) string {
 		if err != nil {
 			d.t.Fatal(err)
 		}
-		stream := protocol.StreamName{Meeting: "m1", Item: string(e.Item), Document: string(e.Document)}
+		stream := protocol.NameOf("m1", e.Stream)
 		d.appendEvent(stream.String(), string(e.By), id, body)
 		d.state = meeting.Apply(d.state, e)
 	}
@@ -95,7 +95,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		}
 		for _, at := range m.StreamPositions {
 			name, _ := protocol.ParseStream(at.Stream)
-			if name.Document != "" && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
+			if name.Kind == meeting.StreamInk && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
 				out = append(out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: "hidden", Snapshot: json.RawMessage(`{"hidden":true}`)})
 				continue
 			}
@@ -114,7 +114,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 			before[s] = len(l)
 		}
 		var code string
-		if name, _ := protocol.ParseStream(m.Stream); name.Private {
+		if name, _ := protocol.ParseStream(m.Stream); name.Kind == protocol.StreamPrivateNotes {
 			code = d.executeNote(person, m.Command, c)
 		} else {
 			code = d.execute(person, m.Command, c)
@@ -159,16 +159,16 @@ func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 	name, _ := protocol.ParseStream(at.Stream)
 	var err error
 	switch {
-	case name.Private:
+	case name.Kind == protocol.StreamPrivateNotes:
 		m.Snapshot, err = d.notes.Snapshot()
 	case name.Meeting == "":
 		m.Snapshot = json.RawMessage(`{}`)
-	case name.Document != "":
-		m.Snapshot, err = d.state.LayerSnapshot(testLayer)
+	case name.Kind == meeting.StreamInk:
+		m.Snapshot, err = d.state.Snapshot(meeting.InkStream(testLayer))
 	case name.Item != "":
-		m.Snapshot, err = d.state.ItemSnapshot("i1")
+		m.Snapshot, err = d.state.Snapshot(meeting.ItemStream("i1"))
 	default:
-		m.Snapshot, err = d.state.Snapshot()
+		m.Snapshot, err = d.state.Snapshot(meeting.MeetingStream())
 	}
 	if err != nil {
 		d.t.Fatal(err)

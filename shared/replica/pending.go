@@ -155,7 +155,7 @@ func (r *Replica) commandMessage(p *pendingCommand) protocol.Message {
 
 func isPrivateStream(stream string) bool {
 	name, _ := protocol.ParseStream(stream)
-	return name.Private
+	return name.Kind == protocol.StreamPrivateNotes
 }
 
 // Retry resends, in order, the commands that were refused transiently.
@@ -308,7 +308,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 	if p.command == nil {
 		return
 	}
-	if name, ok := protocol.ParseStream(p.stream); ok && name.Private {
+	if name, ok := protocol.ParseStream(p.stream); ok && name.Kind == protocol.StreamPrivateNotes {
 		r.predictNotesCommand(sub, p)
 		return
 	}
@@ -320,17 +320,15 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 		if !isPredictable(ev.Body) {
 			continue
 		}
-		stream := protocol.MeetingStream(sub.id)
-		if ev.Secretariat || ev.Absence || ev.Script || ev.To != "" {
-			if !sub.predictedState.MayReceive(r.options.Person, ev) {
+		changed := ev.Stream
+		if changed.Kind == meeting.StreamSealed { // the user's own hidden ballot is shown with the item
+			changed = meeting.ItemStream(ev.Item)
+		}
+		if changed.HasLimitedReaders() {
+			if !sub.predictedState.MayRead(r.options.Person, changed) {
 				continue // addressed to someone else
 			}
-			stream = restrictedStreamOf(sub.id, ev)
 		} else if ev.Item != "" {
-			stream = protocol.ItemStream(sub.id, string(ev.Item))
-			if ev.Document != "" {
-				stream = protocol.InkStream(sub.id, string(ev.Item), string(ev.Document))
-			}
 			_, known := sub.predictedState.Contents[ev.Item]
 			_, old := sub.confirmedState.Items[ev.Item]
 			if old && !known && !sub.locallyAddedItems[ev.Item] {
@@ -340,7 +338,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 			sub.locallyAddedItems[added.ID] = true
 		}
 		sub.predictedState = meeting.Apply(sub.predictedState, ev)
-		if !slices.Contains(sub.predictedStreams, stream) {
+		if stream := protocol.NameOf(sub.id, changed).String(); !slices.Contains(sub.predictedStreams, stream) {
 			sub.predictedStreams = append(sub.predictedStreams, stream)
 		}
 	}
@@ -374,17 +372,4 @@ func (r *Replica) withRosterNames(s meeting.State, c meeting.Command, now time.T
 func withRosterData(p meeting.Participant, from roster.Person) meeting.Participant {
 	p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
 	return p
-}
-
-// restrictedStreamOf returns the stream of an event that only some participants receive.
-func restrictedStreamOf(meetingID string, ev meeting.Event) string {
-	switch {
-	case ev.Secretariat:
-		return protocol.SecretariatStream(meetingID, string(ev.Item))
-	case ev.Script:
-		return protocol.ScriptStream(meetingID, string(ev.Item))
-	case ev.Absence:
-		return protocol.AbsenceStream(meetingID)
-	}
-	return protocol.InboxStream(meetingID, string(ev.To))
 }

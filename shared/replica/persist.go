@@ -126,11 +126,11 @@ func (r *Replica) addMeetingsOfPendingCommands() {
 
 func (k savedCommand) decode() (*pendingCommand, error) {
 	name, ok := protocol.ParseStream(k.Stream)
-	if !ok || name.Meeting == "" && !name.IsTasks() || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
+	if !ok || name.Meeting == "" && name.Kind != protocol.StreamTasks || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
 	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positionsAfterCommand: k.Positions, reportedAsDone: k.Acked && k.Completed}
-	if name.IsTasks() {
+	if name.Kind == protocol.StreamTasks {
 		if c, err := task.DecodeCommand(k.Body); err == nil {
 			p.command = c
 		}
@@ -203,14 +203,14 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 	if !ok || !f.hasCachedState {
 		return json.Marshal(out)
 	}
-	snapshot, err := f.confirmedState.Snapshot()
+	snapshot, err := f.confirmedState.Snapshot(meeting.MeetingStream())
 	if err != nil {
 		return nil, fmt.Errorf("cannot export meeting %s: %w", meetingID, err)
 	}
 	out.add(protocol.MeetingStream(meetingID), &f.subscription, snapshot)
 	for _, item := range sortedItems(f.items) {
 		if l := f.items[item]; l.hasCachedState {
-			snapshot, err := f.confirmedState.ItemSnapshot(item)
+			snapshot, err := f.confirmedState.Snapshot(meeting.ItemStream(item))
 			if err != nil {
 				return nil, fmt.Errorf("cannot export item %s: %w", item, err)
 			}
@@ -262,7 +262,7 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 	}
 	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
-		if name, _ := protocol.ParseStream(k.Stream); name.Private && in.NotesReducerVersion != notes.ReducerVersion || name.IsTasks() && in.TasksReducerVersion != task.ReducerVersion {
+		if name, _ := protocol.ParseStream(k.Stream); name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion || name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion {
 			continue
 		}
 		if err := trial.importStream(k); err != nil {
@@ -281,23 +281,23 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 
 func (r *Replica) importStream(k savedStream) error {
 	name, ok := protocol.ParseStream(k.Stream)
-	if !ok || len(k.Snapshot) == 0 || name.Document != "" {
+	if !ok || len(k.Snapshot) == 0 || name.Kind == meeting.StreamInk {
 		return fmt.Errorf("%w: stream %q", ErrUnreadableSavedState, k.Stream)
 	}
 	var f *meetingSubscription
 	l := &r.rosterSub
-	if name.IsTasks() {
+	if name.Kind == protocol.StreamTasks {
 		l = &r.tasks.subscription
 	}
 	if name.Meeting != "" {
 		f = r.meeting(name.Meeting)
 		l = &f.subscription
-		if name.Private {
+		if name.Kind == protocol.StreamPrivateNotes {
 			l = &f.notes.subscription
-		} else if isRestrictedStream(name) {
+		} else if name.HasLimitedReaders() {
 			l = f.restrictedStream(name)
-		} else if name.Item != "" {
-			l = f.item(meeting.ItemID(name.Item))
+		} else if name.Kind == meeting.StreamItem {
+			l = f.item(name.Item)
 		}
 	}
 	if err := r.restoreStreamSnapshot(name, f, k.Snapshot); err != nil {

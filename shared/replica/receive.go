@@ -88,16 +88,16 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	}
 	if l.pendingResponses > 1 || l.ignoreResponses {
 		l.pendingResponses--
-		if l.pendingResponses == 0 && isRestrictedStream(name) {
+		if l.pendingResponses == 0 && name.HasLimitedReaders() {
 			if !l.hasCachedState {
 				delete(f.restrictedStreams, name)
 			}
-		} else if l.pendingResponses == 0 && name.Document != "" {
-			if at := layerIDOf(name); !f.layers[at].isOpen {
+		} else if l.pendingResponses == 0 && name.Kind == meeting.StreamInk {
+			if at := name.Layer(); !f.layers[at].isOpen {
 				delete(f.layers, at)
 			}
-		} else if l.pendingResponses == 0 && name.Item != "" && !l.hasCachedState {
-			delete(f.items, meeting.ItemID(name.Item))
+		} else if l.pendingResponses == 0 && name.Kind == meeting.StreamItem && !l.hasCachedState {
+			delete(f.items, name.Item)
 		}
 		l.ignoreResponses = l.ignoreResponses && l.pendingResponses > 0
 		return nil
@@ -130,7 +130,7 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) (bool, error) {
 	if len(m.Snapshot) > 0 {
 		effects.ReplacedStreams = append(effects.ReplacedStreams, m.Stream)
-		if name.IsTasks() && streamSub.isRolledBack(m) {
+		if name.Kind == protocol.StreamTasks && streamSub.isRolledBack(m) {
 			return true, r.applyTasksRollback(m, effects)
 		}
 		if sub == nil || !streamSub.isRolledBack(m) {
@@ -155,32 +155,20 @@ func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscr
 func (r *Replica) restoreStreamSnapshot(name protocol.StreamName, sub *meetingSubscription, snapshot []byte) error {
 	var err error
 	switch {
-	case name.IsTasks():
+	case name.Kind == protocol.StreamTasks:
 		r.tasks.confirmedTasks, err = restoreTasks(r.tasks.confirmedTasks, snapshot)
 	case sub == nil:
 		var s roster.State
 		if s, err = roster.Restore(snapshot); err == nil {
 			r.roster = s
 		}
-	case name.Private:
+	case name.Kind == protocol.StreamPrivateNotes:
 		var s notes.State
 		if s, err = notes.Restore(snapshot); err == nil {
 			sub.notes.confirmedNotes = s
 		}
-	case name.Script:
-		sub.confirmedState, err = sub.confirmedState.RestoreScript(meeting.ItemID(name.Item), snapshot)
-	case name.Absence:
-		sub.confirmedState, err = sub.confirmedState.RestoreAbsences(snapshot)
-	case name.Secretariat:
-		sub.confirmedState, err = sub.confirmedState.RestoreSecretariatStream(meeting.ItemID(name.Item), snapshot)
-	case name.Person != "":
-		sub.confirmedState, err = sub.confirmedState.RestoreInbox(meeting.PersonID(name.Person), snapshot)
-	case name.Document != "":
-		sub.confirmedState, err = sub.confirmedState.RestoreLayer(layerIDOf(name), snapshot)
-	case name.Item == "":
-		sub.confirmedState, err = sub.confirmedState.RestoreMeeting(snapshot)
 	default:
-		sub.confirmedState, err = sub.confirmedState.RestoreItem(meeting.ItemID(name.Item), snapshot)
+		sub.confirmedState, err = sub.confirmedState.Restore(name.Stream, snapshot)
 	}
 	if err != nil {
 		return protocolError("snapshot of %s: %v", name, err)
@@ -190,7 +178,7 @@ func (r *Replica) restoreStreamSnapshot(name protocol.StreamName, sub *meetingSu
 
 // applyEvents applies events to one stream atomically.
 func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription, events []protocol.Event) error {
-	if name.IsTasks() {
+	if name.Kind == protocol.StreamTasks {
 		return r.applyTaskEvents(name, events)
 	}
 	if sub == nil {
@@ -205,7 +193,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 		r.roster = s
 		return nil
 	}
-	if name.Private {
+	if name.Kind == protocol.StreamPrivateNotes {
 		return r.applyNoteEvents(sub, events)
 	}
 	s := sub.confirmedState
@@ -214,9 +202,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 		if err != nil {
 			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
-		s = meeting.Apply(s, meeting.Event{
-			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
-		})
+		s = meeting.Apply(s, meeting.Event{Stream: name.Stream, By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body})
 	}
 	sub.confirmedState = s
 	for _, ev := range events {
@@ -242,7 +228,7 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	if len(events) == 0 {
 		return nil
 	}
-	if !name.Private {
+	if name.Kind != protocol.StreamPrivateNotes {
 		r.adjustClockOffset(localNow, events[len(events)-1].At)
 	}
 	if !areContiguous(events, l.seq) {
@@ -254,8 +240,8 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	}
 	l.seq = events[len(events)-1].Seq
 	r.onConfirmedStateChange(name, f, effects)
-	hidden := func(ev protocol.Event) bool { return r.eventHidesLayer(f, layerIDOf(name), ev.Body) }
-	if name.Document != "" && slices.ContainsFunc(events, hidden) {
+	hidden := func(ev protocol.Event) bool { return r.eventHidesLayer(f, name.Layer(), ev.Body) }
+	if name.Kind == meeting.StreamInk && slices.ContainsFunc(events, hidden) {
 		l.wantSnapshot = true // the response has no strokes and replaces the cached ones
 		effects.subscribe(markSubscriptionRequested(l, stream))
 	}
@@ -282,7 +268,7 @@ func (r *Replica) eventHidesLayer(sub *meetingSubscription, layerID meeting.Laye
 // onConfirmedStateChange updates subscriptions and predictions after a stream's confirmed state has changed.
 func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingSubscription, effects *Effects) {
 	effects.markChanged(name.String())
-	if name.IsTasks() {
+	if name.Kind == protocol.StreamTasks {
 		r.recomputePredictedTasks(effects)
 		return
 	}
@@ -291,7 +277,7 @@ func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingS
 		r.recomputeAllPredictions(effects) // names and the right to create meetings come from the roster
 		return
 	}
-	if name.Item == "" && !name.Private && !isRestrictedStream(name) {
+	if name.Kind == meeting.StreamMeeting {
 		if slices.Contains(effects.ReplacedStreams, name.String()) {
 			for _, l := range sub.items {
 				l.refusalCode = "" // the reason for the denial may no longer apply
@@ -333,19 +319,19 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 		return
 	}
 	switch {
-	case name.Private:
+	case name.Kind == protocol.StreamPrivateNotes:
 		if len(sub.notes.confirmedNotes.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
 			effects.LostByServerRestore = append(effects.LostByServerRestore, r.MeetingTitle(sub.id))
 		}
 		r.evictNotes(sub, effects)
-	case isRestrictedStream(name):
+	case name.HasLimitedReaders():
 		r.evictRestrictedStream(sub, name, effects)
-	case name.Document != "":
-		r.evictLayer(sub, layerIDOf(name), effects)
-	case name.Item == "":
+	case name.Kind == meeting.StreamInk:
+		r.evictLayer(sub, name.Layer(), effects)
+	case name.Kind == meeting.StreamMeeting:
 		r.evictMeeting(sub, effects)
 	default:
-		r.evictItem(sub, meeting.ItemID(name.Item), effects)
+		r.evictItem(sub, name.Item, effects)
 	}
 	r.recomputePrediction(sub, effects)
 }

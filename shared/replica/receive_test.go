@@ -374,8 +374,8 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 	for _, id := range s.Agenda[meeting.MaxItems-40:] {
 		record(c.PreferItem("m1", id))
 		for _, item := range []string{"i1", string(id)} {
-			notes := protocol.StreamName{Meeting: "m1", Item: item, Secretariat: true}.String()
-			if !subscribed[protocol.ScriptStream("m1", item)] || !subscribed[notes] || len(subscribed) > protocol.MaxStreams-10 {
+			notes := protocol.NameOf("m1", meeting.SecretariatStream(meeting.ItemID(item))).String()
+			if !subscribed[protocol.NameOf("m1", meeting.ScriptStream(meeting.ItemID(item))).String()] || !subscribed[notes] || len(subscribed) > protocol.MaxStreams-10 {
 				t.Fatalf("with %s on screen, %s lacks a stream, or %d streams are too many", id, item, len(subscribed))
 			}
 		}

@@ -191,7 +191,7 @@ type meetingSubscription struct {
 	isOpen            bool
 	items             map[meeting.ItemID]*subscription
 	layers            map[meeting.LayerID]*layerSubscription
-	restrictedStreams map[protocol.StreamName]*subscription // see isRestrictedStream
+	restrictedStreams map[protocol.StreamName]*subscription // those with limited readers
 	preferredItems    []meeting.ItemID                      // see PreferItem; oldest first
 	locallyAddedItems map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
 	notes             notesSubscription
@@ -223,8 +223,8 @@ func (sub *meetingSubscription) item(id meeting.ItemID) *subscription {
 // findSubscription returns the subscription to the given stream and the subscription to the meeting that the stream
 // belongs to. Either result may be nil.
 func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *meetingSubscription) {
-	if name.IsTasks() {
-		if name.Person != string(r.options.Person) {
+	if name.Kind == protocol.StreamTasks {
+		if name.Person != r.options.Person {
 			return nil, nil
 		}
 		return &r.tasks.subscription, nil
@@ -237,19 +237,19 @@ func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *me
 		return nil, nil
 	}
 	switch {
-	case name.Private:
+	case name.Kind == protocol.StreamPrivateNotes:
 		return &f.notes.subscription, f
-	case isRestrictedStream(name):
+	case name.HasLimitedReaders():
 		return f.restrictedStreams[name], f
-	case name.Document != "":
-		if l, ok := f.layers[layerIDOf(name)]; ok {
+	case name.Kind == meeting.StreamInk:
+		if l, ok := f.layers[name.Layer()]; ok {
 			return &l.subscription, f
 		}
 		return nil, f
-	case name.Item == "":
+	case name.Kind == meeting.StreamMeeting:
 		return &f.subscription, f
 	}
-	return f.items[meeting.ItemID(name.Item)], f
+	return f.items[name.Item], f
 }
 
 // Roster returns the cached roster.

@@ -33,16 +33,16 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 		return err
 	}
 	switch {
-	case name.Private:
+	case name.Kind == protocol.StreamPrivateNotes:
 		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.CommandsToRestoreLostNotes(written)...)
-	case name.Secretariat:
-		id := meeting.ItemID(name.Item)
+	case name.Kind == meeting.StreamSecretariat:
+		id := name.Item
 		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...)
-	case isRestrictedStream(name) || name.Document != "" || !was.People[r.options.Person].HasRole(meeting.Secretary):
-	case name.Item == "":
+	case name.HasLimitedReaders() || name.Kind == meeting.StreamInk || !was.People[r.options.Person].HasRole(meeting.Secretary):
+	case name.Kind == meeting.StreamMeeting:
 		effects.LostByServerRestore = append(effects.LostByServerRestore, lostMeetingChanges(was, sub.confirmedState)...)
 	default:
-		id := meeting.ItemID(name.Item)
+		id := name.Item
 		effects.LostByServerRestore = append(effects.LostByServerRestore, lostItemChanges(was.Contents[id], sub.confirmedState.Contents[id])...)
 	}
 	return nil

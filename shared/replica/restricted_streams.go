@@ -9,41 +9,31 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// isRestrictedStream reports whether the stream holds the secretaries' private data, the reasons for absence, the
-// chair's script or a participant's inbox. Only a few people may read such a stream. The replica subscribes to these
-// streams when a meeting is opened, after the streams of the agenda items.
-func isRestrictedStream(name protocol.StreamName) bool {
-	return name.Secretariat || name.Absence || name.Script || name.Person != "" && !name.IsTasks()
-}
+// Restricted streams are those with limited readers (meeting.Stream.HasLimitedReaders). The replica subscribes to them
+// when a meeting is opened, after the streams of the agenda items.
 
 // restrictedStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that
 // the user may read. The stream of the agenda item in progress comes before the streams of the other items. In a very
 // large meeting, the list is cut to leave reservedStreams free.
 func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
-	s := sub.confirmedState
 	var out []protocol.StreamName
-	if s.MaySeeInbox(r.options.Person, r.options.Person) {
-		out = append(out, protocol.StreamName{Meeting: sub.id, Person: string(r.options.Person)})
+	add := func(stream meeting.Stream) {
+		if sub.confirmedState.MayRead(r.options.Person, stream) {
+			out = append(out, protocol.NameOf(sub.id, stream))
+		}
 	}
-	if s.MaySeeSecretariatStream(r.options.Person, "") {
-		out = append(out, protocol.StreamName{Meeting: sub.id, Secretariat: true})
-	}
-	if s.MaySeeAbsences(r.options.Person) {
-		out = append(out, protocol.StreamName{Meeting: sub.id, Absence: true})
-	}
+	add(meeting.InboxStream(r.options.Person))
+	add(meeting.SecretariatStream(""))
+	add(meeting.AbsenceStream())
 	items := r.itemsToSubscribe(sub)
 	limit := len(out) + max(protocol.MaxStreams-reservedStreams-len(items), 0)
 	first, others := sub.splitItemsByPriority(items)
 	for _, group := range [][]meeting.ItemID{first, others} {
 		for _, id := range group {
-			if s.MaySeeSecretariatStream(r.options.Person, id) {
-				out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
-			}
+			add(meeting.SecretariatStream(id))
 		}
 		for _, id := range group {
-			if s.MaySeeScript(r.options.Person, id) {
-				out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Script: true})
-			}
+			add(meeting.ScriptStream(id))
 		}
 	}
 	return out[:min(len(out), limit)]
@@ -157,29 +147,13 @@ func (r *Replica) evictRestrictedStream(sub *meetingSubscription, name protocol.
 		effects.markChanged(name.String())
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
-	switch {
-	case name.Script:
-		sub.confirmedState = sub.confirmedState.WithScript(meeting.ItemID(name.Item), "")
-	case name.Absence:
-		sub.confirmedState.AbsenceReasons = nil
-	case name.Secretariat:
-		sub.confirmedState = sub.confirmedState.WithoutSecretariatStream(meeting.ItemID(name.Item))
-	default:
-		sub.confirmedState = sub.confirmedState.WithoutInbox(meeting.PersonID(name.Person))
-	}
+	sub.confirmedState = sub.confirmedState.Without(name.Stream)
 }
 
 func (r *Replica) exportRestrictedStreams(sub *meetingSubscription, out *savedState) error {
 	for _, name := range sortedRestrictedStreams(sub) {
 		if l := sub.restrictedStreams[name]; l.hasCachedState {
-			snapshot, err := sub.confirmedState.InboxSnapshot(meeting.PersonID(name.Person))
-			if name.Secretariat {
-				snapshot, err = sub.confirmedState.SecretariatSnapshot(meeting.ItemID(name.Item))
-			} else if name.Script {
-				snapshot, err = sub.confirmedState.ScriptSnapshot(meeting.ItemID(name.Item))
-			} else if name.Absence {
-				snapshot, err = sub.confirmedState.AbsenceSnapshot()
-			}
+			snapshot, err := sub.confirmedState.Snapshot(name.Stream)
 			if err != nil {
 				return fmt.Errorf("cannot export %s: %w", name, err)
 			}

@@ -38,12 +38,12 @@ func newSecretaryClient(t *testing.T) *client {
 	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
-	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1", "script/m1/i1"}) {
+	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "inbox/m1/member", "secretariat/m1", "absence/m1", "secretariat/m1/i1", "script/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
-	c.receive(snapshotMessage("desk/m1", "e", 0, records.State{}))
-	c.receive(snapshotMessage("desk/m1/i1", "e", 1, records.State{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
+	c.receive(snapshotMessage("secretariat/m1", "e", 0, records.State{}))
+	c.receive(snapshotMessage("secretariat/m1/i1", "e", 1, records.State{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
 	return c
 }
 
@@ -57,7 +57,7 @@ func noteIDs(c *client) (out string) {
 
 func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
 	c := newSubscribedClient(t)
-	if s, _ := c.Status("desk/m1"); s != replica.Unsubscribed {
+	if s, _ := c.Status("secretariat/m1"); s != replica.Unsubscribed {
 		t.Errorf("a member follows the secretaries' stream: %v", s)
 	}
 	c = newSecretaryClient(t)
@@ -73,7 +73,7 @@ func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
 		t.Fatal(err)
 	}
 	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, At: noon, By: "head", Body: body})
-	if _, held := c.Position("desk/m1/i1"); held || noteIDs(c) != "" {
+	if _, held := c.Position("secretariat/m1/i1"); held || noteIDs(c) != "" {
 		t.Errorf("still held: %q", noteIDs(c))
 	}
 }
@@ -107,7 +107,7 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	}
 	again.OpenMeeting("m1")
 	hello := again.HandleConnected(noon)
-	if at := hello[0].StreamPositions; !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "desk/m1/i1" && p.Seq == 1 }) {
+	if at := hello[0].StreamPositions; !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "secretariat/m1/i1" && p.Seq == 1 }) {
 		t.Errorf("goes on from %+v", at)
 	}
 }
@@ -117,10 +117,10 @@ func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
 	c.OpenNotes("m1")
 	c.HandleDisconnected()
 	c.receiveWelcome()
-	c.receive(snapshotMessage("person/m1", "x", 0, struct{}{}))
+	c.receive(snapshotMessage("private_notes/m1", "x", 0, struct{}{}))
 	c.receive(snapshotMessage("meeting/m1", "x", 5, stateWithSecretary()))
 	c.receive(snapshotMessage("item/m1/i1", "x", 3, newRunningItemContent()))
-	c.receive(snapshotMessage("desk/m1/i1", "x", 0, records.State{}))
+	c.receive(snapshotMessage("secretariat/m1/i1", "x", 0, records.State{}))
 	all := c.TakeCommandsToResubmit("m1", 10)
 	if len(all) != 1 || all[0].(meeting.TakeNote).Note != "a" || !strings.Contains(all[0].(meeting.TakeNote).Text, "Một") {
 		t.Errorf("wished once more: %+v", all)

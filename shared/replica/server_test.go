@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -119,18 +118,8 @@ func (s *fakeServer) restoreBackup() {
 	s.restart()
 }
 
-// sealedStreamPrefix starts the names of the streams that only the server reads.
-const sealedStreamPrefix = "sealed:"
-
 func (s *fakeServer) apply(stream string, e protocol.Event) {
-	if hidden, ok := strings.CutPrefix(stream, sealedStreamPrefix); ok {
-		name, _ := protocol.ParseStream(hidden)
-		event := decodeEvent(name, e)
-		event.Sealed = true
-		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], event)
-		return
-	}
-	name, _ := protocol.ParseStream(stream)
+	name, _ := protocol.ParseStoredStream(stream)
 	if name.Meeting == "" {
 		body, err := roster.DecodeEvent(e.Body)
 		if err != nil {
@@ -152,7 +141,7 @@ func decodeEvent(name protocol.StreamName, e protocol.Event) meeting.Event {
 	if err != nil {
 		panic(err)
 	}
-	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Secretariat, To: meeting.PersonID(name.Person), By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
+	return meeting.Event{Stream: name.Stream, By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}
 }
 
 // setPerson changes the roster.
@@ -250,17 +239,7 @@ func (s *fakeServer) state(id string) meeting.State {
 }
 
 func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) bool {
-	st := s.state(name.Meeting)
-	if name.Person != "" {
-		return st.MaySeeInbox(who, meeting.PersonID(name.Person))
-	}
-	if name.Secretariat {
-		return st.MaySeeSecretariatStream(who, meeting.ItemID(name.Item))
-	}
-	if name.Item == "" {
-		return name.Meeting == "" || st.MaySeeMeeting(who)
-	}
-	return st.MaySeeItem(who, meeting.ItemID(name.Item))
+	return name.Meeting == "" || s.state(name.Meeting).MayRead(who, name.Stream)
 }
 
 func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
@@ -290,14 +269,8 @@ func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	switch {
 	case name.Meeting == "":
 		data, err = s.roster.Snapshot()
-	case name.Person != "":
-		data, err = s.meetings[name.Meeting].InboxSnapshot(meeting.PersonID(name.Person))
-	case name.Secretariat:
-		data, err = s.meetings[name.Meeting].SecretariatSnapshot(meeting.ItemID(name.Item))
-	case name.Item == "":
-		data, err = s.meetings[name.Meeting].Snapshot()
 	default:
-		data, err = s.meetings[name.Meeting].ItemSnapshot(meeting.ItemID(name.Item))
+		data, err = s.meetings[name.Meeting].Snapshot(name.Stream)
 	}
 	if err != nil {
 		panic(err)
@@ -359,19 +332,11 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsen
 		if err != nil {
 			panic(err)
 		}
-		stream := protocol.MeetingStream(id)
-		if e.To != "" {
-			stream = protocol.InboxStream(id, string(e.To))
-		} else if e.Secretariat {
-			stream = protocol.SecretariatStream(id, string(e.Item))
-		} else if e.Item != "" {
-			stream = protocol.ItemStream(id, string(e.Item))
-		}
+		stream := protocol.NameOf(id, e.Stream).String()
 		if s.voteEventCounts != nil {
 			s.voteEventCounts[e.Body.Kind()]++
 		}
-		if e.Sealed {
-			stream = sealedStreamPrefix + stream
+		if e.Stream.Kind == meeting.StreamSealed {
 			s.apply(stream, s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}))
 			continue
 		}

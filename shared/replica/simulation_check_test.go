@@ -22,21 +22,10 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 	held := must(d.replica.Roster().Snapshot())
 	if name.Meeting != "" {
 		s, _ := d.replica.ConfirmedMeeting(name.Meeting)
-		held = must(s.Snapshot())
-		if name.Person != "" {
-			held = must(s.InboxSnapshot(meeting.PersonID(name.Person)))
-		} else if name.Script {
-			held = must(s.ScriptSnapshot(meeting.ItemID(name.Item)))
-		} else if name.Absence {
-			held = must(s.AbsenceSnapshot())
-		} else if name.Secretariat {
-			held = must(s.SecretariatSnapshot(meeting.ItemID(name.Item)))
-		} else if name.Item != "" {
-			held = must(s.ItemSnapshot(meeting.ItemID(name.Item)))
-		}
+		held = must(s.Snapshot(name.Stream))
 	}
 	want := sim.server.stateByPosition[stateKey(at.Epoch, stream, at.Seq)]
-	if (name.Secretariat || name.Absence || name.Script || name.Person != "") && at.Seq == 0 {
+	if name.HasLimitedReaders() && at.Seq == 0 {
 		want = "{}" // nothing was written yet
 	}
 	if string(held) != want {
@@ -90,17 +79,17 @@ func (sim *simulation) checkMeeting(d *device, id string) {
 	}
 	for item := range truth.Contents {
 		if !truth.MaySeeItem(d.person, item) {
-			truth = truth.WithoutItemContent(item)
+			truth = truth.Without(meeting.ItemStream(item)).Without(meeting.SealedStream(item))
 		}
 	}
 	for item := range truth.Secretariat {
-		if !truth.MaySeeSecretariatStream(d.person, item) {
-			truth = truth.WithoutSecretariatStream(item)
+		if !truth.MayRead(d.person, meeting.SecretariatStream(item)) {
+			truth = truth.Without(meeting.SecretariatStream(item))
 		}
 	}
 	for who := range truth.Inboxes {
-		if !truth.MaySeeInbox(d.person, who) {
-			truth = truth.WithoutInbox(who)
+		if !truth.MayRead(d.person, meeting.InboxStream(who)) {
+			truth = truth.Without(meeting.InboxStream(who))
 		}
 	}
 	if got, want := stateFingerprint(confirmed), stateFingerprint(truth); got != want {

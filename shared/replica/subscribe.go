@@ -258,7 +258,7 @@ func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
 		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
 	sub.hasCachedState, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmedState.Title
-	sub.confirmedState = meeting.State{Contents: sub.confirmedState.Contents, Layers: sub.confirmedState.Layers, Secretariat: sub.confirmedState.Secretariat, Inboxes: sub.confirmedState.Inboxes, AbsenceReasons: sub.confirmedState.AbsenceReasons, Scripts: sub.confirmedState.Scripts, RoomProjectors: sub.confirmedState.RoomProjectors}
+	sub.confirmedState = sub.confirmedState.Without(meeting.MeetingStream())
 	r.reconcileSubscriptions(sub, effects)
 }
 
@@ -269,7 +269,7 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
 	l.hasCachedState, l.epoch, l.seq = false, "", 0
-	sub.confirmedState = sub.confirmedState.WithoutItemContent(id)
+	sub.confirmedState = sub.confirmedState.Without(meeting.ItemStream(id)).Without(meeting.SealedStream(id))
 	delete(sub.locallyAddedItems, id)
 }
 

@@ -25,7 +25,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 		srv.t.Fatal(err)
 	}
 	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
-	stream := "person/" + srv.meetingID
+	stream := "private_notes/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test", StreamPositions: []protocol.Position{{Stream: stream}},
 	}); err != nil {

@@ -287,15 +287,11 @@ func (srv *testServer) meetingState() meeting.State {
 	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
-		if !ok || name.Meeting != srv.meetingID || name.Secretariat || name.Absence || name.Script || name.Person != "" {
+		if !ok || name.Meeting != srv.meetingID || name.HasLimitedReaders() {
 			continue
 		}
 		var err error
-		if name.Item == "" {
-			s, err = s.RestoreMeeting(v.Snapshot)
-		} else {
-			s, err = s.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
-		}
+		s, err = s.Restore(name.Stream, v.Snapshot)
 		if err != nil && !strings.Contains(v.Stream, "vote") {
 			srv.t.Fatalf("%s: %v", v.Stream, err)
 		}

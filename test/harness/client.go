@@ -128,24 +128,11 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 	}
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
-		var err error
-		switch {
-		case !ok || name.Meeting != meetingID:
+		if !ok || name.Meeting != meetingID {
 			continue
-		case name.Person != "":
-			s, err = s.RestoreInbox(meeting.PersonID(name.Person), v.Snapshot)
-		case name.Script:
-			s, err = s.RestoreScript(meeting.ItemID(name.Item), v.Snapshot)
-		case name.Absence:
-			s, err = s.RestoreAbsences(v.Snapshot)
-		case name.Secretariat:
-			s, err = s.RestoreSecretariatStream(meeting.ItemID(name.Item), v.Snapshot)
-		case name.Item == "":
-			s, err = s.RestoreMeeting(v.Snapshot)
-		default:
-			s, err = s.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
 		}
-		if err != nil {
+		var err error
+		if s, err = s.Restore(name.Stream, v.Snapshot); err != nil {
 			return s, fmt.Errorf("%s: %w", v.Stream, err)
 		}
 	}

@@ -185,7 +185,7 @@ func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessa
 		_, _, err = ws.ReadMessage()
 		return &device{ws: ws}, err
 	}
-	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID), "person/"+meetingID)
+	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID), "private_notes/"+meetingID)
 	if err != nil {
 		return nil, err
 	}

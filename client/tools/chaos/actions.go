@@ -74,7 +74,7 @@ func (u *simulatedUser) inkAction(kind, document string, private bool, data json
 	data["item"], data["document"] = runningItemID, document
 	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItemID, document)
 	if private {
-		stream = "person/" + meetingID
+		stream = "private_notes/" + meetingID
 	}
 	a := u.newAction(stream, kind, data)
 	a.documentID, a.isPrivate = document, private

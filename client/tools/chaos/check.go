@@ -17,7 +17,7 @@ import (
 
 // allStreams returns the names of all streams of the test meeting.
 func allStreams() []string {
-	out := []string{"meeting/" + meetingID, "absence/" + meetingID, "person/" + meetingID}
+	out := []string{"meeting/" + meetingID, "absence/" + meetingID, "private_notes/" + meetingID}
 	for _, item := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
 		out = append(out, "item/"+meetingID+"/"+item)
 	}

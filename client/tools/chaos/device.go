@@ -146,17 +146,17 @@ func (d *device) snapshotsByStream() (map[string]json.RawMessage, error) {
 			failed = err
 		}
 	}
-	data, err := m.Snapshot()
+	data, err := m.Snapshot(meeting.MeetingStream())
 	put("meeting/"+meetingID, data, err)
 	for id := range m.Contents {
-		data, err := m.ItemSnapshot(id)
+		data, err := m.Snapshot(meeting.ItemStream(id))
 		put("item/"+meetingID+"/"+string(id), data, err)
 	}
 	for sheet := range m.Layers {
-		data, err := m.LayerSnapshot(sheet)
+		data, err := m.Snapshot(meeting.InkStream(sheet))
 		put(fmt.Sprintf("ink/%s/%s/%s", meetingID, sheet.Item, sheet.Document), data, err)
 	}
 	data, err = v.Notes[meetingID].Snapshot()
-	put("person/"+meetingID, data, err)
+	put("private_notes/"+meetingID, data, err)
 	return out, failed
 }

@@ -109,7 +109,7 @@ func (rc *minimalProtocolClient) enqueue(a userAction) []byte {
 // command [C6].
 func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
-	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "person/") }
+	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "private_notes/") }
 	rc.mu.Lock()
 	for _, o := range rc.pendingCommands {
 		if o.id == cmd.id {

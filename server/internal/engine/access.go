@@ -57,12 +57,12 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 		return visible, false, err
 	}
 	for _, name := range readableStreams(s, id, meeting.PersonID(person)) {
-		if name.Person != "" || name.Script {
+		if name.Kind == meeting.StreamInbox || name.Kind == meeting.StreamScript {
 			continue
 		}
-		snapshot, err := snapshotOf(s, name.String())
+		snapshot, err := s.Snapshot(name.Stream)
 		if err == nil {
-			visible, err = restoreSnapshot(visible, name, false, snapshot)
+			visible, err = visible.Restore(name.Stream, snapshot)
 		}
 		if err != nil {
 			return meeting.State{}, false, fmt.Errorf("%s: %w", name, err)
@@ -82,7 +82,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	}
 	events := make([]meeting.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {
-		if name, _, _ := parseLogStream(e.Stream); name.Document != "" || name.Script {
+		if name, _ := protocol.ParseStoredStream(e.Stream); name.Kind == meeting.StreamInk || name.Kind == meeting.StreamScript {
 			continue
 		}
 		event, err := decodeEntry(e)

@@ -99,12 +99,12 @@ func logOwnerOf(id string) string { return protocol.MeetingStream(id) }
 
 func (a *MeetingActor) restoreStateFromLog(saved LoadResult) error {
 	for _, s := range saved.Snapshots {
-		name, sealed, ok := parseLogStream(s.Stream)
+		name, ok := protocol.ParseStoredStream(s.Stream)
 		if !ok {
 			return fmt.Errorf("snapshot of unknown stream %q", s.Stream)
 		}
 		var err error
-		if a.state, err = restoreSnapshot(a.state, name, sealed, s.State); err != nil {
+		if a.state, err = a.state.Restore(name.Stream, s.State); err != nil {
 			return fmt.Errorf("snapshot of %s: %w", s.Stream, err)
 		}
 		f := newFeed(s.Stream, a.epoch, s.Seq)
@@ -131,7 +131,7 @@ func (a *MeetingActor) restoreStateFromLog(saved LoadResult) error {
 }
 
 func decodeEntry(e LogEntry) (meeting.Event, error) {
-	name, sealed, ok := parseLogStream(e.Stream)
+	name, ok := protocol.ParseStoredStream(e.Stream)
 	if !ok {
 		return meeting.Event{}, fmt.Errorf("entry of unknown stream %q", e.Stream)
 	}
@@ -139,10 +139,7 @@ func decodeEntry(e LogEntry) (meeting.Event, error) {
 	if err != nil {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
-	return meeting.Event{
-		Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Sealed: sealed, Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person),
-		By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body,
-	}, nil
+	return meeting.Event{Stream: name.Stream, By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}, nil
 }
 
 func (a *MeetingActor) feedFor(name string) *streamFeed {
@@ -159,7 +156,7 @@ func (a *MeetingActor) feedFor(name string) *streamFeed {
 // get events from a period in which an annotation layer was hidden.
 func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e LogEntry, event meeting.Event) {
 	feed.storedSnapshot.eventBytesSinceSnapshot += int64(len(e.Body))
-	if event.Sealed {
+	if event.Stream.Kind == meeting.StreamSealed {
 		feed.setSeq(e.Seq) // sealed streams have no subscribers
 	} else {
 		feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})

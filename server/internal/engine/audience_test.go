@@ -51,7 +51,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 		all := []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
 		for stream, want := range map[string][]string{
 			"meeting/m1": all, "item/m1/i1": all, "item/m1/i2": {"desk", "deputy"}, "item/m1/i3": slices.DeleteFunc(slices.Clone(all), func(w string) bool { return w == "guest" }),
-			"item/m1/i9": nil, "desk/m1": {"desk", "clerk"}, "desk/m1/i1": {"desk", "clerk"}, "desk/m1/i2": {"desk"}, "desk/m1/i9": nil, "box/m1/member": {"member"}, "box/m1/wall": nil, "box/m1/nobody": nil, "desk/m9": nil, "meeting/m9": nil, "item/m9/i1": nil, "meeting/": nil, "document/m1": nil, "": nil,
+			"item/m1/i9": nil, "secretariat/m1": {"desk", "clerk"}, "secretariat/m1/i1": {"desk", "clerk"}, "secretariat/m1/i2": {"desk"}, "secretariat/m1/i9": nil, "inbox/m1/member": {"member"}, "inbox/m1/wall": nil, "inbox/m1/nobody": nil, "secretariat/m9": nil, "meeting/m9": nil, "item/m9/i1": nil, "meeting/": nil, "document/m1": nil, "": nil,
 		} {
 			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}

@@ -43,7 +43,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				if len(all) != len(people)+1 {
 					t.Errorf("got %d events, want one per command", len(all))
 				}
-				s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
+				s, err := meeting.State{}.Restore(meeting.ItemStream("i1"), got[0].Snapshot)
 				must(t, err)
 				for i, e := range all {
 					if e.Seq != startSeq+uint64(i)+1 {
@@ -51,7 +51,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					}
 					s = meeting.Apply(s, decodeEvent(t, protocol.Message{Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}))
 				}
-				snapshot, err := s.ItemSnapshot("i1")
+				snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 				must(t, err)
 				if want := fx.view("member", "m1")[stream].Snapshot; string(snapshot) != string(want) {
 					t.Errorf("folded %s\nserver %s", snapshot, want)

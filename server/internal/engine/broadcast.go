@@ -76,7 +76,7 @@ func areAllBallotEvents(events []meeting.Event) bool {
 		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
 			return false
 		}
-		return !e.Sealed
+		return e.Stream.Kind != meeting.StreamSealed
 	})
 }
 
@@ -123,7 +123,7 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 		if onlyPeople != nil && !onlyPeople[sub.Person()] {
 			continue
 		}
-		if !g.hidesAnnotationLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
+		if !g.hidesAnnotationLayer && name.Kind == meeting.StreamInk && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			continue
 		}
 		if frame == nil {

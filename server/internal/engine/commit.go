@@ -140,7 +140,7 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	receipt := Receipt{CommandKey: c.Key}
 	for i, e := range events {
 		b.state = meeting.Apply(b.state, e)
-		if b.state.MayReceive(c.Actor.Person, e) { // otherwise the client would wait for an event it never receives
+		if !e.HasLimitedReaders() || b.state.MayRead(c.Actor.Person, e.Stream) { // or the client would wait for it in vain
 			receipt.Positions = setPosition(receipt.Positions, entries[i].Stream, entries[i].Seq)
 		}
 	}
@@ -243,22 +243,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 	if err != nil {
 		return LogEntry{}, err
 	}
-	stream := protocol.MeetingStream(a.id)
-	if e.Sealed {
-		stream = serverOnlyStreamName(a.id, string(e.Item))
-	} else if e.To != "" {
-		stream = protocol.InboxStream(a.id, string(e.To))
-	} else if e.Script {
-		stream = protocol.ScriptStream(a.id, string(e.Item))
-	} else if e.Absence {
-		stream = protocol.AbsenceStream(a.id)
-	} else if e.Secretariat {
-		stream = protocol.SecretariatStream(a.id, string(e.Item))
-	} else if e.Document != "" {
-		stream = protocol.InkStream(a.id, string(e.Item), string(e.Document))
-	} else if e.Item != "" {
-		stream = protocol.ItemStream(a.id, string(e.Item))
-	}
+	stream := protocol.NameOf(a.id, e.Stream).String()
 	seq, ok := a.batch.lastSeqByStream[stream]
 	if !ok {
 		if f, exists := a.feedByStream[stream]; exists { // a new feed is created only after the commit

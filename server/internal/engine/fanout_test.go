@@ -104,7 +104,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 		last := fx.view("member", "m1")["item/m1/i1"]
 		for _, r := range all { // no subscriber misses an event
 			got := withoutPresence(r.takeMessages(t))
-			s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
+			s, err := meeting.State{}.Restore(meeting.ItemStream("i1"), got[0].Snapshot)
 			must(t, err)
 			for i, e := range got[1:] {
 				if e.Seq != got[0].Seq+uint64(i)+1 {
@@ -112,7 +112,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 				}
 				s = meeting.Apply(s, decodeEvent(t, e))
 			}
-			snapshot, err := s.ItemSnapshot("i1")
+			snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 			if must(t, err); string(snapshot) != string(last.Snapshot) {
 				t.Fatalf("folded %s\nserver %s", snapshot, last.Snapshot)
 			}

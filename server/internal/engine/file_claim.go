@@ -64,13 +64,13 @@ func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person mee
 	for _, stream := range streams {
 		name, _ := protocol.ParseStream(stream)
 		if name.Meeting == id {
-			c.itemsWithFile = append(c.itemsWithFile, meeting.ItemID(name.Item))
+			c.itemsWithFile = append(c.itemsWithFile, name.Item)
 			continue
 		}
 		if !reg.isSharedShelfOrParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
 			continue
 		}
-		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, name.Item, c.hash); err != nil || c.isUploadedOrReadableElsewhere {
+		if _, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), c.hash); err != nil || c.isUploadedOrReadableElsewhere {
 			return c, err
 		}
 	}

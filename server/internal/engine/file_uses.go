@@ -42,7 +42,7 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 		}
 		topic, _, _ := strings.Cut(body.Kind, ".")
 		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "paper"}
-		use.Stream, _, _ = parseLogStream(e.Stream)
+		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
 			use.Hash, use.Name = hash, name
 			uses = append(uses, use)
@@ -81,13 +81,13 @@ func (reg *Registry) IsMentioned(ctx context.Context, text string) (bool, error)
 func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
 	id := use.Stream.Meeting
 	if use.IsTask || id == "" {
-		return "", use.Stream.IsTasks() && use.Stream.Person == string(person.ID), nil
+		return "", use.Stream.Kind == protocol.StreamTasks && use.Stream.Person == person.ID, nil
 	}
 	if id != meeting.SharedShelfID && !reg.isParticipant(string(person.ID), id) {
 		return "", false, nil
 	}
 	s, err := reg.committedStateOf(ctx, id)
-	item := meeting.ItemID(use.Stream.Item)
+	item := use.Stream.Item
 	_, itemExists := s.Items[item]
 	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary()
 	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err

@@ -94,14 +94,14 @@ func hidesPastFrom(s meeting.State, who meeting.PersonID, e meeting.Event) bool 
 func readableSnapshots(s meeting.State, id string, who meeting.PersonID) (map[string]json.RawMessage, error) {
 	names := readableStreams(s, id, who)
 	for layerID, layer := range s.Layers {
-		name := protocol.StreamName{Meeting: id, Item: string(layerID.Item), Document: string(layerID.Document)}
-		if mayRead(s, who, name) && (!layer.Hidden || s.MayChair(who)) {
+		name := protocol.NameOf(id, meeting.InkStream(layerID))
+		if s.MayRead(who, name.Stream) && (!layer.Hidden || s.MayChair(who)) {
 			names = append(names, name)
 		}
 	}
 	out := map[string]json.RawMessage{}
 	for _, name := range names {
-		snapshot, err := snapshotOf(s, name.String())
+		snapshot, err := s.Snapshot(name.Stream)
 		if err != nil {
 			return nil, err
 		}

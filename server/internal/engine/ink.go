@@ -10,10 +10,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func layerIDOf(n protocol.StreamName) meeting.LayerID {
-	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
-}
-
 // placeholderEpochForHiddenLayer is a placeholder that is sent instead of the epoch (the ID of the log's history) for
 // a hidden annotation layer. It never equals a real epoch. When the layer is shown again, clients therefore cannot
 // resume from their position and get a full snapshot.
@@ -21,7 +17,7 @@ const placeholderEpochForHiddenLayer = "hidden"
 
 // isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to person.
 func (a *MeetingActor) isLayerHiddenFrom(person meeting.PersonID, name protocol.StreamName) bool {
-	return name.Document != "" && a.state.Layers[layerIDOf(name)].Hidden && !a.state.MayChair(person)
+	return name.Kind == meeting.StreamInk && a.state.Layers[name.Layer()].Hidden && !a.state.MayChair(person)
 }
 
 // hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
@@ -50,10 +46,10 @@ const (
 // handleLiveStroke buffers a segment of a stroke that is being drawn on a shared layer.
 func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFeed) {
 	who := meeting.PersonID(req.subscriber.Person())
-	if req.body.Kind != protocol.PresenceKindLiveStrokes || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, meeting.ItemID(req.name.Item)) {
+	if req.body.Kind != protocol.PresenceKindLiveStrokes || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, req.name.Item) {
 		return
 	}
-	if layer := actor.state.Layers[layerIDOf(req.name)]; (layer.Locked || layer.Hidden) && !actor.state.MayChair(who) {
+	if layer := actor.state.Layers[req.name.Layer()]; (layer.Locked || layer.Hidden) && !actor.state.MayChair(who) {
 		return
 	}
 	s := req.body.Strokes[0]
@@ -109,7 +105,7 @@ func (a *MeetingActor) flushLiveStrokes() {
 // handleLaser records the presenter's laser pointer on the presented page.
 func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	b := req.body
-	c := actor.state.Contents[meeting.ItemID(req.name.Item)]
+	c := actor.state.Contents[req.name.Item]
 	page := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return

@@ -107,7 +107,7 @@ func TestOnlyAudienceReadsLayer(t *testing.T) {
 		fx.openSitting()
 		for stream, who := range map[string]string{
 			"ink/m1/i2/d1": "member", "ink/m1/i1/none": "head", "ink/m1/none/d1": "head", "ink/m1/i3/d1": "head",
-			"ink/none/i1/d1": "head", "person/m1": "head", layerStream: "outsider",
+			"ink/none/i1/d1": "head", "private_notes/m1": "head", layerStream: "outsider",
 		} {
 			expectMessages(t, stream+" for "+who, fx.newSubscriberTo(who, stream).takeMessages(t), "stream "+stream+" not_found")
 		}

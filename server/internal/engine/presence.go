@@ -18,7 +18,7 @@ const presenceInterval = 50 * time.Millisecond
 type presence struct {
 	timer               *time.Timer
 	timerArmed          bool
-	byItem              map[string]*itemPresence
+	byItem              map[meeting.ItemID]*itemPresence
 	liveStrokesByStream map[string][]protocol.LiveStroke // unsent segments by layer stream
 }
 
@@ -31,7 +31,7 @@ type itemPresence struct {
 }
 
 func (p *presence) init() {
-	p.byItem = map[string]*itemPresence{}
+	p.byItem = map[meeting.ItemID]*itemPresence{}
 	p.liveStrokesByStream = map[string][]protocol.LiveStroke{}
 	p.timer = time.NewTimer(time.Hour)
 	p.timer.Stop()
@@ -47,7 +47,7 @@ func (p *presence) armTimer() {
 	}
 }
 
-func (p *presence) item(id string) *itemPresence {
+func (p *presence) item(id meeting.ItemID) *itemPresence {
 	i, ok := p.byItem[id]
 	if !ok {
 		i = &itemPresence{isFollowingPresenter: map[Subscriber]bool{}}
@@ -69,7 +69,7 @@ func (a *MeetingActor) sendInitialPresence(sub Subscriber, name protocol.StreamN
 	}
 }
 
-func (p *presence) removeSubscriber(item string, sub Subscriber) {
+func (p *presence) removeSubscriber(item meeting.ItemID, sub Subscriber) {
 	i, ok := p.byItem[item]
 	if !ok {
 		return
@@ -84,11 +84,11 @@ func (p *presence) removeSubscriber(item string, sub Subscriber) {
 // clearOutdatedViewports clears the viewport of a page that is no longer presented.
 func (p *presence) clearOutdatedViewports(s meeting.State) {
 	for id, i := range p.byItem {
-		shown := s.Contents[meeting.ItemID(id)].Shown
+		shown := s.Contents[id].Shown
 		if v := i.viewport; v != nil && (v.Document != string(shown.Document) || v.Version != shown.Version || v.Page != shown.Page) {
 			i.viewport = nil
 		}
-		if string(s.Current) == id {
+		if s.Current == id {
 			i.followerCountsChanged = true
 			p.armTimer()
 		}
@@ -110,7 +110,7 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	if !f.subscribers.has(req.subscriber) {
 		return
 	}
-	if req.name.Document != "" {
+	if req.name.Kind == meeting.StreamInk {
 		req.handleLiveStroke(actor, f)
 		return
 	}
@@ -125,7 +125,7 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 			actor.presence.armTimer()
 		}
 	case protocol.PresenceKindPresenterViewport:
-		c := actor.state.Contents[meeting.ItemID(req.name.Item)]
+		c := actor.state.Contents[req.name.Item]
 		page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
 		if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isFraction(req.body.ViewportTop) || !isFraction(req.body.ViewportHeight) {
 			return
@@ -143,7 +143,7 @@ func (a *MeetingActor) flushPresence() {
 	a.presence.timerArmed = false
 	a.flushLiveStrokes()
 	for id, i := range a.presence.byItem {
-		f, ok := a.feedByStream[protocol.ItemStream(a.id, id)]
+		f, ok := a.feedByStream[protocol.ItemStream(a.id, string(id))]
 		if !ok {
 			continue
 		}
@@ -169,7 +169,7 @@ func (a *MeetingActor) flushPresence() {
 
 // sendFollowerCounts tells the presenter and the chair how many people follow the presenter's page. A person with
 // several devices is counted once, and is a follower if any of the devices follows the presenter.
-func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, feed *streamFeed) {
+func (a *MeetingActor) sendFollowerCounts(item meeting.ItemID, i *itemPresence, feed *streamFeed) {
 	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}
 	for sub, following := range i.isFollowingPresenter {

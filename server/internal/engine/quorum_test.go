@@ -17,7 +17,7 @@ func TestClientQuorumRuleIsIgnored(t *testing.T) {
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		fx.mustSubmit("member", "m1", meeting.RecordPresence{As: attendance.Present})
 		fx.mustSubmit("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.RuleSetStrawPoll}})
-		s, err := meeting.State{}.RestoreMeeting(fx.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
+		s, err := meeting.State{}.Restore(meeting.MeetingStream(), fx.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
 		if err != nil {
 			t.Fatal(err)
 		}

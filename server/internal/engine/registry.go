@@ -363,8 +363,8 @@ func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participa
 // that it missed. It then receives every later event.
 func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	name, ok := protocol.ParseStream(position.Stream)
-	ok = ok && !name.Private
-	if ok && name.IsTasks() {
+	ok = ok && name.Kind != protocol.StreamPrivateNotes
+	if ok && name.Kind == protocol.StreamTasks {
 		return reg.tasks.subscribe(ctx, sub, position)
 	}
 	if ok && name.Meeting == "" {
@@ -394,7 +394,7 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 	if !ok {
 		return nil
 	}
-	if name.IsTasks() {
+	if name.Kind == protocol.StreamTasks {
 		reg.tasks.unsubscribe(sub)
 		return nil
 	}
@@ -426,7 +426,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 // SendPresence forwards a presence update from sub to the stream's meeting.
 func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream string, p protocol.Presence) error {
 	name, ok := protocol.ParseStream(stream)
-	if !ok || name.Item == "" || name.Secretariat || name.Script {
+	if !ok || name.Kind != meeting.StreamItem && name.Kind != meeting.StreamInk {
 		return nil
 	}
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p}) })

@@ -39,7 +39,7 @@ func NewEventReplayer(owner string) EventReplayer {
 		return &rosterReplayer{}
 	case strings.HasPrefix(owner, rootTaskStreamPrefix):
 		return &TasksReplayer{list: task.List{}.WithoutSizeLimit(), isRootTaskStream: true}
-	case ok && name.IsTasks():
+	case ok && name.Kind == protocol.StreamTasks:
 		return &TasksReplayer{}
 	case ok && owner == logOwnerOf(name.Meeting):
 		return &MeetingReplayer{ID: name.Meeting}
@@ -67,17 +67,17 @@ func (r *MeetingReplayer) Apply(e LogEntry) error {
 
 // Check implements Replay.
 func (r *MeetingReplayer) Check(s Snapshot) error {
-	want, err := snapshotOf(r.State, s.Stream)
+	name, _ := protocol.ParseStoredStream(s.Stream)
+	want, err := r.State.Snapshot(name.Stream)
 	if err != nil {
 		return err
 	}
-	name, sealed, _ := parseLogStream(s.Stream)
 	return checkSameState(s.State, want, func(data []byte) ([]byte, error) {
-		state, err := restoreSnapshot(meeting.State{}, name, sealed, data)
+		state, err := meeting.State{}.Restore(name.Stream, data)
 		if err != nil {
 			return nil, err
 		}
-		return snapshotOf(state, s.Stream)
+		return state.Snapshot(name.Stream)
 	})
 }
 

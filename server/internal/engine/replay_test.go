@@ -151,18 +151,7 @@ func (fx *fixture) checkMatchesReplay() {
 		for who := range s.People {
 			for stream, v := range fx.view(string(who), id) {
 				name, _ := protocol.ParseStream(stream)
-				want, err := s.Snapshot()
-				if name.Person != "" {
-					want, err = s.InboxSnapshot(meeting.PersonID(name.Person))
-				} else if name.Script {
-					want, err = s.ScriptSnapshot(meeting.ItemID(name.Item))
-				} else if name.Absence {
-					want, err = s.AbsenceSnapshot()
-				} else if name.Secretariat {
-					want, err = s.SecretariatSnapshot(meeting.ItemID(name.Item))
-				} else if name.Item != "" {
-					want, err = s.ItemSnapshot(meeting.ItemID(name.Item))
-				}
+				want, err := s.Snapshot(name.Stream)
 				if err != nil || string(v.Snapshot) != string(want) {
 					fx.t.Errorf("%s of %s\nlive %s\nlog  %s", stream, who, v.Snapshot, want)
 				}

@@ -282,11 +282,11 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	if confirmed.Exists() {
 		snapshot++
 	}
-	if _, ok := s.replica.Position(protocol.AbsenceStream(id)); ok {
+	if _, ok := s.replica.Position(protocol.NameOf(id, meeting.AbsenceStream()).String()); ok {
 		snapshot++
 	}
 	for _, item := range confirmed.Agenda {
-		if _, ok := s.replica.Position(protocol.ScriptStream(id, string(item))); ok {
+		if _, ok := s.replica.Position(protocol.NameOf(id, meeting.ScriptStream(item)).String()); ok {
 			snapshot++
 		}
 	}
@@ -296,18 +296,7 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	for _, v := range views {
 		name, _ := protocol.ParseStream(v.Stream)
 		for _, state := range []meeting.State{confirmed, predicted} {
-			data, err := state.Snapshot()
-			if name.Person != "" {
-				data, err = state.InboxSnapshot(meeting.PersonID(name.Person))
-			} else if name.Script {
-				data, err = state.ScriptSnapshot(meeting.ItemID(name.Item))
-			} else if name.Absence {
-				data, err = state.AbsenceSnapshot()
-			} else if name.Secretariat {
-				data, err = state.SecretariatSnapshot(meeting.ItemID(name.Item))
-			} else if name.Item != "" {
-				data, err = state.ItemSnapshot(meeting.ItemID(name.Item))
-			}
+			data, err := state.Snapshot(name.Stream)
 			if err != nil || string(data) != string(v.Snapshot) {
 				s.fixture.t.Errorf("%s: %s\nheld %s\nroom %s", s.personID, v.Stream, data, v.Snapshot)
 			}

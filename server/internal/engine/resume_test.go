@@ -31,7 +31,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 		if m.Epoch != fx.firstEpoch || m.Seq == 0 || len(m.Events) != 0 {
 			t.Fatalf("%+v", m)
 		}
-		s, err := meeting.State{}.RestoreItem("i1", m.Snapshot)
+		s, err := meeting.State{}.Restore(meeting.ItemStream("i1"), m.Snapshot)
 		must(t, err)
 		for page := 2; page < 6; page++ {
 			fx.mustSubmit("head", "m1", showPageCommand(page))
@@ -42,7 +42,7 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 			}
 			s = meeting.Apply(s, decodeEvent(t, e))
 		}
-		snapshot, err := s.ItemSnapshot("i1")
+		snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 		must(t, err)
 		if now := fx.view("member", "m1")["item/m1/i1"].Snapshot; string(snapshot) != string(now) {
 			t.Errorf("folded %s\nserver %s", snapshot, now)
@@ -55,7 +55,7 @@ func decodeEvent(t testingT, m protocol.Message) meeting.Event {
 	name, _ := protocol.ParseStream(m.Stream)
 	body, err := meeting.DecodeBody(m.Body)
 	must(t, err)
-	return meeting.Event{Item: meeting.ItemID(name.Item), Secretariat: name.Secretariat, Absence: name.Absence, Script: name.Script, To: meeting.PersonID(name.Person), By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
+	return meeting.Event{Stream: name.Stream, By: meeting.PersonID(m.By), For: meeting.PersonID(m.For), At: m.At, Body: body}
 }
 
 func TestResume(t *testing.T) { // [R2]

@@ -124,47 +124,8 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 // goroutine, because the state that it reads is immutable.
 func (a *MeetingActor) snapshotEncoder(stream string) func() ([]byte, error) {
 	s := a.state
-	return func() ([]byte, error) { return snapshotOf(s, stream) }
-}
-
-func snapshotOf(s meeting.State, stream string) ([]byte, error) {
-	name, sealed, _ := parseLogStream(stream)
-	switch {
-	case sealed:
-		return s.SealedStreamSnapshot(meeting.ItemID(name.Item))
-	case name.Person != "":
-		return s.InboxSnapshot(meeting.PersonID(name.Person))
-	case name.Script:
-		return s.ScriptSnapshot(meeting.ItemID(name.Item))
-	case name.Absence:
-		return s.AbsenceSnapshot()
-	case name.Secretariat:
-		return s.SecretariatSnapshot(meeting.ItemID(name.Item))
-	case name.Document != "":
-		return s.LayerSnapshot(layerIDOf(name))
-	case name.Item == "":
-		return s.Snapshot()
+	return func() ([]byte, error) {
+		name, _ := protocol.ParseStoredStream(stream)
+		return s.Snapshot(name.Stream)
 	}
-	return s.ItemSnapshot(meeting.ItemID(name.Item))
-}
-
-// restoreSnapshot returns s with the snapshot of one stream applied.
-func restoreSnapshot(s meeting.State, name protocol.StreamName, sealed bool, snapshot []byte) (meeting.State, error) {
-	switch {
-	case name.Person != "":
-		return s.RestoreInbox(meeting.PersonID(name.Person), snapshot)
-	case name.Script:
-		return s.RestoreScript(meeting.ItemID(name.Item), snapshot)
-	case name.Absence:
-		return s.RestoreAbsences(snapshot)
-	case name.Secretariat:
-		return s.RestoreSecretariatStream(meeting.ItemID(name.Item), snapshot)
-	case sealed:
-		return s.RestoreSealedStream(meeting.ItemID(name.Item), snapshot)
-	case name.Document != "":
-		return s.RestoreLayer(layerIDOf(name), snapshot)
-	case name.Item == "":
-		return s.RestoreMeeting(snapshot)
-	}
-	return s.RestoreItem(meeting.ItemID(name.Item), snapshot)
 }

@@ -42,7 +42,7 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 			return out
 		}
 		assertEqual(t, "readers", readers(), []string{"desk", "member"})
-		assertEqual(t, "its stream", fx.allowedReaders("desk/m1/i2"), []string{"desk"})
+		assertEqual(t, "its stream", fx.allowedReaders("secretariat/m1/i2"), []string{"desk"})
 		fx.reopen()
 		row := fx.registry.SubmissionRequests("member")[0]
 		if row.Awaited || len(row.Submissions) != 1 || row.Submissions[0].Pages != 3 || row.Submissions[0].State != "" {

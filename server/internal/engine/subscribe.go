@@ -21,10 +21,10 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 	who := meeting.PersonID(s.subscriber.Person())
 	// Do not commit the pending batch for each subscription: the subscriber gets those changes later as events. Commit
 	// only if the subscriber has no access yet, because a pending command may grant access.
-	if !mayRead(actor.state, who, s.name) {
+	if !actor.state.MayRead(who, s.name.Stream) {
 		actor.commit()
 	}
-	if !mayRead(actor.state, who, s.name) {
+	if !actor.state.MayRead(who, s.name.Stream) {
 		s.reply(subscriptionRefusedMessage(stream, protocol.CodeNotFound))
 		return
 	}
@@ -40,7 +40,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.position, actor.encoder, actor.snapshotEncoder(stream)))
 	}
 	f.subscribers.add(s.subscriber)
-	if isItemStream(s.name) {
+	if s.name.Kind == meeting.StreamItem {
 		actor.sendInitialPresence(s.subscriber, s.name)
 	}
 }
@@ -55,43 +55,23 @@ func (s *subscribeRequest) reply(msg protocol.Message) {
 	s.subscriber.Deliver(frame)
 }
 
-// isItemStream reports whether name is the main event stream of an agenda item. The server counts the subscribers of
-// such streams.
-func isItemStream(name protocol.StreamName) bool {
-	return name.Item != "" && name.Document == "" && !name.Secretariat && !name.Script
-}
-
-func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName) bool {
-	switch {
-	case name.Private:
-		return false // private notes are not part of the meeting
-	case name.Person != "":
-		return s.MaySeeInbox(person, meeting.PersonID(name.Person))
-	case name.Script:
-		return s.MaySeeScript(person, meeting.ItemID(name.Item))
-	case name.Absence:
-		return s.MaySeeAbsences(person)
-	case name.Secretariat:
-		return s.MaySeeSecretariatStream(person, meeting.ItemID(name.Item))
-	case name.Item == "":
-		return s.MaySeeMeeting(person)
-	case name.Document != "" && !s.HasLayerDocument(layerIDOf(name)):
-		return false
-	}
-	return s.MaySeeItem(person, meeting.ItemID(name.Item))
-}
-
 // readableStreams lists the streams of a meeting that person may read, except annotation layers.
 func readableStreams(s meeting.State, id string, person meeting.PersonID) []protocol.StreamName {
-	names := []protocol.StreamName{{Meeting: id}}
+	streams := []meeting.Stream{meeting.MeetingStream()}
 	for _, item := range s.Agenda {
-		names = append(names, protocol.StreamName{Meeting: id, Item: string(item)})
+		streams = append(streams, meeting.ItemStream(item))
 	}
-	names = append(names, protocol.StreamName{Meeting: id, Person: string(person)}, protocol.StreamName{Meeting: id, Secretariat: true}, protocol.StreamName{Meeting: id, Absence: true})
+	streams = append(streams, meeting.InboxStream(person), meeting.SecretariatStream(""), meeting.AbsenceStream())
 	for _, item := range s.Agenda {
-		names = append(names, protocol.StreamName{Meeting: id, Item: string(item), Secretariat: true}, protocol.StreamName{Meeting: id, Item: string(item), Script: true})
+		streams = append(streams, meeting.SecretariatStream(item), meeting.ScriptStream(item))
 	}
-	return slices.DeleteFunc(names, func(n protocol.StreamName) bool { return !mayRead(s, person, n) })
+	var names []protocol.StreamName
+	for _, stream := range streams {
+		if s.MayRead(person, stream) {
+			names = append(names, protocol.NameOf(id, stream))
+		}
+	}
+	return names
 }
 
 // unsubscribeRequest removes a subscriber from one stream or from all.
@@ -104,7 +84,7 @@ func (u *unsubscribeRequest) handle(actor *MeetingActor) {
 	for name, f := range actor.feedByStream {
 		if u.stream == "" || u.stream == name {
 			f.subscribers.remove(u.subscriber)
-			if n, ok := protocol.ParseStream(name); ok && isItemStream(n) {
+			if n, ok := protocol.ParseStream(name); ok && n.Kind == meeting.StreamItem {
 				actor.presence.removeSubscriber(n.Item, u.subscriber)
 			}
 		}
@@ -120,7 +100,7 @@ func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
 		name, _ := protocol.ParseStream(stream)
 		var frame *Frame
 		for _, sub := range slices.Collect(f.subscribers.all()) {
-			if mayRead(a.state, meeting.PersonID(sub.Person()), name) {
+			if a.state.MayRead(meeting.PersonID(sub.Person()), name.Stream) {
 				continue
 			}
 			if frame == nil {
@@ -132,7 +112,7 @@ func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
 				}
 			}
 			f.subscribers.remove(sub)
-			if isItemStream(name) {
+			if name.Kind == meeting.StreamItem {
 				a.presence.removeSubscriber(name.Item, sub)
 			}
 			sub.Deliver(frame)

@@ -92,7 +92,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 // frequent events of a running meeting. Rebuilding the entry for those events would be slow, because the cost grows
 // with the number of participants.
 func affectsSummary(e meeting.Event) bool {
-	if e.Document != "" || e.Sealed || e.Script {
+	if kind := e.Stream.Kind; kind == meeting.StreamInk || kind == meeting.StreamSealed || kind == meeting.StreamScript {
 		return false
 	}
 	switch e.Body.(type) {

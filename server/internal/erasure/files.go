@@ -34,7 +34,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 		if use.IsTask {
 			places[[2]string{}] = true
 		} else {
-			places[[2]string{use.Stream.Meeting, use.Stream.Item}] = true
+			places[[2]string{use.Stream.Meeting, string(use.Stream.Item)}] = true
 		}
 		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
 		if err != nil {

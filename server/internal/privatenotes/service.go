@@ -216,7 +216,7 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 	refuse := func(code string) {
 		sub.Send(protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Code: code})
 	}
-	if !ok || !name.Private {
+	if !ok || name.Kind != protocol.StreamPrivateNotes {
 		refuse(protocol.CodeNotFound)
 		return nil
 	}

@@ -71,7 +71,7 @@ func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
 
 func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, position protocol.Position) protocol.Message {
 	t.Helper()
-	position.Stream = "person/m1"
+	position.Stream = "private_notes/m1"
 	if err := s.Subscribe(t.Context(), r, position); err != nil {
 		t.Fatal(err)
 	}
@@ -180,7 +180,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 		t.Fatal(err)
 	}
 	first, err := s.Submit(t.Context(), erase)
-	if err != nil || len(first) != 1 || first[0] != (protocol.Position{Stream: "person/m1", Epoch: "e1", Seq: 2}) {
+	if err != nil || len(first) != 1 || first[0] != (protocol.Position{Stream: "private_notes/m1", Epoch: "e1", Seq: 2}) {
 		t.Fatalf("%+v, %v", first, err)
 	}
 	for name, s := range map[string]*privatenotes.Service{"live": s, "started again": newService(store)} {
@@ -211,7 +211,7 @@ func TestUnsubscribe(t *testing.T) {
 	if len(disconnected.takeMessages())+len(unsubscribed.takeMessages()) != 0 || len(stays.takeMessages()) != 1 {
 		t.Error("event went to the wrong subscribers")
 	}
-	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
+	for _, stream := range []string{"private_notes/none", "meeting/m1", "nonsense"} {
 		r := &fakeSubscriber{person: "an"}
 		if err := s.Subscribe(t.Context(), r, protocol.Position{Stream: stream}); err != nil {
 			t.Fatal(err)

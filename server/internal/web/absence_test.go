@@ -19,7 +19,7 @@ const privateAbsenceReason = "nằm viện"
 func allStreamPositions(person string, meetingAt protocol.Position) []protocol.Position {
 	meetingAt.Stream = "meeting/m1"
 	out := []protocol.Position{meetingAt}
-	for _, name := range slices.Compact([]string{"room", "absence/m1", "desk/m1", "item/m1/open", "box/m1/" + person, "box/m1/" + servertest.Delegate}) {
+	for _, name := range slices.Compact([]string{"room", "absence/m1", "secretariat/m1", "item/m1/open", "inbox/m1/" + person, "inbox/m1/" + servertest.Delegate}) {
 		out = append(out, protocol.Position{Stream: name})
 	}
 	return out

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const notesStream = "person/" + testMeetingID
+const notesStream = "private_notes/" + testMeetingID
 
 func privateStrokeCommand(t testing.TB, item, document, id string, page int) meeting.AddStroke {
 	t.Helper()
@@ -99,7 +99,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			d.callJSON("GET", path, nil, &body)
 			seen.Write(body)
 		}
-		streams := []string{notesStream, "person/" + servertest.Delegate, "person/" + testMeetingID + "/" + servertest.Delegate, "person",
+		streams := []string{notesStream, "private_notes/" + servertest.Delegate, "private_notes/" + testMeetingID + "/" + servertest.Delegate, "person",
 			"room", "meeting/" + testMeetingID, "item/" + testMeetingID + "/open", "ink/" + testMeetingID + "/open/d1"}
 		var all []protocol.Position
 		for _, s := range streams {
@@ -139,7 +139,7 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 	}{
 		"no such page":      {notesStream, privateStrokeCommand(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
 		"another command":   {notesStream, meeting.Publish{}, string(meeting.UnknownKind)},
-		"no such meeting":   {"person/none", privateStrokeCommand(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
+		"no such meeting":   {"private_notes/none", privateStrokeCommand(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
 		"a restricted item": {notesStream, privateStrokeCommand(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
 		"an unknown item":   {notesStream, privateStrokeCommand(t, "none", "d2", "s2", 99), ""},
 		"the shared layer":  {"ink/" + testMeetingID + "/open/d1", privateStrokeCommand(t, "open", "d1", "s1", 1), string(meeting.BadState)},
@@ -152,7 +152,7 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 	}
 	stranger := secretary // a room administrator who is in this meeting but not in the other
 	stranger.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
-	s.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "person/m2"}}})
+	s.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "private_notes/m2"}}})
 	if m := s.readUntil(protocol.TypeStream); m.Code != protocol.CodeNotFound {
 		t.Errorf("notes in a meeting of others: %+v", m)
 	}

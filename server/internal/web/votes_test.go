@@ -84,7 +84,7 @@ func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 	for _, v := range view.Streams {
 		if v.Stream == protocol.ItemStream(testMeetingID, "open") {
 			var err error
-			if s, err = s.RestoreItem("open", v.Snapshot); err != nil {
+			if s, err = s.Restore(meeting.ItemStream("open"), v.Snapshot); err != nil {
 				h.t.Fatal(err)
 			}
 		}

@@ -2,7 +2,6 @@ package meeting
 
 import (
 	"encoding/json"
-	"maps"
 )
 
 // A reason for absence is private, so it is not stored in the meeting's event stream, which all participants read. It
@@ -18,9 +17,9 @@ type AbsenceExplained struct {
 // Kind implements Body.
 func (AbsenceExplained) Kind() string { return "absence.explained" }
 
-// MaySeeAbsences reports whether the person may read the event stream that holds the reasons for absence. Once the
+// mayReadAbsences reports whether the person may read the event stream that holds the reasons for absence. Once the
 // meeting is published, secretaries and people who may chair the meeting can read it.
-func (s State) MaySeeAbsences(who PersonID) bool {
+func (s State) mayReadAbsences(who PersonID, _ Stream) bool {
 	p := s.People[who]
 	return s.Phase != Draft && (p.HasRole(Secretary) || p.HasRole(Chair))
 }
@@ -47,35 +46,29 @@ type absenceSnapshot struct {
 	Reasons map[PersonID]string `json:"reasons,omitempty"`
 }
 
-// AbsenceSnapshot encodes the absence stream's part of the state.
-func (s State) AbsenceSnapshot() ([]byte, error) {
-	return json.Marshal(absenceSnapshot{s.AbsenceReasons})
-}
-
-// RestoreAbsences returns the state with its reasons for absence replaced by those in a snapshot from AbsenceSnapshot.
-func (s State) RestoreAbsences(snapshot []byte) (State, error) {
-	var in absenceSnapshot
-	if err := json.Unmarshal(snapshot, &in); err != nil {
+var absencePart = statePart{
+	snapshot: func(s State, _ Stream) any { return absenceSnapshot{s.AbsenceReasons} },
+	restore: func(s State, _ Stream, snapshot []byte) (State, error) {
+		var in absenceSnapshot
+		err := json.Unmarshal(snapshot, &in)
+		s.AbsenceReasons = in.Reasons
 		return s, err
-	}
-	s.AbsenceReasons = in.Reasons
-	return s, nil
+	},
+	drop: func(s State, _ Stream) State {
+		s.AbsenceReasons = nil
+		return s
+	},
 }
 
 func (s State) applyAbsence(e Event) State {
 	if b, ok := e.Body.(AbsenceExplained); ok {
-		all := make(map[PersonID]string, len(s.AbsenceReasons)+1)
-		maps.Copy(all, s.AbsenceReasons)
-		all[b.Person] = b.Reason
-		s.AbsenceReasons = all
+		s.AbsenceReasons = withEntry(s.AbsenceReasons, b.Person, b.Reason)
 	}
 	return s
 }
 
 // explainAbsence emits a reason for absence to the absence stream and to the absent person's inbox stream.
 func (d *decision) explainAbsence(who PersonID, reason string) {
-	d.emit("", AbsenceExplained{who, reason})
-	d.events[len(d.events)-1].Absence = true
-	d.emit("", AbsenceExplained{who, reason})
-	d.events[len(d.events)-1].To = who
+	d.emitTo(AbsenceStream(), AbsenceExplained{who, reason})
+	d.emitTo(InboxStream(who), AbsenceExplained{who, reason})
 }

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"maps"
 	"slices"
 	"time"
 
@@ -402,10 +401,6 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 }
 
 func (s State) withItem(i AgendaItem) State {
-	s.Items = maps.Clone(s.Items)
-	if s.Items == nil {
-		s.Items = map[ItemID]AgendaItem{}
-	}
-	s.Items[i.ID] = i
+	s.Items = withEntry(s.Items, i.ID, i)
 	return s
 }

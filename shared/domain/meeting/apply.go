@@ -9,23 +9,19 @@ import (
 // Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one
 // that refers to something missing, changes nothing.
 //
-// An event changes only its own stream's part of the state (the meeting, an item's Content or Sealed data, a
-// secretariat stream or an inbox), so each stream can be resumed independently.
+// An event changes only its own stream's part of the state, so each stream can be resumed independently.
 func Apply(s State, e Event) State {
-	if next, handled := s.applyPrivateStreamEvent(e); handled {
-		return next
+	if r, ok := e.rules(); ok {
+		return r.apply(s, e)
 	}
-	if e.Document != "" {
-		return s.applyInkLayerEvent(e)
+	return s
+}
+
+func (s State) applyItemStreamEvent(e Event) State {
+	if next, changed := s.Contents[e.Item].apply(e); changed {
+		s.Contents = withEntry(s.Contents, e.Item, next)
 	}
-	if e.Item != "" {
-		c := s.Contents[e.Item]
-		if next, changed := c.apply(e); changed {
-			return s.withContent(e.Item, next)
-		}
-		return s
-	}
-	return s.applyMeetingStreamEvent(e)
+	return s
 }
 
 func (s State) applyMeetingStreamEvent(e Event) State {
@@ -71,24 +67,6 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 		return s.applyAgenda(e)
 	}
 	return s
-}
-
-// applyPrivateStreamEvent applies an event of a stream with limited readers: the server's stream of hidden ballots, a
-// stream for secretaries, or a person's inbox. For any other event, handled is false.
-func (s State) applyPrivateStreamEvent(e Event) (next State, handled bool) {
-	switch {
-	case e.Sealed:
-		return s.applySealedStreamEvent(e), true
-	case e.Secretariat:
-		return s.applySecretariatEvent(e), true
-	case e.Script:
-		return s.applyScript(e), true
-	case e.Absence:
-		return s.applyAbsence(e), true
-	case e.To != "":
-		return s.applyInboxEvent(e), true
-	}
-	return s, false
 }
 
 // apply applies an event of the item's stream.

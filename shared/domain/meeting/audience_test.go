@@ -50,48 +50,46 @@ var (
 	absenceEventKind      = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
 )
 
+// belongsTo reports whether events of a kind may be in the stream.
+func belongsTo(kind string, stream meeting.Stream) bool {
+	in := func(kinds ...meeting.StreamKind) bool { return slices.Contains(kinds, stream.Kind) }
+	switch {
+	case kind == meeting.AnswerRecorded{}.Kind():
+		return in(meeting.StreamSecretariat, meeting.StreamInbox)
+	case kind == scriptEventKind:
+		return in(meeting.StreamScript) && stream.Item != ""
+	case kind == absenceEventKind:
+		return in(meeting.StreamAbsence, meeting.StreamInbox)
+	case kind == announcementEventKind:
+		return in(meeting.StreamMeeting, meeting.StreamItem, meeting.StreamInbox)
+	case slices.Contains(serviceEventKinds, kind):
+		return in(meeting.StreamInbox) || stream == meeting.SecretariatStream("")
+	case slices.Contains(secretariatEventKinds, kind):
+		return in(meeting.StreamSecretariat)
+	case slices.Contains(sealedEventKinds, kind):
+		return in(meeting.StreamSealed) && stream.Item != ""
+	case slices.Contains(layerEventKinds, kind):
+		return in(meeting.StreamInk)
+	case strings.HasPrefix(kind, "official."):
+		return in(meeting.StreamMeeting, meeting.StreamItem)
+	case slices.Contains(itemEventKinds, kind):
+		return in(meeting.StreamItem)
+	}
+	return in(meeting.StreamMeeting)
+}
+
 // An event in the wrong stream must change nothing, so that it cannot leak data.
 func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 	s := newOpenMeeting(t).state
+	streams := []meeting.Stream{{}, meeting.AbsenceStream(), meeting.InboxStream(member)}
+	for _, item := range []meeting.ItemID{"", "alpha"} {
+		streams = append(streams, generalStream(item), meeting.SealedStream(item), meeting.SecretariatStream(item), meeting.ScriptStream(item))
+	}
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := genEventOfKind(rt, kind)
-			for _, item := range []meeting.ItemID{"", "alpha"} {
-				for _, rides := range []string{"", "sealed", "desk", "box", "absence", "script"} {
-					sealed := rides == "sealed"
-					e.Item, e.Sealed, e.Secretariat, e.To = item, sealed, rides == "desk", ""
-					e.Absence, e.Script = rides == "absence", rides == "script"
-					if rides == "box" {
-						e.Item, e.To = "", member
-					}
-					called := slices.Contains(serviceEventKinds, kind)
-					switch {
-					case kind == meeting.AnswerRecorded{}.Kind():
-						if e.Secretariat || e.To != "" {
-							continue
-						}
-					case kind == scriptEventKind && e.Script && item != "":
-						continue
-					case kind == scriptEventKind || e.Script:
-					case kind == absenceEventKind && (e.Absence || e.To != ""):
-						continue
-					case kind == absenceEventKind || e.Absence:
-					case kind == announcementEventKind && !e.Secretariat && !sealed, called && (e.To != "" || e.Secretariat && item == ""):
-						continue
-					case e.To != "" || called || kind == announcementEventKind:
-					case slices.Contains(secretariatEventKinds, kind) || e.Secretariat:
-						if slices.Contains(secretariatEventKinds, kind) && e.Secretariat {
-							continue
-						}
-					case slices.Contains(sealedEventKinds, kind):
-						if sealed {
-							continue
-						}
-					case strings.HasPrefix(kind, "official.") && !sealed: // of the meeting or of an item
-						continue
-					case slices.Contains(itemEventKinds, kind) == (item != "") && !sealed:
-						continue
-					}
+			for _, e.Stream = range streams {
+				if !belongsTo(kind, e.Stream) {
 					wantEqualStates(rt, s, meeting.Apply(s, e))
 				}
 			}
@@ -188,13 +186,15 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 			if err != nil {
 				continue
 			}
-			public, err := w.state.Snapshot()
+			public, err := w.state.Snapshot(meeting.MeetingStream())
 			if err != nil {
 				rt.Fatal(err)
 			}
 			for _, e := range events {
-				checkEventStream(rt, e)
-				if e.Item == "" && !e.Secretariat && !e.Absence && e.To == "" {
+				if !belongsTo(e.Body.Kind(), e.Stream) {
+					rt.Fatalf("%s is in the stream %v", e.Body.Kind(), e.Stream)
+				}
+				if e.Stream == meeting.MeetingStream() {
 					data, err := meeting.EncodeBody(e.Body)
 					if err != nil {
 						rt.Fatal(err)
@@ -205,35 +205,6 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 			checkNoPrivateTextLeaks(rt, w.state, string(public), marks)
 		}
 	})
-}
-
-func checkEventStream(t rapid.TB, e meeting.Event) {
-	if kind := e.Body.Kind(); slices.Contains(serviceEventKinds, kind) {
-		if e.Item != "" || e.Secretariat == (e.To != "") {
-			t.Fatalf("%s in the stream of %q, to %q", kind, e.Item, e.To)
-		}
-		return
-	} else if kind == absenceEventKind && e.Absence == (e.To != "") {
-		t.Fatalf("%s is not in exactly one private stream", kind)
-	} else if (kind == scriptEventKind) != e.Script {
-		t.Fatalf("%s in the script stream: %v", kind, e.Script)
-	} else if kind == announcementEventKind || e.Script {
-		return
-	}
-	if ofLayer := slices.Contains(layerEventKinds, e.Body.Kind()); ofLayer != (e.Document != "") {
-		t.Fatalf("%s in the stream of %q, %q", e.Body.Kind(), e.Item, e.Document)
-	} else if ofLayer {
-		return
-	}
-	if ofDesk := slices.Contains(secretariatEventKinds, e.Body.Kind()); ofDesk != e.Secretariat {
-		t.Fatalf("%s at the desk: %v", e.Body.Kind(), e.Secretariat)
-	} else if ofDesk {
-		return
-	}
-	ofItem := slices.Contains(itemEventKinds, e.Body.Kind()) || slices.Contains(sealedEventKinds, e.Body.Kind())
-	if ofItem != (e.Item != "") || slices.Contains(sealedEventKinds, e.Body.Kind()) != e.Sealed {
-		t.Fatalf("%s in the stream of %q", e.Body.Kind(), e.Item)
-	}
 }
 
 func checkNoPrivateTextLeaks(t rapid.TB, s meeting.State, public string, markers map[meeting.ItemID][]string) {
@@ -285,7 +256,7 @@ func TestItemVisibility(t *testing.T) {
 	})
 	for _, id := range []meeting.ItemID{"", "alpha", "beta"} {
 		writeTable(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
-			if states[phase].MaySeeSecretariatStream(who, id) {
+			if states[phase].MayRead(who, meeting.SecretariatStream(id)) {
 				return "sees"
 			}
 			return "-"

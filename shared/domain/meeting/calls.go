@@ -1,8 +1,6 @@
 package meeting
 
 import (
-	"encoding/json"
-	"maps"
 	"slices"
 
 	"phonghop/shared/domain/secretariat"
@@ -66,63 +64,14 @@ func (ServiceRequested) Kind() string { return "call.made" }
 func (ServiceStateSet) Kind() string  { return "call.marked" }
 func (AnnouncementMade) Kind() string { return "notice.given" }
 
-// MaySeeInbox reports whether a person may read the inbox of owner. An inbox is the stream of events addressed to one
-// person, and only that person may read it.
-func (s State) MaySeeInbox(who, owner PersonID) bool {
-	return who == owner && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
-}
-
-// MayReceive reports whether the person may receive the event. It checks only events of streams with limited readers:
-// hidden ballots, streams for secretaries, and inboxes. It returns true for all other events.
-func (s State) MayReceive(who PersonID, e Event) bool {
-	switch {
-	case e.Sealed:
-		return false
-	case e.Secretariat:
-		return s.MaySeeSecretariatStream(who, e.Item)
-	case e.Script:
-		return s.MaySeeScript(who, e.Item)
-	case e.Absence:
-		return s.MaySeeAbsences(who)
-	case e.To != "":
-		return s.MaySeeInbox(who, e.To)
-	}
-	return true
-}
-
-// InboxSnapshot encodes the state of a person's inbox stream.
-func (s State) InboxSnapshot(owner PersonID) ([]byte, error) { return json.Marshal(s.Inboxes[owner]) }
-
-// RestoreInbox replaces a person's inbox with a snapshot.
-func (s State) RestoreInbox(owner PersonID, snapshot []byte) (State, error) {
-	var b secretariat.Inbox
-	if err := json.Unmarshal(snapshot, &b); err != nil {
-		return s, err
-	}
-	return s.withInbox(owner, b), nil
-}
-
-// WithoutInbox removes a person's inbox from the state.
-func (s State) WithoutInbox(owner PersonID) State {
-	if _, ok := s.Inboxes[owner]; ok {
-		s.Inboxes = maps.Clone(s.Inboxes)
-		delete(s.Inboxes, owner)
-	}
-	return s
-}
-
-func (s State) withInbox(owner PersonID, b secretariat.Inbox) State {
-	s.Inboxes = maps.Clone(s.Inboxes)
-	if s.Inboxes == nil {
-		s.Inboxes = map[PersonID]secretariat.Inbox{}
-	}
-	s.Inboxes[owner] = b
-	return s
+// mayReadInbox reports whether a person may read an inbox. Only its owner may.
+func (s State) mayReadInbox(who PersonID, st Stream) bool {
+	return who == st.Person && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
 
 // applyInboxEvent applies an event of an inbox stream.
 func (s State) applyInboxEvent(e Event) State {
-	box := s.Inboxes[e.To]
+	box := s.Inboxes[e.Person]
 	switch b := e.Body.(type) {
 	case AnnouncementMade:
 		box.Announcements = box.Announcements.Add(e.toAnnouncement(b))
@@ -135,7 +84,8 @@ func (s State) applyInboxEvent(e Event) State {
 	default:
 		return s
 	}
-	return s.withInbox(e.To, box)
+	s.Inboxes = withEntry(s.Inboxes, e.Person, box)
+	return s
 }
 
 func (e Event) toAnnouncement(b AnnouncementMade) secretariat.Announcement {
@@ -169,9 +119,8 @@ func (d *decision) decideServiceCommand(c Command) error {
 // emitServiceEvent emits an event about a service request to two streams: the stream for the secretaries and the inbox
 // of the requester (owner).
 func (d *decision) emitServiceEvent(owner PersonID, b Body) {
-	d.emitToSecretariatStream("", b)
-	d.emit("", b)
-	d.events[len(d.events)-1].To = owner
+	d.emitTo(SecretariatStream(""), b)
+	d.emitTo(InboxStream(owner), b)
 }
 
 func (d *decision) requestService(c RequestService) error {
@@ -182,7 +131,7 @@ func (d *decision) requestService(c RequestService) error {
 		minLen, maxLen = 1, secretariat.MaxServiceTextLen
 	}
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
-	if !d.state.MaySeeInbox(who, who) {
+	if !d.state.MayRead(who, InboxStream(who)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	if err := d.state.checkPresenceMayBeRecorded(d.now); err != nil {
@@ -212,7 +161,7 @@ func (d *decision) requestService(c RequestService) error {
 
 func (d *decision) setServiceState(c SetServiceState) error {
 	call, there := d.state.Inboxes[d.actor.Person].ServiceRequests.Find(c.Call)
-	serves := d.state.MaySeeSecretariatStream(d.actor.Person, "")
+	serves := d.state.MayRead(d.actor.Person, SecretariatStream(""))
 	if !there && serves {
 		call, there = d.state.Secretariat[""].ServiceRequests.Find(c.Call)
 	}
@@ -254,11 +203,11 @@ func (d *decision) announce(c Announce) error {
 	case c.To != "" && (d.state.People[c.To].Person == "" || d.state.IsProjector(c.To)):
 		return newRefusal(NotFound, "to")
 	}
-	all := d.state.Announcements
+	stream, all := MeetingStream(), d.state.Announcements
 	if c.Item != "" {
-		all = d.state.Contents[c.Item].Announcements
+		stream, all = ItemStream(c.Item), d.state.Contents[c.Item].Announcements
 	} else if c.To != "" {
-		all = d.state.Inboxes[c.To].Announcements
+		stream, all = InboxStream(c.To), d.state.Inboxes[c.To].Announcements
 	}
 	if old, there := all.Find(c.Notice); there {
 		if old.By == d.actor.Person && old.Text == body {
@@ -269,7 +218,6 @@ func (d *decision) announce(c Announce) error {
 	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
 		return newRefusal(TooMany, "notices")
 	}
-	d.emit(c.Item, AnnouncementMade{c.Notice, body})
-	d.events[len(d.events)-1].To = c.To
+	d.emitTo(stream, AnnouncementMade{c.Notice, body})
 	return nil
 }

@@ -39,7 +39,7 @@ func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 	}
 	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.ServiceKindQuestion, Text: "Tài liệu mục 5 ở đâu?"})
 	for _, e := range w.events {
-		if _, called := e.Body.(meeting.ServiceRequested); called && !e.Secretariat && e.To != delegate {
+		if _, called := e.Body.(meeting.ServiceRequested); called && e.Stream != meeting.SecretariatStream("") && e.Stream != meeting.InboxStream(delegate) {
 			t.Errorf("others read %+v", e)
 		}
 	}

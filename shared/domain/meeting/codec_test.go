@@ -207,9 +207,9 @@ func FuzzDecodeBody(f *testing.F) {
 			return
 		}
 		for _, item := range []meeting.ItemID{"", "alpha", "delta"} {
-			stateFingerprint(t, meeting.Apply(s, meeting.Event{Item: item, Document: "report", At: meetingStartTime, Body: body}))
+			stateFingerprint(t, meeting.Apply(s, meeting.Event{Stream: meeting.InkStream(meeting.LayerID{Item: item, Document: "report"}), At: meetingStartTime, Body: body}))
 			before := stateFingerprint(t, s)
-			next := meeting.Apply(s, meeting.Event{Item: item, At: meetingStartTime, Body: body})
+			next := meeting.Apply(s, meeting.Event{Stream: generalStream(item), At: meetingStartTime, Body: body})
 			stateFingerprint(t, next)
 			if before != stateFingerprint(t, s) {
 				t.Fatal("Apply changed what it was given")

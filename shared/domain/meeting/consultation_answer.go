@@ -48,7 +48,7 @@ func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) 
 		return "", false
 	}
 	answers := s.Inboxes[who].Answers
-	if s.MaySeeSecretariatStream(who, ConsultationItem) {
+	if s.MayRead(who, SecretariatStream(ConsultationItem)) {
 		answers = s.Secretariat[ConsultationItem].Answers
 	}
 	for _, a := range answers {
@@ -114,7 +114,7 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 		if !v.Voted.Has(who) {
 			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
 		}
-		d.emitToSealedStream(ConsultationItem, BallotSealed{v.ID, who, answer.Ballots[n]})
+		d.emitTo(SealedStream(ConsultationItem), BallotSealed{v.ID, who, answer.Ballots[n]})
 	}
 	return nil
 }
@@ -147,9 +147,8 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 }
 
 func (d *decision) recordAnswer(a secretariat.Answer) {
-	d.emitToSecretariatStream(ConsultationItem, AnswerRecorded{a})
-	d.emit("", AnswerRecorded{a})
-	d.events[len(d.events)-1].To = a.Person
+	d.emitTo(SecretariatStream(ConsultationItem), AnswerRecorded{a})
+	d.emitTo(InboxStream(a.Person), AnswerRecorded{a})
 }
 
 // findAnswerToSign returns the actor's counted answer. It can be signed only while it can be changed, because the

@@ -140,7 +140,7 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 		return err
 	}
 	d.emit("", AttendanceCorrected{c.Sitting, c.Person, stay.As, stay.Spans})
-	d.emitToSecretariatStream("", AttendanceCorrectionExplained{c.Sitting, c.Person, excuse, reason})
+	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{c.Sitting, c.Person, excuse, reason})
 	return nil
 }
 
@@ -207,7 +207,7 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 	if !d.state.Secretariat[c.Item].HasSpaceForNote(note) {
 		return newRefusal(TooMany, "notes")
 	}
-	d.emitToSecretariatStream(c.Item, SpeakerCorrected{c.Note, c.Speaker, reason})
+	d.emitTo(SecretariatStream(c.Item), SpeakerCorrected{c.Note, c.Speaker, reason})
 	return nil
 }
 

@@ -89,8 +89,8 @@ func TestOnlySecretariesCanReadReasonsForCorrections(t *testing.T) { // [C37]
 	events := w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: guest, As: attendance.Absent, Excuse: "private excuse", Reason: "private reason"})
 	events = append(events, w.mustDo(t, secretary, meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "private reason"})...)
 	for _, e := range events {
-		if data, _ := meeting.EncodeBody(e.Body); bytes.Contains(data, []byte("private")) != e.Secretariat {
-			t.Errorf("%s: in the secretaries' stream = %t", data, e.Secretariat)
+		if data, _ := meeting.EncodeBody(e.Body); bytes.Contains(data, []byte("private")) != (e.Stream.Kind == meeting.StreamSecretariat) {
+			t.Errorf("%s: in the secretaries' stream = %t", data, e.Stream.Kind == meeting.StreamSecretariat)
 		}
 	}
 }

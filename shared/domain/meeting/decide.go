@@ -51,8 +51,17 @@ type decision struct {
 	events     []Event
 }
 
+// emit adds an event to the item's stream, or to the meeting stream if item is "".
 func (d *decision) emit(item ItemID, b Body) {
-	d.events = append(d.events, Event{Item: item, By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
+	if item == "" {
+		d.emitTo(MeetingStream(), b)
+	} else {
+		d.emitTo(ItemStream(item), b)
+	}
+}
+
+func (d *decision) emitTo(stream Stream, b Body) {
+	d.events = append(d.events, Event{Stream: stream, By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
 }
 
 func (d *decision) decide(c Command) error {

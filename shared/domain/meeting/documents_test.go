@@ -59,7 +59,7 @@ func TestMoveDocumentToSamePosition(t *testing.T) {
 
 func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	w := newOpenMeeting(t)
-	s, err := w.state.RestoreItem("gamma", []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	s, err := w.state.Restore(meeting.ItemStream("gamma"), []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	for _, e := range events {
 		s = meeting.Apply(s, e)
 	}
-	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
+	s = meeting.Apply(s, meeting.Event{Stream: meeting.ItemStream("gamma"), Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
 	if d, _ := s.Contents["gamma"].Document("report"); d.LatestVersion().Number != 1 {
 		t.Errorf("the first version became %d", d.LatestVersion().Number)
 	}

@@ -162,12 +162,15 @@ func genEventOfKind(t *rapid.T, kind string) meeting.Event {
 		At: meetingStartTime.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
 	}
 	e.Body = newEventBodyOfKind(kind, func(typ reflect.Type) reflect.Value { return genValue(t, typ, "") })
+	var item meeting.ItemID
 	if rapid.Bool().Draw(t, "of an item") {
-		e.Item = rapid.SampledFrom(itemIDs).Draw(t, "item")
+		item = rapid.SampledFrom(itemIDs).Draw(t, "item")
 	}
-	e.Secretariat = slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && e.Item == ""
-	if e.Item == "" && !e.Secretariat && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
-		e.To = rapid.SampledFrom(allPeople).Draw(t, "to")
+	e.Stream = generalStream(item)
+	if slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && item == "" {
+		e.Stream = meeting.SecretariatStream(item)
+	} else if item == "" && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
+		e.Stream = meeting.InboxStream(rapid.SampledFrom(allPeople).Draw(t, "to"))
 	}
 	return e
 }

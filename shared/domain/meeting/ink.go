@@ -1,12 +1,9 @@
 package meeting
 
 import (
-	"encoding/json"
 	"errors"
-	"maps"
 
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/text"
 )
 
 // LayerID identifies the shared annotation layer of one document of an item. Each layer has its own stream, which the
@@ -243,7 +240,7 @@ func (d *decision) emitInkEvent(id LayerID, b ink.Body, err error) error {
 	case err != nil:
 		return err
 	case b != nil:
-		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
+		d.emitTo(InkStream(id), b)
 	}
 	return nil
 }
@@ -260,54 +257,14 @@ func (d *decision) disableSharedDrawingIfItemEnds() {
 	}
 }
 
-// valid reports whether the layer's item ID and document ID are both well-formed.
-func (s LayerID) valid() bool {
-	return text.ValidID(string(s.Item)) && text.ValidID(string(s.Document))
-}
-
-// HasLayerDocument reports whether the layer's document exists in this State.
-func (s State) HasLayerDocument(id LayerID) bool {
-	_, ok := s.Contents[id.Item].Document(id.Document)
-	return ok
-}
-
-// LayerSnapshot encodes the state of one layer's stream.
-func (s State) LayerSnapshot(id LayerID) ([]byte, error) { return json.Marshal(s.Layers[id]) }
-
-// RestoreLayer replaces one layer with a snapshot.
-func (s State) RestoreLayer(id LayerID, snapshot []byte) (State, error) {
-	var l ink.Layer
-	if err := json.Unmarshal(snapshot, &l); err != nil {
-		return s, err
-	}
-	return s.withLayer(id, l), nil
-}
-
-// WithoutLayer removes an annotation layer from the state. It is used when the layer's stream is no longer subscribed
-// to.
-func (s State) WithoutLayer(id LayerID) State {
-	if _, ok := s.Layers[id]; !ok {
-		return s
-	}
-	s.Layers = maps.Clone(s.Layers)
-	delete(s.Layers, id)
-	return s
-}
-
-func (s State) withLayer(id LayerID, l ink.Layer) State {
-	s.Layers = maps.Clone(s.Layers)
-	if s.Layers == nil {
-		s.Layers = map[LayerID]ink.Layer{}
-	}
-	s.Layers[id] = l
-	return s
+// mayReadLayer reports whether the person sees the layer's item, and the item has the layer's document.
+func (s State) mayReadLayer(who PersonID, st Stream) bool {
+	_, exists := s.Contents[st.Item].Document(st.Document)
+	return exists && s.MaySeeItem(who, st.Item)
 }
 
 // applyInkLayerEvent applies an event of a layer's stream.
 func (s State) applyInkLayerEvent(e Event) State {
-	id := LayerID{e.Item, e.Document}
-	if !id.valid() {
-		return s
-	}
-	return s.withLayer(id, s.Layers[id].Apply(e.Body, string(e.By), e.At))
+	s.Layers = withEntry(s.Layers, e.Layer(), s.Layers[e.Layer()].Apply(e.Body, string(e.By), e.At))
+	return s
 }

@@ -187,19 +187,20 @@ func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	}
 	note.Stroke.Tool, note.Stroke.Ink, note.Stroke.Text = ink.Note, packed, "mark-of-a-note"
 	w.mustDo(t, chair, note)
-	public, _ := w.state.Snapshot()
-	item, _ := w.state.ItemSnapshot("alpha")
-	layer, _ := w.state.LayerSnapshot(meeting.LayerID{Item: "alpha", Document: "report"})
+	public, _ := w.state.Snapshot(meeting.MeetingStream())
+	item, _ := w.state.Snapshot(meeting.ItemStream("alpha"))
+	stream := meeting.InkStream(meeting.LayerID{Item: "alpha", Document: "report"})
+	layer, _ := w.state.Snapshot(stream)
 	for name, data := range map[string][]byte{"meeting": public, "item": item} {
 		if strings.Contains(string(data), "mark-of-a-note") {
 			t.Errorf("the note is in the stream of the %s", name)
 		}
 	}
-	restored, err := w.state.WithoutLayer(meeting.LayerID{Item: "alpha", Document: "report"}).RestoreLayer(meeting.LayerID{Item: "alpha", Document: "report"}, layer)
+	restored, err := w.state.Without(stream).Restore(stream, layer)
 	if err != nil || countStrokes(restored, "alpha") != 1 {
 		t.Errorf("%d strokes restored, %v", countStrokes(restored, "alpha"), err)
 	}
-	if _, err := w.state.RestoreLayer(meeting.LayerID{}, []byte("{")); err == nil {
+	if _, err := w.state.Restore(stream, []byte("{")); err == nil {
 		t.Error("a damaged snapshot was taken")
 	}
 }
@@ -209,24 +210,22 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "s"))
 	for _, kind := range meeting.EventKinds() {
-		e := meeting.Event{Item: "alpha", By: chair, At: meetingStartTime, Body: newEventBodyOfKind(kind, sampleValue)}
+		e := meeting.Event{Stream: meeting.ItemStream("alpha"), By: chair, At: meetingStartTime, Body: newEventBodyOfKind(kind, sampleValue)}
 		if slices.Contains(layerEventKinds, kind) {
 			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
-			e.Item = ""
+			e.Stream = meeting.MeetingStream()
 			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			continue
 		}
-		e.Document = "report"
+		e.Stream = meeting.InkStream(meeting.LayerID{Item: "alpha", Document: "report"})
 		got := meeting.Apply(w.state, e)
 		wantEqualStates(t, w.state, got)
 		if countStrokes(got, "alpha") != 1 {
 			t.Errorf("%s changed a layer", kind)
 		}
 	}
-	for _, e := range []meeting.Event{
-		{Document: "report", Body: ink.LayerLocked{On: true}}, {Item: "a/b", Document: "report", Body: ink.LayerLocked{On: true}},
-		{Item: "alpha", Document: "..", Body: ink.LayerLocked{On: true}},
-	} {
+	for _, id := range []meeting.LayerID{{Document: "report"}, {Item: "a/b", Document: "report"}, {Item: "alpha", Document: ".."}} {
+		e := meeting.Event{Stream: meeting.InkStream(id), Body: ink.LayerLocked{On: true}}
 		if got := meeting.Apply(w.state, e); len(got.Layers) != len(w.state.Layers) {
 			t.Errorf("%+v made a layer", e)
 		}

@@ -1,8 +1,6 @@
 package meeting
 
 import (
-	"encoding/json"
-	"maps"
 	"slices"
 	"time"
 
@@ -79,43 +77,10 @@ func secretariatCommands() []Command {
 		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 
-// MaySeeSecretariatStream reports whether the person may read a secretaries-only event stream. Each agenda item has
-// one; id "" selects the stream for the whole meeting. A secretary may read an item's stream if they can see the item,
-// and the meeting's stream once the meeting is published.
-func (s State) MaySeeSecretariatStream(who PersonID, id ItemID) bool {
-	return s.People[who].HasRole(Secretary) && (id == "" && s.Phase != Draft || id != "" && s.MaySeeItem(who, id))
-}
-
-// SecretariatSnapshot encodes the secretaries-only data of an agenda item, or of the whole meeting if id is "".
-func (s State) SecretariatSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Secretariat[id]) }
-
-// RestoreSecretariatStream replaces the secretaries-only data of an agenda item with a snapshot. If id is "", it
-// replaces the data for the whole meeting.
-func (s State) RestoreSecretariatStream(id ItemID, snapshot []byte) (State, error) {
-	var d secretariat.State
-	if err := json.Unmarshal(snapshot, &d); err != nil {
-		return s, err
-	}
-	return s.withSecretariatState(id, d), nil
-}
-
-// WithoutSecretariatStream removes the secretaries-only data of an agenda item from the state. If id is "", it removes
-// the data for the whole meeting.
-func (s State) WithoutSecretariatStream(id ItemID) State {
-	if _, ok := s.Secretariat[id]; ok {
-		s.Secretariat = maps.Clone(s.Secretariat)
-		delete(s.Secretariat, id)
-	}
-	return s
-}
-
-func (s State) withSecretariatState(id ItemID, d secretariat.State) State {
-	s.Secretariat = maps.Clone(s.Secretariat)
-	if s.Secretariat == nil {
-		s.Secretariat = map[ItemID]secretariat.State{}
-	}
-	s.Secretariat[id] = d
-	return s
+// mayReadSecretariat reports whether the person may read a secretariat stream. A secretary may read that of an item that
+// they can see, and that of the meeting once it is published.
+func (s State) mayReadSecretariat(who PersonID, st Stream) bool {
+	return s.People[who].HasRole(Secretary) && (st.Item == "" && s.Phase != Draft || st.Item != "" && s.MaySeeItem(who, st.Item))
 }
 
 // applySecretariatEvent applies an event from a stream that only secretaries can read.
@@ -146,7 +111,8 @@ func (s State) applySecretariatEvent(e Event) State {
 	default:
 		return s
 	}
-	return s.withSecretariatState(e.Item, d)
+	s.Secretariat = withEntry(s.Secretariat, e.Item, d)
+	return s
 }
 
 func (d *decision) decideNoteCommand(c Command) error {
@@ -160,16 +126,11 @@ func (d *decision) decideNoteCommand(c Command) error {
 			return err
 		}
 		if _, there := d.state.Secretariat[c.Item].Note(c.Note); there {
-			d.emitToSecretariatStream(c.Item, NoteRemoved{c.Note})
+			d.emitTo(SecretariatStream(c.Item), NoteRemoved{c.Note})
 		}
 		return nil
 	}
 	return newRefusal(UnknownKind, c.Kind())
-}
-
-func (d *decision) emitToSecretariatStream(item ItemID, b Body) {
-	d.emit(item, b)
-	d.events[len(d.events)-1].Secretariat = true
 }
 
 // requireMayTakeNotes checks that the meeting is published and that the actor is a secretary who may see the item.
@@ -182,7 +143,7 @@ func (d *decision) requireMayTakeNotes(c Command, item ItemID) error {
 		return newRefusal(NotAllowed, c.Kind())
 	case d.state.Phase == Draft:
 		return newRefusal(BadState, string(Draft))
-	case !d.state.MaySeeSecretariatStream(d.actor.Person, item):
+	case !d.state.MayRead(d.actor.Person, SecretariatStream(item)):
 		return newRefusal(NotFound, "item")
 	}
 	return nil
@@ -215,7 +176,7 @@ func (d *decision) takeNote(c TakeNote) error {
 	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
 		return newRefusal(TooMany, "notes")
 	}
-	d.emitToSecretariatStream(c.Item, taken)
+	d.emitTo(SecretariatStream(c.Item), taken)
 	return nil
 }
 
@@ -245,6 +206,6 @@ func (d *decision) editNote(c EditNote) error {
 	if !d.state.Secretariat[c.Item].HasSpaceForNote(old) {
 		return newRefusal(TooMany, "notes")
 	}
-	d.emitToSecretariatStream(c.Item, NoteEdited{c.Note, body})
+	d.emitTo(SecretariatStream(c.Item), NoteEdited{c.Note, body})
 	return nil
 }

@@ -177,7 +177,7 @@ func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
 	if encoded, err := json.Marshal(all); err != nil || len(encoded) > maxSize {
 		return newRefusal(TooMany, "remarks")
 	}
-	o.emitToSecretariatStream(o.ref.Item, r)
+	o.emitTo(SecretariatStream(o.ref.Item), r)
 	return nil
 }
 

@@ -163,7 +163,7 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 				rt.Fatalf("%s, repeated: %v, %v", c.Kind(), again, errAgain)
 			}
 			for _, e := range events {
-				if _, isRemark := e.Body.(official.RemarkAdded); e.Item != ref.Item || e.Secretariat != isRemark || !w.state.OfficialViewer(who, ref).IsMember {
+				if _, isRemark := e.Body.(official.RemarkAdded); e.Item != ref.Item || (e.Stream.Kind == meeting.StreamSecretariat) != isRemark || !w.state.OfficialViewer(who, ref).IsMember {
 					rt.Fatalf("%s by %s: wrong stream or actor: %+v", c.Kind(), who, e)
 				}
 			}

@@ -227,11 +227,7 @@ func sortedPeople(who []PersonID) []PersonID {
 
 // withParticipant adds or replaces a participant.
 func (s State) withParticipant(p Participant) State {
-	s.People = maps.Clone(s.People)
-	if s.People == nil {
-		s.People = map[PersonID]Participant{}
-	}
-	s.People[p.Person] = p
+	s.People = withEntry(s.People, p.Person, p)
 	s = s.withFormerParticipant(p.Person, nil)
 	if p.HasRole(Projector) {
 		s.Seating = s.Seating.Assign(p.Person, 0)

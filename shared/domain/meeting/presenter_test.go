@@ -85,7 +85,7 @@ func TestRemovingParticipantClearsPresenter(t *testing.T) {
 
 func TestStateCopiesDoNotSharePresenterRequests(t *testing.T) {
 	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
-		return meeting.Apply(s, meeting.Event{Item: "alpha", Body: meeting.PresenterRequested{Person: who}})
+		return meeting.Apply(s, meeting.Event{Stream: meeting.ItemStream("alpha"), Body: meeting.PresenterRequested{Person: who}})
 	}
 	s := ask(ask(ask(newOpenMeeting(t).state, "a"), "b"), "c")
 	predicted := ask(s, member)

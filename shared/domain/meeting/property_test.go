@@ -16,7 +16,7 @@ import (
 // stateFingerprint serializes a state for comparison.
 func stateFingerprint(t rapid.TB, s meeting.State) string {
 	t.Helper()
-	snapshot, err := s.Snapshot()
+	snapshot, err := s.Snapshot(meeting.MeetingStream())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,50 +87,20 @@ func wantEqualStates(t rapid.TB, want, got meeting.State) {
 func TestStreamsApplyIndependently(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
-		type stream struct {
-			item    meeting.ItemID
-			sealed  bool
-			desk    bool
-			to      meeting.PersonID
-			absence bool
-			script  bool
-		}
-		streams := map[stream]meeting.State{}
+		alone := map[meeting.Stream]meeting.State{}
 		for _, e := range w.events {
-			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence, e.Script}
-			streams[at] = meeting.Apply(streams[at], e)
+			alone[e.Stream] = meeting.Apply(alone[e.Stream], e)
 		}
-		want, _ := w.state.Snapshot()
-		got, _ := streams[stream{}].Snapshot()
-		if len(w.events) > 0 && string(want) != string(got) {
-			rt.Fatalf("the meeting's stream alone\nwant %s\ngot  %s", want, got)
-		}
-		want, _ = w.state.AbsenceSnapshot()
-		if got, _ = streams[stream{absence: true}].AbsenceSnapshot(); string(want) != string(got) {
-			rt.Fatalf("the absence stream alone\nwant %s\ngot  %s", want, got)
-		}
+		streams := []meeting.Stream{meeting.MeetingStream(), meeting.AbsenceStream(), meeting.SecretariatStream("")}
 		for _, who := range allPeople {
-			want, _ := w.state.InboxSnapshot(who)
-			got, _ := streams[stream{to: who}].InboxSnapshot(who)
-			if string(want) != string(got) {
-				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", who, want, got)
-			}
+			streams = append(streams, meeting.InboxStream(who))
 		}
-		for _, id := range append([]meeting.ItemID{""}, itemIDs...) {
-			want, _ := w.state.ItemSnapshot(id)
-			got, _ := streams[stream{item: id}].ItemSnapshot(id)
-			if string(want) != string(got) {
-				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", id, want, got)
-			}
-			want, _ = w.state.SealedStreamSnapshot(id)
-			got, _ = streams[stream{item: id, sealed: true}].SealedStreamSnapshot(id)
-			if string(want) != string(got) {
-				rt.Fatalf("the sealed stream of %s alone\nwant %s\ngot  %s", id, want, got)
-			}
-			want, _ = w.state.SecretariatSnapshot(id)
-			got, _ = streams[stream{item: id, desk: true}].SecretariatSnapshot(id)
-			if string(want) != string(got) {
-				rt.Fatalf("the secretaries' stream of %s alone\nwant %s\ngot  %s", id, want, got)
+		for _, id := range itemIDs {
+			streams = append(streams, meeting.ItemStream(id), meeting.SealedStream(id), meeting.SecretariatStream(id), meeting.ScriptStream(id))
+		}
+		for _, stream := range streams {
+			if want, got := snapshotOf(rt, w.state, stream), snapshotOf(rt, alone[stream], stream); want != got {
+				rt.Fatalf("the stream %v alone\nwant %s\ngot  %s", stream, want, got)
 			}
 		}
 	})
@@ -145,55 +115,55 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 			s = meeting.Apply(s, e)
 		}
 		var restored meeting.State
-		snapshot, err := s.Snapshot()
+		snapshot, err := s.Snapshot(meeting.MeetingStream())
 		if err != nil {
 			rt.Fatal(err)
 		}
-		if restored, err = restored.RestoreMeeting(snapshot); err != nil {
+		if restored, err = restored.Restore(meeting.MeetingStream(), snapshot); err != nil {
 			rt.Fatal(err)
 		}
 		for id := range s.Contents {
-			item, err := s.ItemSnapshot(id)
+			item, err := s.Snapshot(meeting.ItemStream(id))
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreItem(id, item); err != nil {
+			if restored, err = restored.Restore(meeting.ItemStream(id), item); err != nil {
 				rt.Fatal(err)
 			}
 		}
 		for id := range s.Secretariat {
-			sealed, err := s.SecretariatSnapshot(id)
+			sealed, err := s.Snapshot(meeting.SecretariatStream(id))
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreSecretariatStream(id, sealed); err != nil {
+			if restored, err = restored.Restore(meeting.SecretariatStream(id), sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
 		for who := range s.Inboxes {
-			sealed, err := s.InboxSnapshot(who)
+			sealed, err := s.Snapshot(meeting.InboxStream(who))
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreInbox(who, sealed); err != nil {
+			if restored, err = restored.Restore(meeting.InboxStream(who), sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
 		for id := range s.Sealed {
-			sealed, err := s.SealedStreamSnapshot(id)
+			sealed, err := s.Snapshot(meeting.SealedStream(id))
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreSealedStream(id, sealed); err != nil {
+			if restored, err = restored.Restore(meeting.SealedStream(id), sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
 		for id := range s.Scripts {
-			script, err := s.ScriptSnapshot(id)
+			script, err := s.Snapshot(meeting.ScriptStream(id))
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreScript(id, script); err != nil {
+			if restored, err = restored.Restore(meeting.ScriptStream(id), script); err != nil {
 				rt.Fatal(err)
 			}
 		}
@@ -289,9 +259,9 @@ func TestApplySkipsUnknownEvents(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body}))
-	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body, Item: "alpha"}))
-	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Stream: meeting.MeetingStream(), Body: body}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Stream: meeting.ItemStream("alpha"), Body: body}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Stream: meeting.MeetingStream()}))
 }
 
 func TestInvariants(t *testing.T) {

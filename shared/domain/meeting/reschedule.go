@@ -117,7 +117,7 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 		if due = due.Add(shift); due.Before(today) {
 			due = today
 		}
-		d.emitToSecretariatStream(id, SubmissionRequested{request.From, due.Format(time.DateOnly)})
+		d.emitTo(SecretariatStream(id), SubmissionRequested{request.From, due.Format(time.DateOnly)})
 	}
 }
 

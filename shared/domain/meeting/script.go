@@ -2,7 +2,6 @@ package meeting
 
 import (
 	"encoding/json"
-	"maps"
 
 	"phonghop/shared/text"
 )
@@ -29,44 +28,36 @@ func (SetScript) Kind() string { return "script.write" }
 // Kind implements Body. The value is persisted and must never change.
 func (ScriptSet) Kind() string { return "script.written" }
 
-// MaySeeScript reports whether the person may read an item's script stream. Secretaries and people who may preside can
+// mayReadScript reports whether the person may read an item's script stream. Secretaries and people who may preside can
 // read it if they see the item.
-func (s State) MaySeeScript(who PersonID, item ItemID) bool {
+func (s State) mayReadScript(who PersonID, st Stream) bool {
 	p := s.People[who]
-	return (p.HasRole(Secretary) || p.HasRole(Chair)) && s.MaySeeItem(who, item)
+	return (p.HasRole(Secretary) || p.HasRole(Chair)) && s.MaySeeItem(who, st.Item)
 }
 
-// ScriptSnapshot encodes the state of an item's script stream.
-func (s State) ScriptSnapshot(item ItemID) ([]byte, error) {
-	return json.Marshal(ScriptSet{s.Scripts[item]})
+var scriptPart = statePart{
+	snapshot: func(s State, st Stream) any { return ScriptSet{s.Scripts[st.Item]} },
+	restore: func(s State, st Stream, snapshot []byte) (State, error) {
+		var in ScriptSet
+		err := json.Unmarshal(snapshot, &in)
+		return s.withScript(st.Item, in.Text), err
+	},
+	drop: func(s State, st Stream) State { return s.withScript(st.Item, "") },
 }
 
-// RestoreScript replaces an item's script with a snapshot.
-func (s State) RestoreScript(item ItemID, snapshot []byte) (State, error) {
-	var in ScriptSet
-	if err := json.Unmarshal(snapshot, &in); err != nil {
-		return s, err
+// withScript returns the state with an item's script replaced. An empty script removes the entry.
+func (s State) withScript(item ItemID, script string) State {
+	if script == "" {
+		s.Scripts = withoutEntry(s.Scripts, item)
+	} else {
+		s.Scripts = withEntry(s.Scripts, item, script)
 	}
-	return s.WithScript(item, in.Text), nil
-}
-
-// WithScript returns the state with an item's script replaced. An empty script removes the entry.
-func (s State) WithScript(item ItemID, script string) State {
-	if s.Scripts[item] == script {
-		return s
-	}
-	all := map[ItemID]string{}
-	maps.Copy(all, s.Scripts)
-	if all[item] = script; script == "" {
-		delete(all, item)
-	}
-	s.Scripts = all
 	return s
 }
 
 func (s State) applyScript(e Event) State {
-	if b, ok := e.Body.(ScriptSet); ok && e.Item != "" {
-		return s.WithScript(e.Item, b.Text)
+	if b, ok := e.Body.(ScriptSet); ok {
+		return s.withScript(e.Item, b.Text)
 	}
 	return s
 }
@@ -75,7 +66,7 @@ func (d *decision) setScript(c SetScript) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
-	if !d.state.MaySeeScript(d.actor.Person, c.Item) {
+	if !d.state.MayRead(d.actor.Person, ScriptStream(c.Item)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	script, ok := text.CleanParagraphs(c.Text, 0, MaxScript)
@@ -83,8 +74,7 @@ func (d *decision) setScript(c SetScript) error {
 		return newRefusal(Invalid, "text")
 	}
 	if script != d.state.Scripts[c.Item] {
-		d.emit(c.Item, ScriptSet{script})
-		d.events[len(d.events)-1].Script = true
+		d.emitTo(ScriptStream(c.Item), ScriptSet{script})
 	}
 	return nil
 }

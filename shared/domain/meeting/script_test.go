@@ -19,7 +19,7 @@ func TestScriptReachesOnlyChairsAndSecretaries(t *testing.T) { // [C25]
 			t.Fatalf("%s: events %v, scripts %v", item, events, w.state.Scripts)
 		}
 		for _, who := range allPeople {
-			if got := w.state.MayReceive(who, events[0]); got != slices.Contains(readers, who) {
+			if got := w.state.MayRead(who, events[0].Stream); got != slices.Contains(readers, who) {
 				t.Errorf("%s receives the script of %s: %v", who, item, got)
 			}
 		}

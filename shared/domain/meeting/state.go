@@ -6,14 +6,11 @@
 // Each topic, such as the agenda or the floor, has one file with its commands, events, validation and effects. decide.go
 // and apply.go dispatch to them.
 //
-// A meeting has one stream that all participants may read, and one stream per agenda item that only the item's
-// audience may read. An Event with an empty Item belongs to the meeting stream. A State built without an item's stream
-// lacks that item's Content.
+// A meeting's events are divided into streams by who may read them: one for all participants, one per agenda item for
+// its audience, and so on. streams.go has the table. A State built without a stream lacks that stream's part.
 package meeting
 
 import (
-	"encoding/json"
-	"maps"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -165,67 +162,3 @@ func (s State) Exists() bool { return s.Phase != "" }
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
 const ReducerVersion = 19
-
-// Snapshot encodes the state of the meeting stream.
-func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
-
-// ItemSnapshot encodes the state of one item's stream.
-func (s State) ItemSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Contents[id]) }
-
-// SealedStreamSnapshot encodes an agenda item's server-only data, such as hidden ballots and unannounced results.
-func (s State) SealedStreamSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
-
-// RestoreSealedStream replaces an agenda item's server-only data, such as hidden ballots, with a snapshot.
-func (s State) RestoreSealedStream(id ItemID, snapshot []byte) (State, error) {
-	var sealed UnpublishedVoteData
-	if err := json.Unmarshal(snapshot, &sealed); err != nil {
-		return s, err
-	}
-	s.Sealed = maps.Clone(s.Sealed)
-	if s.Sealed == nil {
-		s.Sealed = map[ItemID]UnpublishedVoteData{}
-	}
-	s.Sealed[id] = sealed
-	return s, nil
-}
-
-// RestoreMeeting replaces the state of the meeting stream with a snapshot and keeps that of all other streams.
-func (s State) RestoreMeeting(snapshot []byte) (State, error) {
-	out := State{}
-	if err := json.Unmarshal(snapshot, &out); err != nil {
-		return s, err
-	}
-	out.Contents, out.Sealed, out.AbsenceReasons, out.Scripts = s.Contents, s.Sealed, s.AbsenceReasons, s.Scripts
-	out.Layers, out.RoomProjectors, out.Secretariat, out.Inboxes = s.Layers, s.RoomProjectors, s.Secretariat, s.Inboxes
-	return out, nil
-}
-
-// RestoreItem replaces one item's content with a snapshot.
-func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
-	var c Content
-	if err := json.Unmarshal(snapshot, &c); err != nil {
-		return s, err
-	}
-	return s.withContent(id, c), nil
-}
-
-// WithoutItemContent removes an agenda item's Content and server-only data from the state, for example when the user
-// may no longer see the item.
-func (s State) WithoutItemContent(id ItemID) State {
-	if _, ok := s.Contents[id]; !ok {
-		return s
-	}
-	s.Contents, s.Sealed = maps.Clone(s.Contents), maps.Clone(s.Sealed)
-	delete(s.Contents, id)
-	delete(s.Sealed, id)
-	return s
-}
-
-func (s State) withContent(id ItemID, c Content) State {
-	s.Contents = maps.Clone(s.Contents)
-	if s.Contents == nil {
-		s.Contents = map[ItemID]Content{}
-	}
-	s.Contents[id] = c
-	return s
-}

@@ -122,7 +122,7 @@ func (s State) AwaitsSubmission(id ItemID) bool {
 func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat.Submission, bool) {
 	at := slices.IndexFunc(s.Secretariat[id].Submissions, func(p secretariat.Submission) bool {
 		mine := p.By == who && s.IsSubmitter(who, id)
-		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MaySeeSecretariatStream(who, id))
+		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MayRead(who, SecretariatStream(id)))
 	})
 	if at < 0 {
 		return secretariat.Submission{}, false
@@ -169,7 +169,7 @@ func (d *decision) decideSubmission(c Command) error {
 			return err
 		}
 		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].SubmissionRequest.RemindedAt) >= MinReminderInterval {
-			d.emitToSecretariatStream(c.Item, SubmitterReminded{})
+			d.emitTo(SecretariatStream(c.Item), SubmitterReminded{})
 		}
 		return nil
 	case Submit:
@@ -199,7 +199,7 @@ func (d *decision) requireItemSecretary(c Command, item ItemID) error {
 	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return err
 	}
-	if !d.state.MaySeeSecretariatStream(d.actor.Person, item) {
+	if !d.state.MayRead(d.actor.Person, SecretariatStream(item)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	return nil
@@ -223,7 +223,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	old := d.state.Secretariat[c.Item].SubmissionRequest
 	if c.From == "" {
 		if old.From != "" {
-			d.emitToSecretariatStream(c.Item, SubmissionRequested{})
+			d.emitTo(SecretariatStream(c.Item), SubmissionRequested{})
 		}
 		return nil
 	}
@@ -238,7 +238,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	case old.From == c.From && old.Due == c.Due:
 		return nil
 	}
-	d.emitToSecretariatStream(c.Item, SubmissionRequested{c.From, c.Due})
+	d.emitTo(SecretariatStream(c.Item), SubmissionRequested{c.From, c.Due})
 	return nil
 }
 
@@ -270,7 +270,7 @@ func (d *decision) submit(c Submit) error {
 	if all.CountPending() >= secretariat.MaxSubmissions {
 		return newRefusal(TooMany, "papers")
 	}
-	d.emitToSecretariatStream(c.Item, Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
+	d.emitTo(SecretariatStream(c.Item), Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
 	return nil
 }
 
@@ -291,7 +291,7 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 	case paper.State != secretariat.Submitted:
 		return newRefusal(BadState, string(paper.State))
 	}
-	d.emitToSecretariatStream(item, resolution)
+	d.emitTo(SecretariatStream(item), resolution)
 	return nil
 }
 

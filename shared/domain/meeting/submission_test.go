@@ -190,7 +190,7 @@ func TestUnacceptedSubmissionsStayInSecretariatStream(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
 			for _, e := range events {
-				if in, ok := e.Body.(meeting.Submitted); ok && (!e.Secretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
+				if in, ok := e.Body.(meeting.Submitted); ok && (e.Stream.Kind != meeting.StreamSecretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
 					rt.Fatalf("%s by %s: %+v", c.Kind(), who, in)
 				}
 			}

@@ -132,7 +132,7 @@ func (d *decision) castVote(c CastVote) error {
 		if !v.Voted.Has(who) {
 			d.emit(c.Item, VoterParticipated{c.Vote, who})
 		}
-		d.emitToSealedStream(c.Item, BallotSealed{c.Vote, who, ballot})
+		d.emitTo(SealedStream(c.Item), BallotSealed{c.Vote, who, ballot})
 	}
 	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
 		d.autoCloseVote(c.Item, c.Vote)

@@ -73,5 +73,5 @@ func (s State) MinuteTaker() PersonID {
 func (d *decision) emitVoteResult(item ItemID, v Voting, e VoteCounted) {
 	e.Record = d.state.BuildVoteRecord(item, v)
 	e.Record.Room = d.actor.RoomName
-	d.emitToSealedStream(item, e)
+	d.emitTo(SealedStream(item), e)
 }

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"maps"
 	"time"
 
 	"phonghop/shared/domain/poll"
@@ -45,12 +44,6 @@ type (
 // Kind implements Command or Body.
 func (VoteCounted) Kind() string { return "vote.counted" }
 
-// emitToSealedStream emits an event to the item's sealed stream, which only the server reads.
-func (d *decision) emitToSealedStream(item ItemID, b Body) {
-	d.emit(item, b)
-	d.events[len(d.events)-1].Sealed = true
-}
-
 // applySealedStreamEvent applies an event of an item's sealed stream, which holds the hidden ballots and results.
 func (s State) applySealedStreamEvent(e Event) State {
 	switch b := e.Body.(type) {
@@ -66,17 +59,8 @@ func (s State) applySealedStreamEvent(e Event) State {
 }
 
 func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)) State {
-	s.Sealed = maps.Clone(s.Sealed)
-	if s.Sealed == nil {
-		s.Sealed = map[ItemID]UnpublishedVoteData{}
-	}
-	votes := maps.Clone(s.Sealed[item].Votes)
-	if votes == nil {
-		votes = map[VoteID]SealedVote{}
-	}
-	v := votes[vote]
+	v := s.Sealed[item].Votes[vote]
 	change(&v)
-	votes[vote] = v
-	s.Sealed[item] = UnpublishedVoteData{votes}
+	s.Sealed = withEntry(s.Sealed, item, UnpublishedVoteData{withEntry(s.Sealed[item].Votes, vote, v)})
 	return s
 }

@@ -101,7 +101,7 @@ func checkChoicesHidden(t *testing.T, w *meetingFixture) {
 	t.Helper()
 	var public strings.Builder
 	for _, e := range w.events {
-		if !e.Sealed && strings.HasPrefix(e.Body.Kind(), "vote.") {
+		if e.Stream.Kind != meeting.StreamSealed && strings.HasPrefix(e.Body.Kind(), "vote.") {
 			data, err := meeting.EncodeBody(e.Body)
 			if err != nil {
 				t.Fatal(err)
@@ -109,7 +109,7 @@ func checkChoicesHidden(t *testing.T, w *meetingFixture) {
 			public.Write(data)
 		}
 	}
-	snapshot, err := w.state.ItemSnapshot("alpha")
+	snapshot, err := w.state.Snapshot(meeting.ItemStream("alpha"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +139,7 @@ func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 				rt.Fatal(err)
 			}
 			for _, e := range w.events {
-				if data, err := meeting.EncodeBody(e.Body); err == nil && !e.Sealed {
+				if data, err := meeting.EncodeBody(e.Body); err == nil && e.Stream.Kind != meeting.StreamSealed {
 					seen[i] = append(seen[i], string(e.By)+string(data))
 				}
 			}

@@ -64,7 +64,7 @@ func newEntry(at protocol.MeetingHit, content string) entry {
 // matches reports whether the entry's text contains the query q and the given person may currently see the entry.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
 	item := meeting.ItemID(e.location.Item)
-	return q.Matches(e.forms) && (item == "" || s.MaySeeItem(who, item)) && (!e.isSecretariatNote || s.MaySeeSecretariatStream(who, item))
+	return q.Matches(e.forms) && (item == "" || s.MaySeeItem(who, item)) && (!e.isSecretariatNote || s.MayRead(who, meeting.SecretariatStream(item)))
 }
 
 // Find returns up to limit matches for the query q in the titles and conclusions that the given person may currently

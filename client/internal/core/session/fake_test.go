@@ -258,11 +258,11 @@ func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol
 		case name.Meeting != testMeetingID || !f.state.MaySeeMeeting(testUser):
 			out.Code = protocol.CodeNotFound
 		case name.Item == "":
-			out.Snapshot, err = f.state.Snapshot()
-		case !f.state.MaySeeItem(testUser, meeting.ItemID(name.Item)):
+			out.Snapshot, err = f.state.Snapshot(meeting.MeetingStream())
+		case !f.state.MaySeeItem(testUser, name.Item):
 			out.Code = protocol.CodeNotAllowed
 		default:
-			out.Snapshot, err = f.state.ItemSnapshot(meeting.ItemID(name.Item))
+			out.Snapshot, err = f.state.Snapshot(meeting.ItemStream(name.Item))
 		}
 		if err != nil {
 			panic(err)

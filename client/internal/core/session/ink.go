@@ -227,7 +227,7 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 	now := s.opt.Now()
 	for stream, all := range s.ink.liveStrokesByStream {
 		name, _ := protocol.ParseStream(stream)
-		layer, _ := s.replica.Layer(name.Meeting, meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)})
+		layer, _ := s.replica.Layer(name.Meeting, name.Layer())
 		over := func(l LiveStroke) bool {
 			_, exists := layer.Stroke(l.Stroke.ID)
 			return exists || now.Sub(l.UpdatedAt) > liveStrokeTimeout

@@ -99,7 +99,7 @@ func (s *Session) importOutbox(name string) error {
 	_, err := s.replica.ImportOutbox(data)
 	if err == nil {
 		for _, p := range s.replica.PendingCommands() {
-			if name, ok := protocol.ParseStream(p.Stream); ok && !name.IsTasks() {
+			if name, ok := protocol.ParseStream(p.Stream); ok && name.Kind != protocol.StreamTasks {
 				s.knownMeetingIDs[name.Meeting] = true
 			}
 		}

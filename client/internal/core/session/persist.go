@@ -88,7 +88,7 @@ func (k *unsavedChanges) markOutboxDirty() { k.outboxSeq++ }
 
 func (k *unsavedChanges) markDirty(stream string) {
 	// Shared annotation layers are not saved in the cache. The server sends them again at the next subscription.
-	if name, ok := protocol.ParseStream(stream); ok && name.Document == "" {
+	if name, ok := protocol.ParseStream(stream); ok && name.Kind != meeting.StreamInk {
 		k.dirtyMeetings[name.Meeting] = true
 	}
 }

@@ -224,7 +224,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	add, ok := r.Command.(meeting.AddStroke)
 	name, valid := protocol.ParseStream(r.Stream)
-	if !ok || !valid || name.Private || !isSharingDenied(r.Code) {
+	if !ok || !valid || name.Kind == protocol.StreamPrivateNotes || !isSharingDenied(r.Code) {
 		return false
 	}
 	to := StrokeDestination{Layer: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}

@@ -93,7 +93,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 		s := m.State
 		s.RoomProjectors = []meeting.PersonID{"screen"}
 		if !s.MaySeeItem("screen", "2") { // the server does not send a hidden item's stream
-			s = s.WithoutItemContent("2")
+			s = s.Without(meeting.ItemStream("2"))
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
 		return projectorView(v, "m", agendatest.CommandTime)

@@ -54,7 +54,7 @@ type CorrectionsView struct {
 func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := CorrectionsView{Status: c.Status()}
-	if !c.State.MaySeeSecretariatStream(c.Me, "") {
+	if !c.State.MayRead(c.Me, meeting.SecretariatStream("")) {
 		return out
 	}
 	for i, x := range c.State.Sittings {

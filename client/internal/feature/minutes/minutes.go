@@ -95,7 +95,7 @@ func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) m
 }
 
 func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
-	out := View{Status: c.Status(), CanTakeNotes: c.State.MaySeeSecretariatStream(c.Me, "")}
+	out := View{Status: c.Status(), CanTakeNotes: c.State.MayRead(c.Me, meeting.SecretariatStream(""))}
 	if !out.CanTakeNotes {
 		return out
 	}
@@ -112,7 +112,7 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 // itemForNextNote returns the agenda item that the next note belongs to: the item with the given ID or, if the ID is
 // "", the running item.
 func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
-	if itemID == "" && c.State.MaySeeSecretariatStream(c.Me, c.State.Current) {
+	if itemID == "" && c.State.MayRead(c.Me, meeting.SecretariatStream(c.State.Current)) {
 		return c.State.Current
 	}
 	return itemID
@@ -164,7 +164,7 @@ func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
 	numbers := s.State.ItemNumbers()
 	var out []ItemForNotes
 	for _, item := range s.State.Agenda {
-		if s.State.MaySeeSecretariatStream(s.Me, item) {
+		if s.State.MayRead(s.Me, meeting.SecretariatStream(item)) {
 			out = append(out, s.noteTarget(item, numbers))
 		}
 	}

@@ -243,9 +243,9 @@ func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 	if len(cmd.streamPositions) > 0 || cutoff == maxDuration {
 		return true
 	}
-	private := strings.HasPrefix(cmd.stream, "person/")
+	private := strings.HasPrefix(cmd.stream, "private_notes/")
 	return slices.ContainsFunc(l.commandsByClient[cmd.client], func(o *command) bool {
-		return len(o.streamPositions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
+		return len(o.streamPositions) > 0 && strings.HasPrefix(o.stream, "private_notes/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
 	})
 }
 

@@ -115,7 +115,7 @@ func (w *command) expectedValuesAfterCommand(before map[string]string) map[strin
 	at := func(stream, format string, a ...any) string { return stream + "|" + fmt.Sprintf(format, a...) }
 	item := "item/" + meeting + "/" + b.Data.Item
 	layer := "ink/" + meeting + "/" + b.Data.Item + "/" + b.Data.Document
-	if strings.HasPrefix(w.stream, "person/") {
+	if strings.HasPrefix(w.stream, "private_notes/") {
 		layer = w.stream
 	}
 	switch b.Kind {

@@ -65,7 +65,7 @@ func isFinalAnswerCode(code string) bool { return code != "unavailable" && code 
 // streamNameForPerson appends the person's ID to the name of a private stream, because the protocol uses the same name
 // for every person's private stream [W7].
 func streamNameForPerson(stream, person string) string {
-	if strings.HasPrefix(stream, "person/") {
+	if strings.HasPrefix(stream, "private_notes/") {
 		return stream + " of " + person
 	}
 	return stream

@@ -27,7 +27,7 @@ type meetingRecordBuilder struct {
 func Build(events []meeting.Event) Meeting {
 	b := meetingRecordBuilder{items: map[meeting.ItemID]*itemHistory{}}
 	for _, e := range events {
-		if e.Document != "" || e.To != "" {
+		if e.Stream.Kind == meeting.StreamInk || e.Stream.Kind == meeting.StreamInbox {
 			continue
 		}
 		b.state = meeting.Apply(b.state, e)

@@ -148,11 +148,11 @@ func (v *verifier) readContents(folder string, state State) map[meeting.ItemID]m
 	out := map[meeting.ItemID]meeting.Content{}
 	for stream, snapshot := range state.Streams {
 		name, _ := protocol.ParseStream(stream)
-		if name.Item == "" || stream != protocol.ItemStream(state.ID, name.Item) {
+		if name.Kind != meeting.StreamItem || name.Meeting != state.ID {
 			continue
 		}
-		item := meeting.ItemID(name.Item)
-		s, err := meeting.State{}.RestoreItem(item, snapshot)
+		item := name.Item
+		s, err := meeting.State{}.Restore(name.Stream, snapshot)
 		if err != nil {
 			v.AddProblem("%q: the state of %q cannot be read", folder, stream)
 		}
@@ -244,7 +244,7 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 	}
 	for _, e := range entries {
 		stream, _ := protocol.ParseStream(e.Stream)
-		item := meeting.ItemID(stream.Item)
+		item := stream.Item
 		switch body, _ := meeting.DecodeBody(e.Body); body := body.(type) {
 		case meeting.VoteOpened:
 			vote := out[BallotListPath(log.Folder, item, body.Vote)]

@@ -56,7 +56,7 @@ func (l Log) Epoch(ctx context.Context) (string, error) {
 // lastSeqOfEachStreamSQL selects every stream with its last sequence number.
 const lastSeqOfEachStreamSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq FROM entry e JOIN stream s ON s.id = e.stream GROUP BY s.id
 	UNION ALL
-	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN notebook b ON b.id = e.notebook GROUP BY b.id`
+	SELECT b.person, 'private_notes/' || b.meeting, max(e.seq) FROM note_entry e JOIN notebook b ON b.id = e.notebook GROUP BY b.id`
 
 // RenewEpoch implements engine.Log: it gives the event history a new ID. It saves the last position of each stream in
 // previous_epoch_position; data that devices cached earlier stays valid only up to these positions. If nothing was

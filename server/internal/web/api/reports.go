@@ -302,7 +302,7 @@ func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx
 	}
 	for _, v := range views {
 		if v.Stream == protocol.MeetingStream(id) {
-			if state, err := (meeting.State{}).RestoreMeeting(v.Snapshot); err != nil || state.Purpose == meeting.ForMeeting {
+			if state, err := (meeting.State{}).Restore(meeting.MeetingStream(), v.Snapshot); err != nil || state.Purpose == meeting.ForMeeting {
 				return state, err
 			}
 		}

@@ -43,7 +43,7 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	case protocol.TypeUnsubscribe:
 		for _, position := range m.StreamPositions {
 			delete(s.subscribedStreams, position.Stream)
-			if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
+			if name, ok := protocol.ParseStream(position.Stream); ok && name.Kind == protocol.StreamPrivateNotes {
 				s.handler.Notes.Unsubscribe(s.conn, name.Meeting)
 				continue
 			}
@@ -107,7 +107,7 @@ func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Posi
 // subscribeOne subscribes the connection to one event stream. The private notes service handles streams of notes, and
 // the meeting engine handles all other streams.
 func (s *socketSession) subscribeOne(ctx context.Context, position protocol.Position) error {
-	if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
+	if name, ok := protocol.ParseStream(position.Stream); ok && name.Kind == protocol.StreamPrivateNotes {
 		return s.handler.Notes.Subscribe(ctx, s.conn, position)
 	}
 	return s.handler.Registry.Subscribe(ctx, s.conn, position)
@@ -121,7 +121,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		return closeError(protocol.CloseInvalidMessage)
 	}
 	name, ok := protocol.ParseStream(m.Stream)
-	if ok && name.IsTasks() {
+	if ok && name.Kind == protocol.StreamTasks {
 		return s.handleTaskCommand(ctx, m, refuse)
 	}
 	if !ok || name.Meeting == "" {
@@ -138,7 +138,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		}
 		return nil
 	}
-	if name.Private {
+	if name.Kind == protocol.StreamPrivateNotes {
 		return s.handleNoteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
 	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
