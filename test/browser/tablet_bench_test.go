@@ -44,12 +44,11 @@ func (c *choice) has(names ...string) bool {
 var (
 	programsFlag  = flag.String("programs", "", "`folder` with phonghop-server and phonghop; without it BenchmarkTablet is skipped")
 	devicesFlag   = newChoice("devices", "emulated devices", "landscape", "portrait", "phone")
-	subjectsFlag  = newChoice("subjects", "measured programs", string(ours), string(pdfjs), string(baseline))
+	subjectsFlag  = newChoice("subjects", "measured programs", string(ours), string(pdfjs))
 	rowsFlag      = newChoice("rows", "measurements", append(slices.Clone(browserRows), "native", "room")...)
 	slowdownsFlag = newChoice("slowdowns", "CPU throttling rates", "1", "4")
 	stepsFlag     = flag.Int("steps", 5, "page turns or jumps per median")
 	pagesFlag     = flag.Int("pages", 300, "pages to read before memory is measured")
-	wholeRoomFlag = flag.Bool("whole-room", false, "let the old version finish the row \"room\", which takes over ten minutes")
 	noMirrorFlag  = flag.Bool("no-mirror", false, "switch the accessibility mirror off, to measure its cost")
 	profileFlag   = flag.Bool("profiles", false, "save a CPU profile of each row in PHONGHOP_PICTURES; this distorts the results")
 
@@ -102,7 +101,7 @@ func slowdowns() (all []float64) {
 	return all
 }
 
-// BenchmarkTablet compares what reading costs a device with this client, with pdf.js and with baselineCommit, and prints
+// BenchmarkTablet compares what reading costs a device with this client and with pdf.js, and prints
 // the results as Markdown tables. Run it with make bench-tablet.
 func BenchmarkTablet(b *testing.B) {
 	if *programsFlag == "" {
@@ -136,11 +135,8 @@ func (tb *tabletBench) measureSubject(b *testing.B, s subject) {
 	var srv *testServer
 	binDir, err := filepath.Abs(*programsFlag)
 	check(b, err)
-	if s == baseline {
-		binDir = buildBaseline(b)
-	}
 	if s != pdfjs {
-		srv = startPackServer(b, s, binDir, tb.files)
+		srv = startPackServer(b, binDir, tb.files)
 	}
 	// run continues with the next measurement after a failure.
 	run := func(name string, do func(b *testing.B)) {

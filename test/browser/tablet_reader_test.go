@@ -96,7 +96,7 @@ func (r *readerBench) signInByCookie() {
 	r.visit(r.srv.proxyURL + "/")
 }
 
-// enterReader finds the button by its colour, because the old version and -no-mirror have no accessibility mirror.
+// enterReader finds the button by its colour, because with -no-mirror there is no accessibility mirror.
 func (r *readerBench) enterReader() {
 	first := referencePages{1: newIntegralImage(r.srv.renderPage(1, 200))}
 	r.waitFor("the primary button opens the page", func() bool {
@@ -289,8 +289,7 @@ const (
 )
 
 func (r *readerBench) measureMemoryAndIdle() {
-	// No target depends on the baseline's memory, and its page turns take minutes.
-	withMemory := rowsFlag.has("memory") && (r.subject != baseline || r.deviceName == devicesFlag.selected[0])
+	withMemory := rowsFlag.has("memory")
 	if withMemory {
 		for range *pagesFlag {
 			r.act(r.turn)

@@ -25,8 +25,6 @@ const (
 	roomDevices       = 40
 	roomBitsPerSecond = 50_000_000
 	roomTurnInterval  = 2 * time.Second
-	// baselineRoomTime is how long the baseline downloads, unless it is asked to finish.
-	baselineRoomTime = 20 * time.Second
 )
 
 // measureRoom lets protocol clients repeat a real client's downloads through one slow link, while the chair turns pages.
@@ -44,7 +42,6 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 		tokens = append(tokens, session.Token)
 		srv.followPresenter(ctx, session.Token, turned)
 	}
-	packBytes := srv.responseBytes(downloads)
 	srv.proxy.setSharedBandwidth(roomBitsPerSecond / 8)
 	defer srv.proxy.setSharedBandwidth(0)
 	from := time.Now()
@@ -59,20 +56,13 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 		})
 	}
 	var delays []float64
-	isOver := func() bool {
-		return finished.Load() == roomDevices || s == baseline && !*wholeRoomFlag && time.Since(from) > baselineRoomTime
-	}
-	for page, next := 2, from; !isOver(); time.Sleep(20 * time.Millisecond) {
+	for page, next := 2, from; finished.Load() < roomDevices; time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(next) {
 			delays = append(delays, srv.measureTurnDelay(page, turned))
 			page, next = page%typedDocument.Pages+1, time.Now().Add(roomTurnInterval)
 		}
 	}
 	seconds := time.Since(from).Seconds()
-	if finished.Load() < roomDevices {
-		seconds += (roomDevices*packBytes - float64(received.Load())) * 8 / roomBitsPerSecond
-		results.note = fmt.Sprintf("%s was stopped after %v. Its time assumes that the remaining bytes arrive at the link's full speed.", s.title(), baselineRoomTime)
-	}
 	cancel()
 	running.Wait()
 	results.set(rowRoom, s, seconds)

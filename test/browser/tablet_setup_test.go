@@ -18,11 +18,10 @@ import (
 	"phonghop/test/fixtures"
 )
 
-// The programs that BenchmarkTablet compares the client with.
+// The program that BenchmarkTablet compares the client with.
 const (
-	baselineCommit = "2930c879" // the last commit that sent only page images
-	pdfjsVersion   = "6.5.438"
-	pdfjsSHA512    = "vg8Pw1x+AFKy4AMDvhuWl5cOYV8d698UoEANoFFhc79hqXDnZQqnOXoxw3HG907WHOg1JYOvLhP756boddFxpA=="
+	pdfjsVersion = "6.5.438"
+	pdfjsSHA512  = "vg8Pw1x+AFKy4AMDvhuWl5cOYV8d698UoEANoFFhc79hqXDnZQqnOXoxw3HG907WHOg1JYOvLhP756boddFxpA=="
 )
 
 // cachedDir returns a directory in the user's cache. If it does not exist yet, create fills it first.
@@ -64,21 +63,6 @@ func runShell(t testing.TB, script string, parameters ...string) []byte {
 		t.Fatalf("%s: %v\n%s", script, err, out)
 	}
 	return out
-}
-
-// buildBaseline builds the server and the native client of baselineCommit, and returns their directory.
-func buildBaseline(t testing.TB) string {
-	t.Helper()
-	return cachedDir(t, baselineCommit, func(dir string) {
-		if exec.Command("git", "cat-file", "-e", baselineCommit).Run() != nil {
-			t.Fatalf("commit %s is not in this clone: run git fetch --unshallow, or leave out the subject \"old\"", baselineCommit)
-		}
-		runShell(t, `mkdir "$1/src"; git -C ../.. archive "$2" | tar -x -C "$1/src"; cd "$1/src"; export GOFLAGS=-buildvcs=false
-			BROTLI=5 packaging/browser.sh "$2"
-			CGO_ENABLED=0 go build -buildvcs=false -trimpath -ldflags '-s -w' -o ../phonghop-server ./server
-			packaging/client.sh "$1/phonghop" -buildvcs=false -trimpath -ldflags '-s -w'
-			rm -r "$1/src"`, dir, baselineCommit)
-	})
 }
 
 // pack maps the ID of each document in fixtures.Pack to its PDF.
@@ -127,19 +111,19 @@ func servePDFJS(t testing.TB, files pack) string {
 
 // startPackServer starts the server in binDir with the sample meeting, whose documents are replaced by the pack. The
 // meeting is open, and the chair presents the pack's first page.
-func startPackServer(t testing.TB, s subject, binDir string, files pack) *testServer {
+func startPackServer(t testing.TB, binDir string, files pack) *testServer {
 	t.Helper()
 	program := filepath.Join(binDir, "phonghop-server")
 	_, _, checksum := files.totals()
 	// The sample meeting takes place on the day of its creation. Rendered pages are taken over from an earlier day.
-	prepared := cachedDir(t, fmt.Sprintf("room-%s-%s-%s", s, checksum, time.Now().Format(time.DateOnly)), func(dir string) {
+	prepared := cachedDir(t, fmt.Sprintf("room-%s-%s", checksum, time.Now().Format(time.DateOnly)), func(dir string) {
 		runShell(t, `mkdir -m 700 "$1/data"
-			for earlier in "$1/../room-$3-"*; do
+			for earlier in "$1/../room-"*; do
 				if [ -d "$earlier" ]; then cp -a "$earlier/data/cache" "$1/data"; rm -r "$earlier"; fi
 			done
-			"$2" demo --data "$1/data" --json >"$1/people.json"`, dir, program, string(s))
+			"$2" demo --data "$1/data" --json >"$1/people.json"`, dir, program)
 		srv := servePrepared(t, program, dir)
-		srv.replaceDocuments(files, s)
+		srv.replaceDocuments(files)
 		srv.waitUntilServerIsIdle()
 		srv.stop()
 	})
@@ -163,12 +147,9 @@ func servePrepared(t testing.TB, program, dir string) *testServer {
 }
 
 // replaceDocuments replaces the documents of the published meeting with the pack.
-func (srv *testServer) replaceDocuments(files pack, s subject) {
+func (srv *testServer) replaceDocuments(files pack) {
 	srv.t.Helper()
 	prefetchedParts := []string{"/text", "?width=2400"} // the image is for the native client
-	if s == baseline {
-		prefetchedParts = []string{"/text", "?width=800", "?width=1600"}
-	}
 	srv.signInAs("secretary")
 	state := srv.meetingState()
 	var items []meeting.ItemID
@@ -191,7 +172,7 @@ func (srv *testServer) replaceDocuments(files pack, s subject) {
 			}
 		}
 		// Text recognition has the lowest priority, so on a busy machine the server would look idle before it has finished.
-		for progress := (protocol.Recognition{Running: s == ours}); progress.Running; time.Sleep(time.Second) {
+		for progress := (protocol.Recognition{Running: true}); progress.Running; time.Sleep(time.Second) {
 			progress = protocol.Recognition{}
 			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(items[d.Item])+"/documents/"+file.Hash+"/recognition", nil, &progress)
 		}

@@ -12,13 +12,12 @@ import (
 type subject string
 
 const (
-	ours     subject = "ours"
-	pdfjs    subject = "pdfjs"
-	baseline subject = "old"
+	ours  subject = "ours"
+	pdfjs subject = "pdfjs"
 )
 
 func (s subject) title() string {
-	return map[subject]string{ours: "phonghop", pdfjs: "pdf.js", baseline: baselineCommit}[s]
+	return map[subject]string{ours: "phonghop", pdfjs: "pdf.js"}[s]
 }
 
 // values holds one result. It is either a single number, or two or three times that end with the CPU time of the main
@@ -51,7 +50,7 @@ type row struct {
 
 var (
 	rowPackBytes    = &row{"Whole pack offline, MB", pdfjs, true, 2, 0}
-	rowPackRequests = &row{"Whole pack offline, requests", baseline, false, 0, 0}
+	rowPackRequests = &row{"Whole pack offline, requests", "", false, 0, 0}
 	rowTurnRequests = &row{"Requests per page turn", "", true, 0, 0}
 	rowTurn         = &row{"Turn a page, until sharp, ms (wall / main / all)", pdfjs, true, 1.5, 2.5}
 	rowTurnTotal    = &row{"Turn a page, until idle, ms (main / all)", pdfjs, false, 0, 0}
@@ -63,14 +62,14 @@ var (
 	rowMemory       = &row{"Tab memory after reading, MB", pdfjs, true, 0.75, 0}
 	rowMemoryAtRest = &row{"Tab memory at rest, MB", pdfjs, true, 1.7, 0}
 	rowGPUMemory    = &row{"GPU process memory after reading, MB", pdfjs, false, 0, 0}
-	rowIdle         = &row{"CPU per idle minute, ms (main / all)", baseline, true, 0.15, 0}
-	rowIdleTimers   = &row{"Timers per idle minute", baseline, false, 0, 0}
-	rowFirstPen     = &row{"Pick up the pen the first time, ms (wall / main / all)", baseline, true, 0.1, 0}
-	rowPen          = &row{"Pick up the pen again, ms (wall / main / all)", baseline, true, 0.1, 0}
-	rowNativeMemory = &row{"Memory after reading, MB", baseline, true, 0.5, 0}
-	rowNativeIdle   = &row{"CPU of all threads per idle minute, ms", baseline, true, 0.15, 0}
-	rowRoom         = &row{"Until all have the whole pack, s", baseline, true, 0.2, 0}
-	rowRoomTurn     = &row{"Until a page turn has reached all, median, ms", baseline, false, 0, 0}
+	rowIdle         = &row{"CPU per idle minute, ms (main / all)", "", false, 0, 0}
+	rowIdleTimers   = &row{"Timers per idle minute", "", false, 0, 0}
+	rowFirstPen     = &row{"Pick up the pen the first time, ms (wall / main / all)", "", false, 0, 0}
+	rowPen          = &row{"Pick up the pen again, ms (wall / main / all)", "", false, 0, 0}
+	rowNativeMemory = &row{"Memory after reading, MB", "", false, 0, 0}
+	rowNativeIdle   = &row{"CPU of all threads per idle minute, ms", "", false, 0, 0}
+	rowRoom         = &row{"Until all have the whole pack, s", "", false, 0, 0}
+	rowRoomTurn     = &row{"Until a page turn has reached all, median, ms", "", false, 0, 0}
 
 	rowOrder = []*row{
 		rowPackBytes, rowPackRequests, rowTurnRequests, rowTurn, rowTurnTotal, rowJump, rowJumpTotal, rowScan, rowScroll, rowScrollTask,
@@ -80,10 +79,10 @@ var (
 
 // table holds the results for one device at one speed.
 type table struct {
-	title, note string
-	isPhone     bool
-	throttled   bool // limits in ms do not apply
-	results     map[*row]map[subject]values
+	title     string
+	isPhone   bool
+	throttled bool // limits in ms do not apply
+	results   map[*row]map[subject]values
 }
 
 func (t *table) set(r *row, s subject, v ...float64) {
@@ -103,15 +102,12 @@ func (t *table) markdown() string {
 		return ""
 	}
 	var out strings.Builder
-	fmt.Fprintf(&out, "\n### %s\n\n| Work | %s | %s | %s | Ratio | Target |\n|---|---|---|---|---|---|\n", t.title, ours.title(), pdfjs.title(), baseline.title())
+	fmt.Fprintf(&out, "\n### %s\n\n| Work | %s | %s | Ratio | Target |\n|---|---|---|---|---|\n", t.title, ours.title(), pdfjs.title())
 	for _, r := range rowOrder {
 		if got := t.results[r]; got != nil {
 			ratio, verdict := t.judge(r)
-			fmt.Fprintf(&out, "| %s | %v | %v | %v | %v | %s |\n", r.label, got[ours], got[pdfjs], got[baseline], ratio, verdict)
+			fmt.Fprintf(&out, "| %s | %v | %v | %v | %s |\n", r.label, got[ours], got[pdfjs], ratio, verdict)
 		}
-	}
-	if t.note != "" {
-		fmt.Fprintf(&out, "\n%s\n", t.note)
 	}
 	return out.String()
 }
@@ -146,11 +142,11 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 
 func TestTableJudgesTheMainThread(t *testing.T) {
 	results := map[*row]map[subject]values{
-		rowTurn: {ours: {100, 80, 900}, pdfjs: {100, 40, 90}}, rowTurnRequests: {ours: {0}}, rowPen: {ours: {1, 2, 3}},
+		rowTurn: {ours: {100, 80, 900}, pdfjs: {100, 40, 90}}, rowTurnRequests: {ours: {0}}, rowJump: {ours: {1, 2, 3}},
 	}
 	for isPhone, turn := range map[bool]string{false: "at most 1.5x pdf.js: **no**", true: "at most 2.5x pdf.js: yes"} {
 		got := (&table{isPhone: isPhone, results: results}).markdown()
-		for _, want := range []string{"| 1 / 2 / 10 | " + turn, "at most 0: yes", "at most 0.1x " + baselineCommit + ": not measured"} {
+		for _, want := range []string{"| 1 / 2 / 10 | " + turn, "at most 0: yes", "at most 3x pdf.js: not measured"} {
 			if !strings.Contains(got, want) {
 				t.Errorf("the table lacks %q:%s", want, got)
 			}
