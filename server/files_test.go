@@ -28,7 +28,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	content, err := os.ReadFile("compare/samples/watermark.pdf")
+	content, err := os.ReadFile("tools/compare/samples/watermark.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}

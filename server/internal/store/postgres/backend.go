@@ -38,11 +38,6 @@ func sanitizeText(s string) string {
 	return strings.ReplaceAll(strings.ToValidUTF8(s, "\uFFFD"), "\x00", "")
 }
 
-// Query returns a function that reads committed data.
-func (db *DB) Query(ctx context.Context) codec.Query {
-	return sqlcommon.ToCodecQuery(querier{ctx, db.reader}.Query)
-}
-
 // errorMappingRows wraps a query result and converts its database error to one of this package's errors.
 type errorMappingRows struct {
 	pgx.Rows
