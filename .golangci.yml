@@ -233,7 +233,7 @@ linters:
         linters: [revive]
         text: exported method \w+\.Kind
       # Document content is easier to read in one function.
-      - path: (app/demodata|shared/typeset)/
+      - path: shared/typeset/
         linters: [funlen]
       - path: (^|/)storetest/
         linters: [funlen, gocyclo]

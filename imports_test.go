@@ -353,7 +353,7 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/danielgtaylor/huma":   {"server/internal/openapi"},
 		"github.com/oapi-codegen":         {"server/internal/openapi/testclient"},
 		"rsc.io/qr":                       {"shared/discovery"},
-		"codeberg.org/go-pdf/fpdf":        {"shared/typeset", "server/internal/app/demodata"},
+		"codeberg.org/go-pdf/fpdf":        {"shared/typeset"},
 		"github.com/cloudflare/circl":     {"shared/ballot", "server/internal/vote/ballotbox"},
 		"fyne.io":                         {"client/internal/ui", "client/internal/platform/pointer", "client/internal/platform/android"},
 	}

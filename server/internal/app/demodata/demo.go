@@ -2,11 +2,10 @@
 // fictional city of Hải Lam, with its people, agenda and documents. All names, figures and places are invented.
 //
 // The package does not depend on the server. Code that fills a data directory with the sample reads these structs and
-// generates the documents.
+// uploads the documents.
 package demodata
 
 import (
-	"io"
 	"time"
 )
 
@@ -121,7 +120,7 @@ type Meeting struct {
 	Items        []Item
 }
 
-// Document is a PDF file that the package can generate.
+// Document describes one of the PDF files in the folder documents.
 type Document struct {
 	// Key identifies the document in Item.DocumentKeys. It has lower-case ASCII letters and hyphens.
 	Key string
@@ -133,7 +132,4 @@ type Document struct {
 	Kind string
 	// Restricted is true for a document that is attached only to a restricted agenda item.
 	Restricted bool
-	// WritePDF writes the PDF file, and produces the same bytes on every call. It may run concurrently with the
-	// WritePDF functions of other documents.
-	WritePDF func(io.Writer) error
 }

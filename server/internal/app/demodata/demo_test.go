@@ -2,7 +2,6 @@ package demodata_test
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"regexp"
 	"strings"
 	"sync"
@@ -151,8 +150,8 @@ func TestRegularMeeting(t *testing.T) {
 	}
 }
 
-// generatedDocuments generates the documents once for all tests.
-var generatedDocuments = sync.OnceValues(func() (map[string][]byte, error) {
+// documentFiles reads the documents once for all tests.
+var documentFiles = sync.OnceValues(func() (map[string][]byte, error) {
 	out := map[string][]byte{}
 	for _, d := range demodata.Documents() {
 		var b bytes.Buffer
@@ -166,13 +165,13 @@ var generatedDocuments = sync.OnceValues(func() (map[string][]byte, error) {
 
 var pdfPageObjectPattern = regexp.MustCompile(`/Type /Page\n`)
 
-func TestDocumentsBuild(t *testing.T) {
+func TestDocumentSizes(t *testing.T) {
 	limits := map[string][2]int{ // minimum and maximum page count
 		demodata.MonthlyReportDocumentID: {60, 90}, demodata.SlidesDocumentID: {10, 15}, demodata.BudgetProposalDocumentID: {6, 9}, demodata.DraftResolutionDocumentID: {2, 5},
 		demodata.BudgetAnnexDocumentID: {8, 14}, demodata.ProjectListDocumentID: {300, 300}, demodata.ZoningProposalDocumentID: {2, 4}, demodata.LandUseMapDocumentID: {1, 1}, demodata.ScannedLetterDocumentID: {2, 3},
 		demodata.PersonnelProposalDocumentID: {2, 3}, demodata.ConclusionsDocumentID: {2, 3}, demodata.WorkProgrammeDocumentID: {2, 4},
 	}
-	files, err := generatedDocuments()
+	files, err := documentFiles()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -187,13 +186,13 @@ func TestDocumentsBuild(t *testing.T) {
 			t.Errorf("%s takes %d bytes", key, len(data))
 		}
 	}
-	if total > 20<<20 {
+	if total > 4<<20 {
 		t.Errorf("all documents take %d bytes", total)
 	}
 }
 
 func TestLongDocumentsHaveOutlines(t *testing.T) {
-	files, err := generatedDocuments()
+	files, err := documentFiles()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -202,27 +201,6 @@ func TestLongDocumentsHaveOutlines(t *testing.T) {
 			t.Errorf("%s has %d bookmarks, want %d or more", key, n, least)
 		}
 	}
-}
-
-func TestDocumentsAreDeterministic(t *testing.T) {
-	files, err := generatedDocuments()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var wait sync.WaitGroup
-	for _, d := range demodata.Documents() {
-		wait.Go(func() {
-			var again bytes.Buffer
-			if err := d.WritePDF(&again); err != nil {
-				t.Errorf("%s: %v", d.Key, err)
-				return
-			}
-			if sha256.Sum256(again.Bytes()) != sha256.Sum256(files[d.Key]) {
-				t.Errorf("%s differs between two runs", d.Key)
-			}
-		})
-	}
-	wait.Wait()
 }
 
 func TestFileNames(t *testing.T) {

@@ -2,6 +2,9 @@ package demodata
 
 import "time"
 
+// The agencies that prepare the meetings.
+const ()
+
 // Meetings returns two sample meetings. The regular session starts at 08:00 (UTC+7) on the given day and is ready to be
 // opened. A small draft meeting follows a week later. Only the calendar date of the day argument is used, read in that
 // value's time zone.

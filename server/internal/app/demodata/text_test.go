@@ -14,7 +14,7 @@ import (
 // TestTextIsExtractable checks with pdftotext that the documents' text comes out unchanged.
 func TestTextIsExtractable(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
-	files, err := generatedDocuments()
+	files, err := documentFiles()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,9 +2,9 @@
 package sample
 
 import (
+	"bytes"
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -75,26 +75,17 @@ type uploadedFile struct {
 func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedFile, error) {
 	out := map[string]uploadedFile{}
 	for _, d := range demodata.Documents() {
-		stored, err := uploadDocument(ctx, s, d)
+		var file bytes.Buffer
+		if err := d.WritePDF(&file); err != nil {
+			return nil, err
+		}
+		stored, err := s.Documents.Upload(ctx, d.FileName, &file)
 		if err != nil {
 			return nil, fmt.Errorf("sample document %s: %w", d.Key, err)
 		}
 		out[d.Key] = uploadedFile{d, stored.Hash}
 	}
 	return out, nil
-}
-
-func uploadDocument(ctx context.Context, s *app.Services, d demodata.Document) (document.Document, error) {
-	r, w := io.Pipe()
-	made := make(chan struct{})
-	go func() {
-		defer close(made)
-		_ = w.CloseWithError(d.WritePDF(w)) // always returns nil
-	}()
-	stored, err := s.Documents.Upload(ctx, d.FileName, r)
-	_ = r.CloseWithError(io.ErrClosedPipe) // unblocks the writer if the upload stopped early
-	<-made
-	return stored, err
 }
 
 // commandSubmitter submits commands to one meeting as its secretary.
