@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -15,9 +16,6 @@ import (
 // storageFormatVersion is the version of the exported data. Saved states also depend on the versions of the Apply
 // functions (reducer versions), but saved commands do not.
 const storageFormatVersion = 1
-
-// rosterReducerVersion is the version of roster.Apply, like meeting.ReducerVersion for meeting.Apply.
-const rosterReducerVersion = 6
 
 type savedOutbox struct {
 	FormatVersion int              `json:"format"`
@@ -239,7 +237,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 
 func (r *Replica) newSavedState() savedState {
 	return savedState{
-		FormatVersion: storageFormatVersion, ReducerVersions: [2]int{rosterReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
+		FormatVersion: storageFormatVersion, ReducerVersions: [2]int{roster.ReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
 		Person: r.options.Person, Room: r.roomID, Streams: []savedStream{},
 	}
 }

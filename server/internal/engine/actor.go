@@ -159,7 +159,7 @@ func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e L
 	if event.Stream.Kind == meeting.StreamSealed {
 		feed.setSeq(e.Seq) // sealed streams have no subscribers
 	} else {
-		feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		feed.addRecentEvent(e.wireEvent())
 	}
 	a.voteScheduler.needsCheck = a.voteScheduler.needsCheck || affectsVoteScheduler(event.Body)
 	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {

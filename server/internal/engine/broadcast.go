@@ -36,7 +36,7 @@ func (g *eventGroup) canAdd(feed *streamFeed, e LogEntry, event meeting.Event) b
 func (g *eventGroup) add(feed *streamFeed, e LogEntry, event meeting.Event) {
 	g.feed, g.hidesAnnotationLayer = feed, isLayerHiddenEvent(event)
 	g.sizeBytes += len(e.Body)
-	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
+	g.events = append(g.events, e.wireEvent())
 }
 
 // minBallotBroadcastInterval is the minimum time between two broadcasts of ballots to subscribers other than the
@@ -142,8 +142,5 @@ func (g *eventGroup) message() protocol.Message {
 	if len(g.events) > 1 {
 		return protocol.Message{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}
 	}
-	e := g.events[0]
-	return protocol.Message{
-		Type: protocol.TypeEvent, Stream: g.feed.name, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
-	}
+	return eventMessage(g.feed.name, g.events[0])
 }

@@ -197,3 +197,15 @@ func (f *streamFeed) deliver(frame *Frame) {
 func subscriptionRefusedMessage(name, code string) protocol.Message {
 	return protocol.Message{Type: protocol.TypeStream, Stream: name, Code: code}
 }
+
+func refuseSubscription(sub Subscriber, stream, code string) error {
+	frame, err := frameEncoder{}.encodeFrame(subscriptionRefusedMessage(stream, code))
+	if err == nil {
+		sub.Deliver(frame)
+	}
+	return err
+}
+
+func eventMessage(stream string, e protocol.Event) protocol.Message {
+	return protocol.Message{Type: protocol.TypeEvent, Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}
+}

@@ -113,9 +113,9 @@ func readableSnapshots(s meeting.State, id string, who meeting.PersonID) (map[st
 // History returns the events of a person's task stream, and the tasks that result from them.
 func (t *Tasks) History(ctx context.Context, person string) ([]LogEntry, []task.Task, error) {
 	saved, err := t.registry.options.Log.Load(ctx, protocol.TasksStream(person), noSnapshots)
-	var replay TasksReplayer
+	replay := taskModel.replayer(protocol.TasksStream(person))
 	for i := 0; i < len(saved.Entries) && err == nil; i++ {
 		err = replay.Apply(saved.Entries[i])
 	}
-	return saved.Entries, replay.currentTaskList().All(), err
+	return saved.Entries, replay.current().All(), err
 }

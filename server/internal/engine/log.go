@@ -77,6 +77,10 @@ type LogEntry struct {
 	Body      []byte // {"kind":…,"v":…,"data":…}
 }
 
+func (e LogEntry) wireEvent() protocol.Event {
+	return protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body}
+}
+
 // CommandKey is the idempotency key of a command.
 type CommandKey struct {
 	PersonID  string

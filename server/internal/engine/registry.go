@@ -364,13 +364,13 @@ func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participa
 func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	name, ok := protocol.ParseStream(position.Stream)
 	ok = ok && name.Kind != protocol.StreamPrivateNotes
-	if ok && name.Kind == protocol.StreamTasks {
-		return reg.tasks.subscribe(ctx, sub, position)
+	if ok && name.Kind == protocol.StreamTasks && string(name.Person) == sub.Person() {
+		return reg.tasks.store.subscribe(ctx, sub, position)
 	}
-	if ok && name.Meeting == "" {
-		return reg.rosterActor.subscribe(ctx, sub, position)
+	if name.Kind == protocol.StreamRoom {
+		return reg.rosterActor.store.subscribe(ctx, sub, position)
 	}
-	if ok {
+	if ok && name.Meeting != "" {
 		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
 			return actor.enqueueRequest(ctx, &subscribeRequest{sub, name, position})
 		})
@@ -381,11 +381,7 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 			reg.epoch.HandleClientAheadOfLog(sub.Person(), position, 0) // meetings are never deleted, so the log was rolled back
 		}
 	}
-	frame, err := frameEncoder{}.encodeFrame(subscriptionRefusedMessage(position.Stream, protocol.CodeNotFound))
-	if err == nil {
-		sub.Deliver(frame)
-	}
-	return err
+	return refuseSubscription(sub, position.Stream, protocol.CodeNotFound)
 }
 
 // Unsubscribe removes sub from a stream.
@@ -395,11 +391,10 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 		return nil
 	}
 	if name.Kind == protocol.StreamTasks {
-		reg.tasks.unsubscribe(sub)
-		return nil
+		return reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
 	}
 	if name.Meeting == "" {
-		return reg.rosterActor.unsubscribe(ctx, sub)
+		return reg.rosterActor.store.unsubscribe(ctx, sub, protocol.RoomStream)
 	}
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream}) })
 }
@@ -419,8 +414,8 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 			<-req.done
 		}
 	}
-	reg.tasks.unsubscribe(sub)
-	_ = reg.rosterActor.unsubscribe(ctx, sub)
+	_ = reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
+	_ = reg.rosterActor.store.unsubscribe(ctx, sub, protocol.RoomStream)
 }
 
 // SendPresence forwards a presence update from sub to the stream's meeting.

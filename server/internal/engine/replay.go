@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -36,11 +35,9 @@ func NewEventReplayer(owner string) EventReplayer {
 	name, ok := protocol.ParseStream(owner)
 	switch {
 	case owner == rosterLogOwner:
-		return &rosterReplayer{}
-	case strings.HasPrefix(owner, rootTaskStreamPrefix):
-		return &TasksReplayer{list: task.List{}.WithoutSizeLimit(), isRootTaskStream: true}
-	case ok && name.Kind == protocol.StreamTasks:
-		return &TasksReplayer{}
+		return rosterModel.replayer(owner)
+	case strings.HasPrefix(owner, rootTaskStreamPrefix), name.Kind == protocol.StreamTasks:
+		return &TasksReplayer{taskModel.replayer(owner)}
 	case ok && owner == logOwnerOf(name.Meeting):
 		return &MeetingReplayer{ID: name.Meeting}
 	}
@@ -98,39 +95,15 @@ func (r *MeetingReplayer) CheckSummary(body []byte) error {
 
 // TasksReplayer replays a top-level task with its subtasks, or the tasks of one person.
 type TasksReplayer struct {
-	list             task.List
-	unappliedEvents  []task.Event // applied in bulk, because each task.Apply copies the list
-	isRootTaskStream bool
-}
-
-// ReducerVersion implements Replay.
-func (*TasksReplayer) ReducerVersion() int { return task.ReducerVersion }
-
-// Apply implements Replay.
-func (r *TasksReplayer) Apply(e LogEntry) error {
-	event, err := decodeTaskEntry(e)
-	if err == nil {
-		r.unappliedEvents = append(r.unappliedEvents, event)
-	}
-	return err
-}
-
-func (r *TasksReplayer) currentTaskList() task.List {
-	r.list, r.unappliedEvents = task.Apply(r.list, r.unappliedEvents...), nil
-	return r.list
-}
-
-// Check implements Replay.
-func (r *TasksReplayer) Check(s Snapshot) error {
-	return CheckSnapshot(s.State, r.currentTaskList(), task.Restore)
+	*streamReplayer[task.List, task.Event]
 }
 
 // Rows returns the task list rows of a top-level task and its subtasks. It returns no rows for a person's task stream.
 func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
-	if !r.isRootTaskStream {
+	if !strings.HasPrefix(r.name, rootTaskStreamPrefix) {
 		return nil, nil
 	}
-	for _, t := range r.currentTaskList().All() {
+	for _, t := range r.current().All() {
 		row, err := taskRowOf(t)
 		if err != nil {
 			return nil, err
@@ -149,25 +122,6 @@ func CheckTaskRow(stored, want TaskRow) error {
 		return ErrReplayMismatch
 	}
 	return checkSameState(stored.Body, want.Body, reencode[task.Task])
-}
-
-type rosterReplayer struct{ state roster.State }
-
-// ReducerVersion implements Replay.
-func (*rosterReplayer) ReducerVersion() int { return rosterReducerVersion }
-
-// Apply implements Replay.
-func (r *rosterReplayer) Apply(e LogEntry) error {
-	event, err := roster.DecodeEvent(e.Body)
-	if err == nil {
-		r.state = roster.Apply(r.state, event)
-	}
-	return err
-}
-
-// Check implements Replay.
-func (r *rosterReplayer) Check(s Snapshot) error {
-	return CheckSnapshot(s.State, r.state, roster.Restore)
 }
 
 // CheckSnapshot decodes a stored snapshot and returns an error if the result differs from the state built by replaying
@@ -239,12 +193,4 @@ func reencode[T any](data []byte) ([]byte, error) {
 		return nil, err
 	}
 	return json.Marshal(v)
-}
-
-func decodeTaskEntry(e LogEntry) (task.Event, error) {
-	body, err := task.DecodeBody(e.Body)
-	if err != nil {
-		return task.Event{}, fmt.Errorf("%s, entry %d: %w", e.Stream, e.Seq, err)
-	}
-	return task.Event{By: roster.PersonID(e.By), For: roster.PersonID(e.For), At: e.At, Body: body}, nil
 }

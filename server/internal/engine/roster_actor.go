@@ -14,65 +14,60 @@ import (
 )
 
 const (
-	rosterLogOwner       = protocol.RoomStream
-	rosterReducerVersion = 8
+	rosterLogOwner = protocol.RoomStream
 	// meetingListNotifyInterval is the minimum interval between notifications that the meeting list changed.
 	meetingListNotifyInterval = 300 * time.Millisecond
 	// dayCheckInterval is how soon after midnight the positions of the new day are shown.
 	dayCheckInterval = 10 * time.Minute
 )
 
+var rosterModel = streamModel[roster.State, roster.Event]{
+	reducerVersion: roster.ReducerVersion,
+	restore: func(_ string, snapshot []byte) (roster.State, error) {
+		if snapshot == nil {
+			return roster.State{}, nil
+		}
+		return roster.Restore(snapshot)
+	},
+	decode: func(e LogEntry) (roster.Event, error) { return roster.DecodeEvent(e.Body) },
+	apply: func(s roster.State, events ...roster.Event) roster.State {
+		for _, e := range events {
+			s = roster.Apply(s, e)
+		}
+		return s
+	},
+}
+
 // RosterActor applies changes to the room's name and list of people, one change at a time. It is safe for concurrent
 // use.
 type RosterActor struct {
 	options            Options
-	encoder            frameEncoder
-	inbox              chan func()
-	quit               chan struct{}
-	done               chan struct{}
+	store              *streamStore[roster.State, roster.Event]
+	stream             *storedStream[roster.State] // guarded by the store
+	quit, done         chan struct{}
 	lastCommittedState atomic.Pointer[roster.State] // the durable state
 	projectors         atomic.Pointer[[]roster.PersonID]
 	meetingListChanged chan struct{}
-
-	// The fields below are owned by the actor's goroutine.
-	state roster.State
-	feed  *streamFeed
-	// positionsShownFor is the last day on which updateShownPositions succeeded.
+	// positionsShownFor is the last day on which updateShownPositions succeeded. The goroutine of run owns it.
 	positionsShownFor org.Date
 }
 
 func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
-		options: options, encoder: frameEncoder{options.PrepareFrame}, inbox: make(chan func(), inboxSize),
+		options: options, store: newStreamStore(rosterModel, options, epoch),
 		quit: make(chan struct{}), done: make(chan struct{}), meetingListChanged: make(chan struct{}, 1),
-		feed: newFeed(protocol.RoomStream, epoch, 0),
 	}
-	saved, err := options.Log.Load(ctx, rosterLogOwner, rosterReducerVersion)
-	if err != nil {
+	var err error
+	if ra.stream, err = ra.store.load(ctx, protocol.RoomStream); err != nil {
 		return nil, fmt.Errorf("load the roster: %w", err)
 	}
-	for _, s := range saved.Snapshots {
-		if ra.state, err = roster.Restore(s.State); err != nil {
-			return nil, fmt.Errorf("roster snapshot: %w", err)
-		}
-		ra.feed.setSeq(s.Seq)
-	}
-	for _, e := range saved.Entries {
-		event, err := roster.DecodeEvent(e.Body)
-		if err != nil {
-			return nil, fmt.Errorf("roster entry %d: %w", e.Seq, err)
-		}
-		ra.state = roster.Apply(ra.state, event)
-		ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, Body: e.Body})
-	}
-	ra.publishState()
+	ra.publishState(ra.stream.state)
 	ra.updateShownPositions()
 	go ra.run()
 	return ra, nil
 }
 
-func (ra *RosterActor) publishState() {
-	s := ra.state
+func (ra *RosterActor) publishState(s roster.State) {
 	ra.lastCommittedState.Store(&s)
 	if projectors := s.Projectors(); ra.projectors.Load() == nil || !slices.Equal(projectors, ra.Projectors()) {
 		ra.projectors.Store(&projectors)
@@ -90,6 +85,7 @@ func (ra *RosterActor) State() roster.State { return *ra.lastCommittedState.Load
 // StatePointer is like State, but returns the same pointer until the roster changes.
 func (ra *RosterActor) StatePointer() *roster.State { return ra.lastCommittedState.Load() }
 
+// run does the periodic work until close.
 func (ra *RosterActor) run() {
 	defer close(ra.done)
 	timer := time.NewTimer(time.Hour)
@@ -102,8 +98,6 @@ func (ra *RosterActor) run() {
 		select {
 		case <-dayCheck.C:
 			ra.updateShownPositions()
-		case f := <-ra.inbox:
-			f()
 		case <-dirty:
 			dirty = nil
 			timer.Reset(meetingListNotifyInterval)
@@ -115,15 +109,7 @@ func (ra *RosterActor) run() {
 			}
 			ra.broadcastMeetingsChanged()
 		case <-ra.quit:
-			for {
-				select {
-				case f := <-ra.inbox:
-					f()
-					continue
-				default:
-				}
-				return
-			}
+			return
 		}
 	}
 }
@@ -134,7 +120,7 @@ func (ra *RosterActor) updateShownPositions() {
 	if today == ra.positionsShownFor {
 		return
 	}
-	if err := ra.do(context.Background(), roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
+	if err := ra.Do(context.Background(), roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
 		slog.Error("cannot update the people's titles; will retry", "err", err)
 		return
 	}
@@ -144,104 +130,42 @@ func (ra *RosterActor) updateShownPositions() {
 func (ra *RosterActor) close() {
 	close(ra.quit)
 	<-ra.done
+	ra.store.close()
 }
 
-// runOnActorGoroutine runs f on the actor's goroutine and waits for it.
-func (ra *RosterActor) runOnActorGoroutine(ctx context.Context, f func()) error {
-	answered := make(chan struct{})
-	select {
-	case <-ra.done:
-		return ErrClosed
-	case <-ctx.Done():
-		return ctx.Err()
-	case ra.inbox <- func() { f(); close(answered) }:
-	}
-	select {
-	case <-answered:
-		return nil
-	case <-ra.done:
-		select {
-		case <-answered:
-			return nil
-		default:
-			return ErrClosed
-		}
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-// Do executes a roster command. On success the change is durable and visible. A refusal is a *roster.Refusal. After a
-// context error or ErrClosed the outcome is unknown, and the command may be retried.
+// Do executes a roster command. On success the change is durable and visible. A refusal is a *roster.Refusal. After any
+// other error the command may be retried.
 func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
-	var result error
-	if err := ra.runOnActorGoroutine(ctx, func() { result = ra.do(ctx, by, c) }); err != nil {
-		return err // the command may still run, so failed must not be read
-	}
-	if c, ok := c.(roster.RemovePerson); ok && result == nil {
+	err := ra.store.exclusively(ctx, func() error { return ra.execute(ctx, by, c) })
+	if c, ok := c.(roster.RemovePerson); ok && err == nil {
 		ra.options.onPersonRemoved(c.Person)
 	}
-	return result
+	return err
 }
 
-func (ra *RosterActor) do(requestCtx context.Context, by roster.Actor, c roster.Command) error {
-	by.Today = org.DateOf(ra.options.clock.now())
-	events, err := roster.Decide(ra.state, by, c)
+func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Command) error {
+	now, before := ra.options.clock.now(), ra.stream.state
+	by.Today = org.DateOf(now)
+	events, err := roster.Decide(before, by, c)
 	if err != nil || len(events) == 0 {
 		return err
 	}
-	at := ra.options.clock.now().UTC().Truncate(time.Millisecond)
-	batch := LogWriteBatch{Owner: rosterLogOwner}
-	next := ra.state
-	for i, e := range events {
+	change := &streamChange[roster.State]{storedStream: ra.stream, after: rosterModel.apply(before, events...)}
+	for _, e := range events {
 		body, err := roster.EncodeEvent(e)
 		if err != nil {
 			return err
 		}
-		batch.Entries = append(batch.Entries, LogEntry{
-			Stream: protocol.RoomStream, Seq: ra.feed.seq + 1 + uint64(i), At: at, By: string(by.Person), Body: body,
-		})
-		next = roster.Apply(next, e)
+		change.append(LogEntry{At: now.UTC().Truncate(time.Millisecond), By: string(by.Person), Body: body})
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
-	defer cancel()
-	if err := ra.options.Log.Append(ctx, batch); err != nil {
+	publish := func() { ra.publishState(change.after) }
+	if err := ra.store.commit(LogWriteBatch{Owner: rosterLogOwner}, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
-	before := ra.state
-	ra.state = next
-	ra.publishState()
-	ra.options.Stats.CommittedEvents.Add(int64(len(events)))
-	for _, e := range batch.Entries {
-		ra.broadcast(e)
-	}
 	if ra.options.Observer != nil {
-		ra.options.Observer.RosterChanged(requestCtx, by.Person, before, events)
+		ra.options.Observer.RosterChanged(ctx, by.Person, before, events)
 	}
 	return nil
-}
-
-func (ra *RosterActor) broadcast(e LogEntry) {
-	ra.feed.addRecentEvent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
-	frame, err := ra.encoder.encodeFrame(protocol.Message{
-		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, Body: e.Body,
-	})
-	if err != nil {
-		slog.Error("cannot encode event message", "stream", e.Stream, "err", err)
-		return
-	}
-	ra.feed.deliver(frame)
-}
-
-func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
-	return ra.runOnActorGoroutine(ctx, func() {
-		sub.Deliver(ra.feed.subscribeResponse(sub, position, ra.encoder, ra.state.Snapshot))
-		ra.feed.subscribers.add(sub)
-	})
-}
-
-func (ra *RosterActor) unsubscribe(ctx context.Context, sub Subscriber) error {
-	return ra.runOnActorGoroutine(ctx, func() { ra.feed.subscribers.remove(sub) })
 }
 
 // notifyMeetingListChanged schedules a notification that the meeting list changed. It does not reveal which meetings
@@ -254,13 +178,11 @@ func (ra *RosterActor) notifyMeetingListChanged() {
 }
 
 func (ra *RosterActor) broadcastMeetingsChanged() {
-	frame, err := ra.encoder.encodeFrame(protocol.Message{
-		Type: protocol.TypePresence, Stream: protocol.RoomStream,
-		Body: []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
+	_ = ra.store.exclusively(context.Background(), func() error { // fails only after close
+		ra.store.broadcast(ra.stream.feed, protocol.Message{
+			Type: protocol.TypePresence, Stream: protocol.RoomStream,
+			Body: []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
+		})
+		return nil
 	})
-	if err != nil {
-		slog.Error("cannot encode presence message", "err", err)
-		return
-	}
-	ra.feed.deliver(frame)
 }

@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"strings"
 	"sync"
@@ -16,10 +15,8 @@ import (
 )
 
 const (
-	tasksLogOwner              = "tasks" // owner of task command receipts
-	maxCachedTaskStreams       = 500     // above this, streams without subscribers are evicted
-	eventsBetweenTaskSnapshots = 300     // events between snapshots
-	rootTaskStreamPrefix       = "task/" // followed by the root task's ID; clients cannot name it
+	tasksLogOwner        = "tasks" // owner of task command receipts
+	rootTaskStreamPrefix = "task/" // followed by the root task's ID; clients cannot name it
 )
 
 // Tasks executes all task commands, one at a time. A top-level task and its subtasks (a family) share one event stream,
@@ -27,24 +24,32 @@ const (
 // transaction that stores the event.
 type Tasks struct {
 	registry   *Registry
+	store      *streamStore[task.List, task.Event]
 	background sync.WaitGroup // background work
-
-	mu          sync.Mutex
-	closed      bool
-	streams     map[string]*taskStream
-	receipts    *receiptCache
-	lastEventAt time.Time // of the newest event
 }
 
-// taskStream is a task stream and its current state.
-type taskStream struct {
-	feed                *streamFeed
-	list                task.List
-	eventsSinceSnapshot int
+type taskStream = storedStream[task.List]
+
+var taskModel = streamModel[task.List, task.Event]{
+	reducerVersion: task.ReducerVersion,
+	restore: func(stream string, snapshot []byte) (list task.List, err error) {
+		if snapshot != nil {
+			list, err = task.Restore(snapshot)
+		}
+		if strings.HasPrefix(stream, rootTaskStreamPrefix) {
+			list = list.WithoutSizeLimit()
+		}
+		return list, err
+	},
+	decode: func(e LogEntry) (task.Event, error) {
+		body, err := task.DecodeBody(e.Body)
+		return task.Event{By: roster.PersonID(e.By), For: roster.PersonID(e.For), At: e.At, Body: body}, err
+	},
+	apply: task.Apply,
 }
 
 func newTaskService(reg *Registry) *Tasks {
-	return &Tasks{registry: reg, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
+	return &Tasks{registry: reg, store: newStreamStore(taskModel, reg.options, reg.epoch)}
 }
 
 // TaskCommand is a task command with its idempotency key.
@@ -71,23 +76,14 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	if err != nil && !errors.As(err, &resolved.refusal) {
 		return CommandResult{}, err
 	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.closed {
-		return CommandResult{}, ErrClosed
-	}
-	r, answered, err := t.receipt(ctx, c.Key)
-	if err == nil && !answered && c.AfterCommandID != "" {
-		before := c.Key
-		before.CommandID = c.AfterCommandID
-		if _, found, err := t.receipt(ctx, before); err != nil || !found {
-			return CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
-		}
-	}
-	if err == nil && !answered {
-		r, err = t.execute(ctx, c.Key, resolved)
-	}
+	var r Receipt
+	err = t.store.exclusively(ctx, func() (err error) {
+		r, err = t.executeOnce(ctx, c, resolved)
+		return err
+	})
 	switch {
+	case errors.Is(err, ErrClosed):
+		return CommandResult{}, ErrClosed
 	case err == nil:
 		return r.result(t.registry.epoch.Name()), nil
 	case errors.Is(err, ErrStorageFull):
@@ -99,11 +95,19 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	return CommandResult{Code: protocol.CodeUnavailable}, nil
 }
 
-func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error) {
-	if r, ok := t.receipts.byKey[k]; ok {
-		return r, true, nil
+// executeOnce returns the command's earlier receipt, or executes the command if its predecessor has a receipt.
+func (t *Tasks) executeOnce(ctx context.Context, c TaskCommand, resolved resolvedTaskCommand) (Receipt, error) {
+	if r, answered, err := t.store.receipt(ctx, tasksLogOwner, c.Key); err != nil || answered {
+		return r, err
 	}
-	return t.registry.options.Log.Receipt(ctx, tasksLogOwner, k)
+	if c.AfterCommandID != "" {
+		before := c.Key
+		before.CommandID = c.AfterCommandID
+		if _, found, err := t.store.receipt(ctx, tasksLogOwner, before); err != nil || !found {
+			return Receipt{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
+		}
+	}
+	return t.execute(ctx, c.Key, resolved)
 }
 
 // resolvedTaskCommand is a task command in which the server has filled in names and file details.
@@ -135,7 +139,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 	if err != nil {
 		return r, err
 	}
-	events, err := cmd.decide(family.list, t.now())
+	events, err := cmd.decide(family.state, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		r.Code, r.RefusalSubject = string(refusal.Code), refusal.What
@@ -154,12 +158,12 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 	if k != (CommandKey{}) {
 		plan.batch.Receipts = []Receipt{r}
 	}
-	return r, t.commit(plan)
+	return r, t.store.commit(plan.batch, plan.changes, nil)
 }
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return laterTime(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
+	return laterTime(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.store.lastEventAt)
 }
 
 // rootTaskStreamOf returns the event stream that stores the task of command c. One stream stores a top-level task and
@@ -178,62 +182,13 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 			return nil, err
 		}
 		if len(rows) > 0 {
-			return t.loadStream(ctx, rootTaskStreamPrefix+rows[0].RootTaskID)
+			return t.store.load(ctx, rootTaskStreamPrefix+rows[0].RootTaskID)
 		}
 	}
-	return &taskStream{feed: newFeed(rootTaskStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.WithoutSizeLimit()}, nil // a new family is cached after its first commit
-}
-
-// loadStream returns a task stream from the cache or the log.
-func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error) {
-	if f, ok := t.streams[name]; ok {
-		return f, nil
-	}
-	saved, err := t.registry.options.Log.Load(ctx, name, task.ReducerVersion)
-	if err != nil {
-		return nil, err
-	}
-	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), eventsSinceSnapshot: len(saved.Entries)}
-	for _, s := range saved.Snapshots {
-		if f.list, err = task.Restore(s.State); err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
-		}
-		f.feed.seq = s.Seq
-	}
-	if strings.HasPrefix(name, rootTaskStreamPrefix) {
-		f.list = f.list.WithoutSizeLimit()
-	}
-	events := make([]task.Event, 0, len(saved.Entries))
-	for _, e := range saved.Entries {
-		event, err := decodeTaskEntry(e)
-		if err != nil {
-			return nil, err
-		}
-		events = append(events, event)
-		f.feed.addRecentEvent(protocol.Event{Seq: e.Seq, Command: e.CommandID, At: e.At, By: e.By, For: e.For, Body: e.Body})
-	}
-	f.list = task.Apply(f.list, events...)
-	t.lastEventAt = laterTime(t.lastEventAt, saved.LastEntryAt)
-	t.cacheStream(f)
-	return f, nil
-}
-
-// cacheStream caches f, evicting streams without subscribers if the cache is full.
-func (t *Tasks) cacheStream(f *taskStream) {
-	for name, old := range t.streams {
-		if len(t.streams) < maxCachedTaskStreams {
-			break
-		}
-		if old.feed.subscribers.len() == 0 {
-			delete(t.streams, name)
-		}
-	}
-	t.streams[f.feed.name] = f
+	return t.store.emptyStream(rootTaskStreamPrefix + string(c.TaskID()))
 }
 
 func (t *Tasks) close() {
-	t.mu.Lock()
-	t.closed = true
-	t.mu.Unlock()
+	t.store.close()
 	t.background.Wait()
 }

@@ -182,7 +182,7 @@ func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.
 func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.ID]task.HistoryStep, error) {
 	out := map[task.ID]task.HistoryStep{}
 	for _, row := range tasks {
-		full, err := t.loadWithHistory(ctx, row)
+		full, err := t.loadTask(ctx, rootTaskStreamPrefix+string(cmp.Or(row.Root, row.ID)), row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -196,16 +196,14 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 	return out, nil
 }
 
-func (t *Tasks) loadWithHistory(ctx context.Context, row task.Task) (task.Task, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.closed {
-		return row, ErrClosed
-	}
-	stream, err := t.loadStream(ctx, rootTaskStreamPrefix+string(cmp.Or(row.Root, row.ID)))
-	if err != nil {
-		return row, err
-	}
-	full, _ := stream.list.Task(row.ID)
-	return full, nil
+// loadTask returns a task of a stream, with its history, or the zero Task.
+func (t *Tasks) loadTask(ctx context.Context, name string, id task.ID) (found task.Task, err error) {
+	err = t.store.exclusively(ctx, func() error {
+		stream, err := t.store.load(ctx, name)
+		if err == nil {
+			found, _ = stream.state.Task(id)
+		}
+		return err
+	})
+	return found, err
 }

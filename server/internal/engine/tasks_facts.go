@@ -170,21 +170,18 @@ func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 
 // runInBackground runs f in a goroutine that close waits for. It does nothing after close.
 func (t *Tasks) runInBackground(f func()) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if !t.closed {
+	_ = t.store.exclusively(context.Background(), func() error {
 		t.background.Go(f)
-	}
+		return nil
+	})
 }
 
 func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.closed {
-		return ErrClosed
-	}
-	_, err := t.execute(context.Background(), CommandKey{}, resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c})
-	return err
+	ctx, cmd := context.Background(), resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c}
+	return t.store.exclusively(ctx, func() error {
+		_, err := t.execute(ctx, CommandKey{}, cmd)
+		return err
+	})
 }
 
 // reconcileRemovedPeople finds people who were removed from the roster but whose tasks were not updated before a

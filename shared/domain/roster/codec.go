@@ -86,6 +86,10 @@ func decode[T Event](e envelope) (Event, error) {
 // Snapshot encodes the state.
 func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
 
+// ReducerVersion is the version of the logic in Apply. Increase it when State or Apply changes: snapshots of another version
+// are discarded.
+const ReducerVersion = 8
+
 // Restore decodes a snapshot.
 func Restore(b []byte) (State, error) {
 	var s State

@@ -9,13 +9,8 @@ import (
 	"time"
 )
 
-// The fictional city.
-const (
-	// CityName is the city's name as written in a document's date line.
-	CityName = "Hải Lam"
-	// RoomName is the name of the meeting room.
-	RoomName = "Phòng họp số 1 - UBND thành phố Hải Lam"
-)
+// RoomName is the name of the meeting room.
+const RoomName = "Phòng họp số 1 - UBND thành phố Hải Lam"
 
 // vietnamZone is the room's time zone, UTC+7.
 var vietnamZone = time.FixedZone("+07", 7*60*60)
