@@ -101,7 +101,7 @@ func isUnderAny(path string, folders ...string) bool {
 }
 
 var domainPackages = []string{
-	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating", "shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink", "shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "shared/replica", "shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/domain/workday", "shared/domain/security",
+	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating", "shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink", "shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "shared/replica", "shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt", "shared/domain/workday", "shared/domain/security",
 	"client/internal/reflow",
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/app"
+	"phonghop/shared/atomicfile"
 )
 
 type unlockCommand struct {
@@ -57,14 +58,8 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 // writeUnlockRequest writes a file that the server can read, although it may run as another user, and never sees half
 // written. That user can create links in the folder, so no existing name is opened.
 func writeUnlockRequest(path, administrator string) error {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+"-*")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.Remove(f.Name()) }()
-	_, err = f.WriteString(administrator)
-	if err := errors.Join(err, f.Chmod(0o644), f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+	return atomicfile.Write(path, "", func(f *os.File) error {
+		_, err := f.WriteString(administrator)
+		return errors.Join(err, f.Chmod(0o644))
+	})
 }

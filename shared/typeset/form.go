@@ -1,8 +1,9 @@
 package typeset
 
 import (
-	"fmt"
 	"time"
+
+	"phonghop/shared/datefmt"
 )
 
 // Letterhead is the header of an official document: issuing body and number on the left; national title, motto, place
@@ -112,7 +113,7 @@ func placeAndDate(place string, date time.Time) string {
 	if date.IsZero() {
 		return place + ", ngày      tháng      năm"
 	}
-	return place + ", " + LongDate(date)
+	return place + ", " + datefmt.LongDate(date)
 }
 
 // DrawPlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date
@@ -171,15 +172,6 @@ func (d *Doc) DrawDottedLines(lines int) {
 		})
 	}
 	d.AddVerticalSpace(spaceAfterBodyParagraph)
-}
-
-// LongDate formats a date as "ngày 05 tháng 9 năm 2026".
-func LongDate(t time.Time) string {
-	month := fmt.Sprintf("%d", int(t.Month()))
-	if t.Month() <= time.February {
-		month = "0" + month
-	}
-	return fmt.Sprintf("ngày %02d tháng %s năm %d", t.Day(), month, t.Year())
 }
 
 // WithColumn calls the function draw. During the call, text is laid out in a column that starts at x and has the given

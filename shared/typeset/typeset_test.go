@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"phonghop/shared/datefmt"
 )
 
 func TestNumber(t *testing.T) {
@@ -39,8 +41,8 @@ func TestLongDate(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := LongDate(day); got != want {
-			t.Errorf("LongDate(%s) = %q, want %q", in, got, want)
+		if got := datefmt.LongDate(day); got != want {
+			t.Errorf("datefmt.LongDate(%s) = %q, want %q", in, got, want)
 		}
 	}
 }

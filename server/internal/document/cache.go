@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/blob"
+	"phonghop/shared/atomicfile"
 )
 
 // RendererVersion must be incremented whenever rendering or text extraction improves. A new value invalidates the
@@ -181,24 +182,11 @@ func (c *imageCache) put(key string, img Image) error {
 
 // writeFileAtomic writes a temporary file and renames it to path. It does not call fsync, because imageCache.get
 // detects a file that a power failure has corrupted.
-func writeFileAtomic(path string, data []byte) (err error) {
-	f, err := os.CreateTemp(filepath.Dir(path), "*"+tempSuffix)
-	if err != nil {
+func writeFileAtomic(path string, data []byte) error {
+	return atomicfile.Write(path, tempSuffix, func(f *os.File) error {
+		_, err := f.Write(data)
 		return err
-	}
-	defer func() {
-		if err != nil {
-			_ = f.Close()
-			_ = os.Remove(f.Name())
-		}
-	}()
-	if _, err := f.Write(data); err != nil {
-		return err
-	}
-	if err := f.Close(); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
+	})
 }
 
 // removeFromIndex removes an entry from the index. The caller must hold c.mu.

@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/export/sip"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
@@ -103,7 +104,7 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 		number += "/ " + e.Symbol // the narrow column would otherwise break the symbol
 	}
 	if !e.Date.IsZero() {
-		date = e.Date.In(zone).Format("02/01/2006")
+		date = datefmt.Date(e.Date.In(zone))
 	}
 	if e.Remark != "" {
 		subject += " (" + e.Remark + ")"

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"phonghop/server/internal/document/pades"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/workday"
-	"phonghop/shared/typeset"
 )
 
 // Decree 30/2020, annex I, prescribes a blue signature and a red seal.
@@ -24,7 +24,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 	anchors, at := r.Version.Anchors, r.Time.In(workday.VietnamTimeZone)
 	place := map[official.SignerRole]official.Anchor{official.SecretarySigner: anchors.Secretary, official.ChairSigner: anchors.Chair, official.Seal: anchors.Seal}[r.Role]
 	f := pades.Field{SignerName: signerName, Time: at, Page: max(place.Page, 1)}
-	caption := pades.Text{Rect: rectOf(place), Text: "Ký số bởi:\n" + signerName + at.Format("\n15:04 02/01/2006"), Size: captionFontSize, Color: blue}
+	caption := pades.Text{Rect: rectOf(place), Text: "Ký số bởi:\n" + signerName + "\n" + datefmt.Stamp(at), Size: captionFontSize, Color: blue}
 	if r.Role == official.Seal {
 		if page, texts := numberAndDate(anchors, r.Version.Number); texts != nil {
 			fields = append(fields, pades.Field{SignerName: signerName, Time: at, Page: page, Texts: texts})
@@ -45,7 +45,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 // numberAndDate returns the texts for the blanks of the letterhead, and their page.
 func numberAndDate(a official.Anchors, n official.Number) (page int, texts []pades.Text) {
 	var day, month, year string
-	_, _ = fmt.Sscanf(typeset.LongDate(n.Day()), "ngày %s tháng %s năm %s", &day, &month, &year) // it always has this form
+	_, _ = fmt.Sscanf(datefmt.LongDate(n.Day()), "ngày %s tháng %s năm %s", &day, &month, &year) // it always has this form
 	for _, blank := range []struct {
 		official.Anchor
 		text   string

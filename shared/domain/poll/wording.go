@@ -1,6 +1,10 @@
 package poll
 
-import "strings"
+import (
+	"strings"
+
+	"phonghop/shared/datefmt"
+)
 
 // Phrase is a translatable message. It has a key in the translation catalogue and arguments, which are numbers, strings
 // or nested phrases. A Phrase without a key is rendered as its arguments joined with commas.
@@ -227,7 +231,7 @@ func (r Rule) source() Phrase {
 func (r Rule) SourcePhrase() Phrase {
 	where := r.source()
 	if r.Confirmed && r.Version > 0 && r.Date != "" {
-		return phrase("vote.source.dated", where, formatDate(r.Date))
+		return phrase("vote.source.dated", where, datefmt.Day(r.Date))
 	}
 	return phrase("vote.source.named", where)
 }
@@ -249,12 +253,4 @@ func (p Poll) DescribeBallot(b Ballot) []Phrase {
 		out = append(out, phrase("vote.option.blank"))
 	}
 	return out
-}
-
-// formatDate formats 2026-09-05 as 05/09/2026, as official documents do.
-func formatDate(date string) string {
-	if !validDate(date) {
-		return date
-	}
-	return date[8:] + "/" + date[5:7] + "/" + date[:4]
 }

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"phonghop/shared/atomicfile"
 )
 
 // DefaultMemoryBytes is the default limit on the total size of document pages in an in-memory store.
@@ -116,7 +118,7 @@ func (d disk) writeAtomic(name string, data []byte, durable bool, moveFile func(
 		return err
 	}
 	if durable {
-		syncDir(filepath.Dir(path))
+		_ = atomicfile.SyncDir(filepath.Dir(path)) // not every system can
 	}
 	return nil
 }
@@ -126,16 +128,6 @@ func createTempIn(dir string) (*os.File, error) {
 		return nil, err
 	}
 	return os.CreateTemp(dir, "*"+tempSuffix)
-}
-
-// syncDir makes a rename durable, if the system supports it.
-func syncDir(dir string) {
-	f, err := os.Open(dir)
-	if err != nil {
-		return
-	}
-	_ = f.Sync()
-	_ = f.Close()
 }
 
 func (d disk) touch(name string, at time.Time) { _ = os.Chtimes(d.path(name), at, at) }

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -167,7 +168,7 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 		}
 		word := i18n.T(v.view.PhaseTranslationKey)
 		if !v.view.BreakEndsAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.view.BreakEndsAt.Local()))
+			word = i18n.T("meetings.paused_until", datefmt.Time(v.view.BreakEndsAt.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
@@ -105,7 +106,7 @@ func TestAgendaShowsBreakEndTime(t *testing.T) {
 	}
 	f.MeetingView.BreakEndsAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
-	if want := i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(f.MeetingView.BreakEndsAt.Local())); !s.ShowsText(want) {
+	if want := i18n.T("meetings.paused_until", datefmt.Time(f.MeetingView.BreakEndsAt.Local())); !s.ShowsText(want) {
 		t.Errorf("the screen does not show %s", want)
 	}
 }

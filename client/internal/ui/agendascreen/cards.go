@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
@@ -102,7 +103,7 @@ func (v *Page) checkInPanel() fyne.CanvasObject {
 		return nil
 	}
 	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.AccentColor, 24),
-		widget.NewText(i18n.T("attendance.noted", i18n.FormatTimeOfDay(in.Since.Local())), widget.StyleBody))
+		widget.NewText(i18n.T("attendance.noted", datefmt.Time(in.Since.Local())), widget.StyleBody))
 }
 
 // attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.

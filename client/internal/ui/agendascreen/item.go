@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -91,7 +92,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	}
 	if !v.ResultAnnounced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()
-		data.Subtitle = i18n.T("vote.ahead.until", i18n.FormatTimeOfDay(end)+", "+i18n.FormatDate(end))
+		data.Subtitle = i18n.T("vote.ahead.until", datefmt.Time(end)+", "+i18n.FormatDate(end))
 	}
 	return widget.NewCard(data, onTap)
 }

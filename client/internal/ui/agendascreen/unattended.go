@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 )
 
 // AddAbsentChairPrompt registers a prompt that asks the user to take over a meeting. It appears when the device of the
@@ -24,7 +25,7 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 	}
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(display.MeetingAndItem(absence.MeetingTitle, absence.ItemNumber), widget.StyleSecondary),
-		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.FormatTimeOfDay(absence.Since.Local())), widget.StyleStrong),
+		widget.NewText(i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T(yes), widget.ButtonFilled, func() { a.continueMeetingWithoutChair(absence) }),

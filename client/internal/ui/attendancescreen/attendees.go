@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
@@ -90,7 +91,7 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 	cell := table.Cell{Color: theme.SecondaryTextColor}
 	var parts []string
 	if r.Presence != "" && r.Presence != attendance.Absent && !r.Since.IsZero() {
-		parts = append(parts, i18n.FormatTimeOfDay(r.Since.Local()))
+		parts = append(parts, datefmt.Time(r.Since.Local()))
 	}
 	if r.Presence != "" && r.ArrivedLate {
 		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NoticeColor

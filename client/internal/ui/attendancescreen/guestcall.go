@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -24,7 +25,7 @@ func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone fun
 	}
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),
-		widget.NewText(display.JoinWithDots(display.MeetingAndItem(call.MeetingTitle, ""), i18n.T("guests.called_at", i18n.FormatTimeOfDay(call.Since.Local()))), widget.StyleSecondary),
+		widget.NewText(display.JoinWithDots(display.MeetingAndItem(call.MeetingTitle, ""), i18n.T("guests.called_at", datefmt.Time(call.Since.Local()))), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonFilled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
 			widget.NewButton(i18n.T("alone.later"), widget.ButtonOutlined, postpone),

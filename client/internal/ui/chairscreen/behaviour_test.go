@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -127,11 +128,11 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		}, "pause"},
 		{"pause until", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.pause"))
-			openCard(t, c, i18n.T("chair.pause_minutes", 15, i18n.FormatTimeOfDay(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
+			openCard(t, c, i18n.T("chair.pause_minutes", 15, datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
 		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
 		{"prolong", viewDuringBreak(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.prolong_short"))
-			openCard(t, c, i18n.T("chair.prolong_until", i18n.FormatTimeOfDay(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
+			openCard(t, c, i18n.T("chair.prolong_until", datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
 		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
 		{"wall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -123,7 +124,7 @@ func (s *Screen) timeAndPlaceText() string {
 	out := ""
 	if !v.Starts.IsZero() {
 		at := v.Starts.Local()
-		out = i18n.FormatTimeOfDay(at) + " · " + i18n.FormatDate(at)
+		out = datefmt.Time(at) + " · " + i18n.FormatDate(at)
 	}
 	if v.Place != "" && out != "" {
 		out += "\n"

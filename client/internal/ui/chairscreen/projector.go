@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -77,9 +78,9 @@ func (s *Screen) pickBreakLength() {
 		}
 		for _, n := range breakLengthsInMinutes {
 			until := roundedBreakEndTime(s.view.Now, n)
-			length := i18n.T("chair.pause_minutes", n, i18n.FormatTimeOfDay(until.Local()))
+			length := i18n.T("chair.pause_minutes", n, datefmt.Time(until.Local()))
 			if prolong {
-				length = i18n.T("chair.prolong_until", i18n.FormatTimeOfDay(until.Local()))
+				length = i18n.T("chair.prolong_until", datefmt.Time(until.Local()))
 			}
 			offer(icons.Clock, length, until)
 		}

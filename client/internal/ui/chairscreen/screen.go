@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/scriptview"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -284,7 +285,7 @@ func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 	case meeting.Paused:
 		word := i18n.T(v.PhaseTranslationKey)
 		if !v.BreakEndsAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.BreakEndsAt.Local()))
+			word = i18n.T("meetings.paused_until", datefmt.Time(v.BreakEndsAt.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -224,13 +225,13 @@ func (s *comparedVersion) showPage(page int) {
 
 // buildVersionView builds the view of one version under its caption.
 func (c *comparePage) buildVersionView(s *comparedVersion, page int) fyne.CanvasObject {
-	caption := i18n.T("compare.version", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()), page, s.version.PageCount)
+	caption := i18n.T("compare.version", s.version.Number, datefmt.Date(s.version.UploadedAt.Local()), page, s.version.PageCount)
 	head := widget.WithPadding(16, 6, widget.NewText(caption, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
 		return widget.NewTopMiddleBottomLayout(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case page < 1 || page > s.doc.Pages():
-		head = widget.WithPadding(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
+		head = widget.WithPadding(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, datefmt.Date(s.version.UploadedAt.Local())), widget.StyleStrong))
 		return widget.NewTopMiddleBottomLayout(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
 	return widget.NewTopMiddleBottomLayout(head, s.pageView, nil)

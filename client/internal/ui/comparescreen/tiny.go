@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 )
 
 // drawForTinyScreen draws the comparison for tiny displays. It shows one version at a time, with buttons to turn pages
@@ -53,7 +54,7 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 // page number.
 func shortVersionLabel(s *comparedVersion, page int) string {
 	if page == 0 {
-		return i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()))
+		return i18n.T("compare.version_short", s.version.Number, datefmt.Date(s.version.UploadedAt.Local()))
 	}
 	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.PageCount)
 }

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -99,7 +100,7 @@ func (v *page) buildHeader() []fyne.CanvasObject {
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
 	}
 	if c.TakenOverBy != "" {
-		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, i18n.FormatShortDate(c.TakenOverAt.Local()))))
+		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
 	}
 	if c.Note != "" {
 		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))

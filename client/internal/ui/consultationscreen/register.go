@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -85,7 +86,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	case meeting.StageOpen:
 		data.Subtitle = display.JoinWithDots(i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)), i18n.T("consultation.answered_count", r.Answered, r.Asked))
 	case meeting.StageClosed:
-		data.Subtitle = display.JoinWithDots(i18n.T("consultation.sent_on", i18n.FormatShortDate(r.Sent.Local())),
+		data.Subtitle = display.JoinWithDots(i18n.T("consultation.sent_on", datefmt.Date(r.Sent.Local())),
 			i18n.T("consultation.answered_count", r.Answered, r.Asked), i18n.T("consultation.passed_count", r.Passed, r.Questions))
 	}
 	switch {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 )
 
 // FormatSchedule formats a planned time span in local time. It returns "" if starts is zero.
@@ -14,9 +15,9 @@ func FormatSchedule(starts, ends time.Time) string {
 	}
 	starts, ends = starts.Local(), ends.Local()
 	if ends.IsZero() || starts.Format(time.DateOnly) != ends.Format(time.DateOnly) {
-		return JoinWithDots(i18n.FormatDate(starts), i18n.FormatTimeOfDay(starts))
+		return JoinWithDots(i18n.FormatDate(starts), datefmt.Time(starts))
 	}
-	return i18n.T("meetings.when", i18n.FormatDate(starts), i18n.FormatTimeOfDay(starts), i18n.FormatTimeOfDay(ends))
+	return i18n.T("meetings.when", i18n.FormatDate(starts), datefmt.Time(starts), datefmt.Time(ends))
 }
 
 // TruncateForPreview truncates text to maxPreviewRunes, ending with an ellipsis.
@@ -29,7 +30,7 @@ func TruncateForPreview(text string) string {
 
 // FormatDateTime formats a time and its date in the local zone.
 func FormatDateTime(t time.Time) string {
-	return i18n.FormatTimeOfDay(t.Local()) + ", " + i18n.FormatShortDate(t.Local())
+	return datefmt.TimeAndDate(t.Local())
 }
 
 // maxPreviewRunes limits the length of a vote question or conclusion on the agenda. The detail screen shows the full

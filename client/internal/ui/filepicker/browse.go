@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 )
 
 // FileBrowser lists folders on devices that have no native dialog for selecting several files.
@@ -191,7 +192,7 @@ func (x *fileBrowserPage) refresh() {
 		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, ShowChevron: true})
 	}
 	for n, f := range x.listing.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), i18n.FormatShortDate(f.ModifiedAt)), Selected: x.selectedFileIndexes[n]}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), datefmt.Date(f.ModifiedAt)), Selected: x.selectedFileIndexes[n]}
 		if x.selectedFileIndexes[n] {
 			card.Badge = widget.Badge{ShowsCheckMark: true}
 		}

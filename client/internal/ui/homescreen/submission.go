@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
@@ -42,7 +43,7 @@ func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.Can
 func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject {
 	of := request.MeetingTitle
 	if !request.Starts.IsZero() {
-		of = display.JoinWithDots(of, i18n.FormatShortDate(request.Starts.Local()))
+		of = display.JoinWithDots(of, datefmt.Date(request.Starts.Local()))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 )
 
 // takeoverPage lists the meetings that other secretaries manage. If the secretary of a meeting is absent, the user can
@@ -58,7 +59,7 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.FormatShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
+	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
 func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {

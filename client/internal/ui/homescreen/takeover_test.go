@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 )
 
 // fakeWithColleagueMeetings returns a fake with two meetings of other secretaries.
@@ -26,7 +27,7 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Upcoming[0].TakenOver = agenda.SecretaryTakeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
-	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize); !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", i18n.FormatShortDate(screentest.SampleMeetingTime))) {
+	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize); !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", datefmt.Date(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}
 }

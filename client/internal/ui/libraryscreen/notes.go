@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -127,7 +128,7 @@ func notesHeading(m protocol.MeetingSummary) string {
 	case m.Starts.IsZero():
 		return m.Title
 	}
-	return display.JoinWithDots(m.Title, i18n.FormatShortDate(m.Starts.Local()))
+	return display.JoinWithDots(m.Title, datefmt.Date(m.Starts.Local()))
 }
 
 func (v *notesPage) noteCard(meetingID string, p protocol.NotedPage) fyne.CanvasObject {

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/datefmt"
 )
 
 // screensUnderTest returns the Area that the harness runs.
@@ -39,7 +40,7 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác", AuthorName: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	s.Update()
-	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.FormatTimeOfDay(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
+	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart

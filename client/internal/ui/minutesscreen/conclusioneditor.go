@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -56,7 +57,7 @@ func (v *conclusionEditor) rebuildChangedComponents() {
 		if conclusion.Revision <= v.revisionAtEditStart {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.FormatTimeOfDay(conclusion.At.Local())), "", nil)
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())), "", nil)
 	})
 	notes := v.Minutes.NotesView(v.page.meetingID, v.page.item, maxInsertableNotes).Rows
 	if v.insertableTexts.RebuildIfChanged([]any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
@@ -121,7 +122,7 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonOutlined, func() { v.insertSentence(name) }))
 	}
 	for _, n := range notes {
-		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(i18n.FormatTimeOfDay(n.At.Local()), n.Speaker), n.Text))
+		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker), n.Text))
 	}
 	group("conclusion.from_votes", voteCards)
 	if len(speakerButtons) > 0 {

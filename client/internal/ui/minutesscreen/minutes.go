@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
@@ -104,7 +105,7 @@ func (v *minutesPage) buildHeader() fyne.CanvasObject {
 		speaker = i18n.T("noting.speaks", v.notesView.Speaker)
 	}
 	if !v.notesView.TypingSince.IsZero() {
-		speaker = display.JoinWithDots(i18n.FormatTimeOfDay(v.notesView.TypingSince.Local()), v.notesView.Speaker)
+		speaker = display.JoinWithDots(datefmt.Time(v.notesView.TypingSince.Local()), v.notesView.Speaker)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.notesView.Target), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
 	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.notesView.Status)...)...)
@@ -151,7 +152,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
 	if r := v.lastRemovedNote; r != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", i18n.FormatTimeOfDay(r.At.Local())), i18n.T("noting.restore"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", datefmt.Time(r.At.Local())), i18n.T("noting.restore"), func() {
 			v.Shell.ShowCommandResult(v.Minutes.RestoreNote(v.meetingID, *r))
 			v.lastRemovedNote = nil
 			v.Shell.Update()
@@ -187,7 +188,7 @@ func (v *minutesPage) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}
-	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(i18n.FormatTimeOfDay(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(datefmt.Time(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
 		func() { v.Shell.Push(&noteEditor{Area: v.Area, page: v, row: r, scroll: pane.NewScroll()}) })
 }
 
@@ -254,7 +255,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		return text
 	})
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680,
-		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
+		widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
 		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge),
 			widget.NewButton(i18n.T("noting.remove"), widget.ButtonOutlined, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
 }

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/discovery"
 )
 
@@ -64,7 +65,7 @@ func (p *Page) buildBreakCard() fyne.CanvasObject {
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.AccentColor)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(i18n.FormatTimeOfDay(v.BreakEndsAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
+			widget.NewText(datefmt.Time(v.BreakEndsAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -140,7 +141,7 @@ func (p *Page) startTimeAndVenueText() string {
 	if p.projectorView.Starts.IsZero() {
 		return p.projectorView.Place
 	}
-	return display.JoinWithDots(i18n.FormatTimeOfDay(p.projectorView.Starts.Local()), p.projectorView.Place)
+	return display.JoinWithDots(datefmt.Time(p.projectorView.Starts.Local()), p.projectorView.Place)
 }
 
 // expectedAttendees lists the people who are expected at the meeting. A list with more than limit names is split into

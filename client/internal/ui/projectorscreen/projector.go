@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -334,5 +335,5 @@ func (p *Page) buildClock() fyne.CanvasObject {
 	if p.projectorView.Now.IsZero() {
 		return widget.Column(0)
 	}
-	return widget.NewText(i18n.FormatTimeOfDay(p.projectorView.Now.Local()), widget.StyleCardTitle)
+	return widget.NewText(datefmt.Time(p.projectorView.Now.Local()), widget.StyleCardTitle)
 }

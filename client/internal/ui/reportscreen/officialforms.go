@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
 
@@ -182,7 +183,7 @@ func (v *officialPage) openNumberForm() {
 	serialHint, dateHint := official.Number{Serial: m.NextSerial}.Text(""), form.FormatDate(now)
 	if m.Number != "" {
 		f.title, f.help, f.submitLabel = i18n.T("issuing.change_number"), i18n.T("issuing.change_number_help"), i18n.T("common.save")
-		serialHint, dateHint = m.Number, i18n.FormatShortDate(m.Date)
+		serialHint, dateHint = m.Number, datefmt.Date(m.Date)
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
 
@@ -87,9 +88,9 @@ func stepHelp(v officialdocs.View) string {
 	case v.Step == official.StepSign:
 		return i18n.T("issuing.help_sign_chair")
 	case v.Step == official.StepSeal:
-		return i18n.T("issuing.help_seal", v.Number, i18n.FormatShortDate(v.Date))
+		return i18n.T("issuing.help_seal", v.Number, datefmt.Date(v.Date))
 	case v.Step == official.StepScan && v.Number != "":
-		return i18n.T("issuing.help_scan", v.Number, i18n.FormatShortDate(v.Date))
+		return i18n.T("issuing.help_scan", v.Number, datefmt.Date(v.Date))
 	case v.Step == official.StepWait && v.State == official.Approved && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_wait_chair")
 	case notStarted && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation:
@@ -101,14 +102,14 @@ func stepHelp(v officialdocs.View) string {
 }
 
 func deadlineText(t time.Time) string {
-	return i18n.FormatTimeOfDay(t.Local()) + " " + i18n.FormatShortDate(t.Local())
+	return datefmt.Time(t.Local()) + " " + datefmt.Date(t.Local())
 }
 
 func numberText(r officialdocs.Row) string {
 	if r.Number == "" {
 		return ""
 	}
-	return i18n.T("issuing.number_and_date", r.Number, i18n.FormatShortDate(r.Date))
+	return i18n.T("issuing.number_and_date", r.Number, datefmt.Date(r.Date))
 }
 
 func milestoneText(m officialdocs.Milestone) string {

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/protocol"
 )
 
@@ -165,7 +166,7 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	case p.Edited && p.At.IsZero():
 		note = i18n.T("editor.edited")
 	case p.Edited:
-		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.FormatTimeOfDay(p.At.Local()), i18n.FormatShortDate(p.At.Local()))
+		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
 	}
 	var passage *widget.Passage
 	passage = widget.NewPassage(text, style, note, func() {

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/protocol"
 )
 
@@ -54,7 +55,7 @@ func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	}
 	caption, choose := i18n.T("papers.own_usual"), func() { v.chooseTemplateFile(kind) }
 	if f, own := v.reports.customTemplate(kind); own {
-		caption = display.JoinWithDots(f.Name, f.UploaderName, i18n.FormatShortDate(f.UploadedAt.Local()))
+		caption = display.JoinWithDots(f.Name, f.UploaderName, datefmt.Date(f.UploadedAt.Local()))
 		actions = append(actions, button("papers.own_replace", icons.Upload, choose),
 			button("papers.own_drop", icons.Trash2, func() { v.Reports.DeleteTemplate(kind, v.resultHandler(kind)) }))
 	} else {

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
@@ -126,7 +127,7 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(c.RequestedAt.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
+		widget.NewText(display.JoinWithDots(datefmt.Time(c.RequestedAt.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 )
 
@@ -129,7 +130,7 @@ func (a *Area) ShowPINResetNotices() {
 	var lines []string
 	for _, r := range resets {
 		at := r.At.In(workday.VietnamTimeZone)
-		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.FormatTimeOfDay(at), i18n.FormatDate(at)))
+		lines = append(lines, i18n.T("signin.reset_by", r.Name, datefmt.Time(at), i18n.FormatDate(at)))
 	}
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
 	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), HelpText: help, YesLabel: i18n.T("signin.change_pin"), NoLabel: i18n.T("signin.reset_seen")}, func() {

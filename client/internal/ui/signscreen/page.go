@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
 
@@ -135,7 +136,7 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 	}
 	for _, c := range all {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)}, Title: c.Subject, Selected: isChosen(c),
-			Subtitle: i18n.T("sign.certificate", c.Issuer, i18n.FormatShortDate(c.NotAfter.Local()))}
+			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local()))}
 		objects = append(objects, widget.NewCard(card, func() { v.change(func() { v.state.choice.Certificate = c }) }))
 	}
 	switch {

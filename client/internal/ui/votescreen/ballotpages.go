@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -370,7 +371,7 @@ func (b *Ballot) statusPage() *overlayPage {
 		title := i18n.T("vote.counted")
 		help := ""
 		if !v.CountedAt.IsZero() {
-			help = i18n.T("vote.counted_at", i18n.FormatTimeOfDay(v.CountedAt.Local()))
+			help = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
 		}
 		return b.messagePage(icons.Check, theme.PositiveColor, title, help)
 	case votes.BallotLate:

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/workday"
@@ -44,7 +45,7 @@ func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.T
 // formatDeadline formats a deadline in Vietnam's time zone, in which it was computed.
 func formatDeadline(t time.Time) string {
 	t = t.In(workday.VietnamTimeZone)
-	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
+	return datefmt.Time(t) + ", " + i18n.FormatDate(t)
 }
 
 // deadlineSection lets the secretary choose when the opinions are due.

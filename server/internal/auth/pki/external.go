@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/shared/atomicfile"
 	"phonghop/shared/keypin"
 )
 
@@ -64,7 +65,7 @@ func (a *Authority) RemoveInstitutionCert() error {
 		return fmt.Errorf("remove the institution's certificate: %w", err)
 	}
 	a.institutionCert.Store(nil)
-	return syncDir(a.dir)
+	return atomicfile.SyncDir(a.dir)
 }
 
 // Renews reports whether the institution's certificate comes from ACME, in which case it cannot be installed manually.

@@ -11,6 +11,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"phonghop/shared/atomicfile"
 )
 
 const (
@@ -80,30 +82,15 @@ func writeKeyPair(path string, p keyPair) error {
 }
 
 // writeFile replaces a file atomically and durably, with owner-only permissions.
-func writeFile(path string, b []byte) (err error) {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+tempSuffix) // 0600
+func writeFile(path string, b []byte) error {
+	err := atomicfile.Write(path, tempSuffix, func(f *os.File) error {
+		_, err := f.Write(b)
+		return errors.Join(err, f.Sync())
+	})
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if err != nil {
-			_ = f.Close()
-			_ = os.Remove(f.Name())
-		}
-	}()
-	if _, err := f.Write(b); err != nil {
-		return err
-	}
-	if err := f.Sync(); err != nil {
-		return err
-	}
-	if err := f.Close(); err != nil {
-		return err
-	}
-	if err := os.Rename(f.Name(), path); err != nil {
-		return err
-	}
-	return syncDir(filepath.Dir(path))
+	return atomicfile.SyncDir(filepath.Dir(path))
 }
 
 const tempSuffix = ".part"
@@ -133,7 +120,7 @@ func makePrivateDir(dir string) error {
 	if err := restrictPermissions(dir, 0o700); err != nil {
 		return err
 	}
-	return syncDir(filepath.Dir(dir))
+	return atomicfile.SyncDir(filepath.Dir(dir))
 }
 
 // restrictPermissions removes group and other permissions, which a restored backup may have added.

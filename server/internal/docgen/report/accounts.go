@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -15,12 +16,7 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
-	date := func(t time.Time) string {
-		if t.IsZero() {
-			return ""
-		}
-		return t.In(workday.VietnamTimeZone).Format("02/01/2006")
-	}
+	date := func(t time.Time) string { return datefmt.Date(t.In(workday.VietnamTimeZone)) }
 	var header []string
 	for _, column := range []string{"kind", "id", "name", "state", "department", "second_factor", "created", "last_used", "secret_changed"} {
 		header = append(header, translate("account_list.column."+column))

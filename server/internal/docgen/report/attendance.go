@@ -11,6 +11,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
 )
 
 // Attendance is the attendance list of one sitting. It includes private reasons for absence, so it is only for
@@ -100,7 +101,7 @@ func (a Attendance) formatTime(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return t.In(a.data.Zone).Format("15:04")
+	return datefmt.Time(t.In(a.data.Zone))
 }
 
 // introLines returns the time and venue of the sitting, and how many members attended.

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -146,7 +147,7 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 	for n, m := range s.Meeting.Consultation.Members {
 		received := "Không có phiếu được tính"
 		if len(m.Answer.Ballots) > 0 {
-			received = m.Answer.At.In(s.Zone).Format("15:04 02/01/2006")
+			received = datefmt.Stamp(m.Answer.At.In(s.Zone))
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), m.Name, m.Position, received, s.consultedMemberNotes(m)})
 	}
@@ -165,7 +166,7 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 		notes = append(notes, "có tệp kèm theo")
 	}
 	if !m.Left.IsZero() {
-		notes = append(notes, "thôi tham gia, ghi nhận ngày "+m.Left.In(s.Zone).Format("02/01/2006"))
+		notes = append(notes, "thôi tham gia, ghi nhận ngày "+datefmt.Date(m.Left.In(s.Zone)))
 	}
 	if len(notes) == 0 {
 		return ""

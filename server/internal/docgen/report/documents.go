@@ -9,9 +9,9 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/typeset"
 )
 
 // ConclusionNotice returns the official notice of the meeting's conclusions. The office of the organising body issues
@@ -46,7 +46,7 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 
 // noticeIntroText states when and where a sitting was held, who presided and how many members attended.
 func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
-	text := capitalize(typeset.LongDate(sitting.Started.In(s.Zone))) + ", "
+	text := capitalize(datefmt.LongDate(sitting.Started.In(s.Zone))) + ", "
 	if sitting.Place != "" {
 		text += "tại " + sitting.Place + ", "
 	}
@@ -205,7 +205,7 @@ var (
 func (s MeetingData) sittingDays() string {
 	var days []string
 	for _, sitting := range s.Meeting.Sittings {
-		days = append(days, typeset.LongDate(sitting.Started.In(s.Zone)))
+		days = append(days, datefmt.LongDate(sitting.Started.In(s.Zone)))
 	}
 	return strings.Join(slices.Compact(days), ", ")
 }

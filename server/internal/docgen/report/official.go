@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/typeset"
 )
 
 // ForApproval returns an edited draft as it is approved and signed, for the newest version of history. It also returns
@@ -43,9 +43,9 @@ func (s MeetingData) withBlankDate(line string) string {
 func (s MeetingData) replacementNote(kind official.Kind, old official.Version) string {
 	switch {
 	case !old.WasIssued():
-		return "(Thay thế bản đã duyệt " + typeset.LongDate(old.Approved.At.In(s.Zone)) + ", chưa ban hành)"
+		return "(Thay thế bản đã duyệt " + datefmt.LongDate(old.Approved.At.In(s.Zone)) + ", chưa ban hành)"
 	case old.Number.Serial == 0:
-		return "(Thay thế " + kind.Title() + " ban hành " + typeset.LongDate(old.Issued.At.In(s.Zone)) + ")"
+		return "(Thay thế " + kind.Title() + " ban hành " + datefmt.LongDate(old.Issued.At.In(s.Zone)) + ")"
 	}
-	return "(Thay thế " + kind.Title() + " số " + old.NumberText() + " " + typeset.LongDate(old.Number.Day()) + ")"
+	return "(Thay thế " + kind.Title() + " số " + old.NumberText() + " " + datefmt.LongDate(old.Number.Day()) + ")"
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/typeset"
@@ -101,14 +102,8 @@ func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
 		d.Text("Tài liệu lấy ý kiến: " + sanitize(o.Document) + ".")
 	}
 	if until := o.Voting.Deadline; !until.IsZero() {
-		d.Text("Thời hạn trả lời: " + o.formatDateTime(until) + ".")
+		d.Text("Thời hạn trả lời: " + datefmt.LongTimeAndDate(until.In(o.Zone)) + ".")
 	}
-}
-
-// formatDateTime formats a time as in official documents.
-func (o WrittenOpinionReport) formatDateTime(t time.Time) string {
-	t = t.In(o.Zone)
-	return t.Format("15 giờ 04") + ", " + typeset.LongDate(t)
 }
 
 // drawAnswer prints the person's choice and remark, or blanks for them.
@@ -176,7 +171,7 @@ func (o WrittenOpinionReport) drawRemark(d *typeset.Doc, title, remark string) {
 func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID) {
 	at, given := o.Times[who]
 	if given {
-		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+o.formatDateTime(at)+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
+		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+datefmt.LongTimeAndDate(at.In(o.Zone))+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
 		at = at.In(o.Zone)
 	}
 	d.AddVerticalSpace(2)
@@ -199,7 +194,7 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(o.Issuer), Symbol: "/BTH", Place: o.Town, Date: day})
 	d.Title(kind, sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
-	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
+	d.Text("Gửi lấy ý kiến: " + datefmt.LongTimeAndDate(o.Voting.Opened.In(o.Zone)) + ". Kết thúc: " + datefmt.LongTimeAndDate(o.Voting.Closed.In(o.Zone)) + ".")
 	d.Text(o.countsSentence())
 	d.Paragraph(sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
@@ -241,7 +236,7 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 			choice, remark = o.choiceText(who), b.Remark
 		}
 		if at, known := o.Times[who]; known {
-			when = at.In(o.Zone).Format("15:04 02/01/2006")
+			when = datefmt.Stamp(at.In(o.Zone))
 		}
 		p := o.People[who]
 		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), sanitizeCell(o.name(who)), sanitizeCell(joinNonEmpty(p.Position, p.Unit)), sanitizeCell(choice), sanitizeCell(remark), when, ""}}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/typeset"
@@ -39,7 +40,7 @@ func (v Vote) Record() (decree30.Document, error) {
 	}
 	day := v.Voting.Closed.In(v.Zone)
 	out := decree30.Document{Title: kind, Author: v.Issuer, Created: day, FontSize: 13, Kind: kind, Subject: []string{v.Voting.Plan.Question},
-		Head: decree30.Head{Issuer: issuerLines(v.Issuer), Number: v.documentNumber, PlaceAndDate: v.Town + ", " + typeset.LongDate(day)},
+		Head: decree30.Head{Issuer: issuerLines(v.Issuer), Number: v.documentNumber, PlaceAndDate: v.Town + ", " + datefmt.LongDate(day)},
 		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
 	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
 	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
@@ -86,11 +87,11 @@ func truncate(s string) string {
 func (v Vote) contextBlocks() []decree30.Block {
 	x := v.Voting
 	from, to := x.Opened.In(v.Zone), x.Closed.In(v.Zone)
-	when := fmt.Sprintf("từ %s đến %s, %s", from.Format("15 giờ 04"), to.Format("15 giờ 04"), typeset.LongDate(to))
+	when := fmt.Sprintf("từ %s đến %s, %s", datefmt.LongTime(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
-		when = to.Format("15 giờ 04") + ", " + typeset.LongDate(to)
+		when = datefmt.LongTime(to) + ", " + datefmt.LongDate(to)
 	} else if !sameDay(from, to) {
-		when = fmt.Sprintf("từ %s, %s đến %s, %s", from.Format("15 giờ 04"), typeset.LongDate(from), to.Format("15 giờ 04"), typeset.LongDate(to))
+		when = fmt.Sprintf("từ %s, %s đến %s, %s", datefmt.LongTime(from), datefmt.LongDate(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	}
 	out := []decree30.Block{decree30.Paragraph("Thời gian: " + when + ".")}
 	if v.Place != "" && !x.Plan.InAdvance {
@@ -186,8 +187,8 @@ func (v Vote) percent(n int) string {
 // correctionTexts describes the earlier results that were corrected.
 func (v Vote) correctionTexts() (out []string) {
 	for _, c := range v.Voting.Corrections {
-		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", c.At.In(v.Zone).Format("15 giờ 04"),
-			typeset.LongDate(c.At.In(v.Zone)), v.resultSentence(c.Result), strings.TrimRight(c.Reason, ". ")))
+		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", datefmt.LongTime(c.At.In(v.Zone)),
+			datefmt.LongDate(c.At.In(v.Zone)), v.resultSentence(c.Result), strings.TrimRight(c.Reason, ". ")))
 	}
 	return out
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/discovery"
 	"phonghop/shared/typeset"
 )
@@ -78,7 +79,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	top += 3
 	line(s.Title, "B", 22, 4)
 	if !s.Starts.IsZero() {
-		line(s.Starts.Format("15 giờ 04")+", "+typeset.LongDate(s.Starts), "", 14, 1)
+		line(datefmt.LongTime(s.Starts)+", "+datefmt.LongDate(s.Starts), "", 14, 1)
 	}
 	line(s.Place, "", 14, 2)
 	top += 6

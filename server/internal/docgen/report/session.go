@@ -9,8 +9,8 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/typeset"
 )
 
 // MeetingData contains the data for the documents of a whole meeting. A restricted agenda item appears only in the
@@ -82,7 +82,7 @@ func (s MeetingData) placeAndDate(day time.Time) string {
 	if day.IsZero() {
 		return place + "ngày " + blank + " tháng " + blank + " năm 20" + blank
 	}
-	return place + typeset.LongDate(day.In(s.Zone))
+	return place + datefmt.LongDate(day.In(s.Zone))
 }
 
 // documentTime returns the timestamp for the file's metadata.
@@ -229,11 +229,11 @@ func (s MeetingData) recipients(first ...string) []string {
 }
 
 // formatTime formats a time of day as in official documents.
-func (s MeetingData) formatTime(t time.Time) string { return t.In(s.Zone).Format("15 giờ 04") }
+func (s MeetingData) formatTime(t time.Time) string { return datefmt.LongTime(t.In(s.Zone)) }
 
 // formatDateTime formats a time with its date.
 func (s MeetingData) formatDateTime(t time.Time) string {
-	return s.formatTime(t) + ", " + typeset.LongDate(t.In(s.Zone))
+	return datefmt.LongTimeAndDate(t.In(s.Zone))
 }
 
 // formatEnd formats the end time of a period. It includes the date only if the period ends on a different day than it

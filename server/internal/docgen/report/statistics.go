@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -81,7 +82,7 @@ func sentence(format string, values ...any) string {
 }
 
 func (s Statistics) periodText() string {
-	return "từ ngày " + formatDate(string(s.From)) + " đến ngày " + formatDate(string(s.Until))
+	return "từ ngày " + datefmt.Day(string(s.From)) + " đến ngày " + datefmt.Day(string(s.Until))
 }
 
 // scope says which meetings the figures cover, and what they leave out.
@@ -134,7 +135,7 @@ func (s statisticsSection) table() decree30.Table {
 		cells := []string{strconv.Itoa(i + 1)}
 		for _, cell := range row {
 			if day, ok := cell.(time.Time); ok {
-				cell = day.Format("02/01/2006")
+				cell = datefmt.Date(day)
 			}
 			cells = append(cells, sentence("%s", cell))
 		}

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
-	"phonghop/shared/typeset"
 )
 
 // TaskList contains the data for a list of tasks. The list can be written as an Excel workbook, or as an official
@@ -82,18 +82,9 @@ func (e taskRow) statusText() string {
 		out = append(out, "Đang thực hiện")
 	}
 	if !e.Extension.IsZero() {
-		out = append(out, "xin gia hạn đến "+formatDate(e.Extension.Due))
+		out = append(out, "xin gia hạn đến "+datefmt.Day(e.Extension.Due))
 	}
 	return strings.Join(out, "; ")
-}
-
-// formatDate formats a date as dd/mm/yyyy. An invalid date is returned unchanged.
-func formatDate(date string) string {
-	day, err := time.Parse(time.DateOnly, date)
-	if err != nil {
-		return date
-	}
-	return day.Format("02/01/2006")
 }
 
 // partyName formats an assignee: a unit by its name, a person as "unit (name)".
@@ -118,7 +109,7 @@ func (t TaskList) summary(all []taskRow) string {
 		}
 		open++
 	}
-	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", typeset.LongDate(t.Now.In(workday.VietnamTimeZone)), open)
+	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", datefmt.LongDate(t.Now.In(workday.VietnamTimeZone)), open)
 	if late > 0 {
 		out += fmt.Sprintf(", trong đó %d việc quá hạn", late)
 	}
@@ -132,7 +123,7 @@ func (t TaskList) summary(all []taskRow) string {
 func (t TaskList) Document() decree30.Document {
 	day, all := t.Now.In(workday.VietnamTimeZone), t.rows()
 	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Room, Created: day, FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(issuingBody(t.Room, "")), PlaceAndDate: townName(t.Room, "") + ", " + typeset.LongDate(day)},
+		Head: decree30.Head{Issuer: issuerLines(issuingBody(t.Room, "")), PlaceAndDate: townName(t.Room, "") + ", " + datefmt.LongDate(day)},
 		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
@@ -142,7 +133,7 @@ func (t TaskList) Document() decree30.Document {
 		list.Columns[4] = decree30.Column{Title: "Tình trạng và báo cáo gần nhất", Width: 56}
 	}
 	for i, e := range all {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), formatDate(e.Due), e.state + t.reportText(e.ID)})
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), datefmt.Day(e.Due), e.state + t.reportText(e.ID)})
 	}
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
@@ -163,7 +154,7 @@ func (t TaskList) reportText(id task.ID) string {
 	if len(words) > maxReportWords {
 		words = append(words[:maxReportWords], "… (xem tiếp trong ứng dụng)")
 	}
-	return ". Báo cáo ngày " + step.At.In(workday.VietnamTimeZone).Format("02/01/2006") + ": " + strings.Join(words, " ")
+	return ". Báo cáo ngày " + datefmt.Date(step.At.In(workday.VietnamTimeZone)) + ": " + strings.Join(words, " ")
 }
 
 // maxReportWords keeps a row of the table well within one page.

@@ -13,6 +13,7 @@ import (
 	"math"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 )
 
@@ -27,7 +28,7 @@ type Mark struct {
 
 // Label returns the text that is repeated across the page.
 func (m Mark) Label() string {
-	return m.Viewer + " · " + m.At.In(workday.VietnamTimeZone).Format("15:04 02/01/2006")
+	return m.Viewer + " · " + datefmt.Stamp(m.At.In(workday.VietnamTimeZone))
 }
 
 // ink is a colour with the share, from 0 to 1, by which it replaces the page's colour.

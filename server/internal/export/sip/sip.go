@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/server/internal/export/hashzip"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/text"
 )
 
@@ -128,17 +129,10 @@ func (d Document) confidence() string {
 	return map[bool]string{false: bornDigital, true: scanned}[d.Scanned]
 }
 
-func (w *Writer) formatDate(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return t.In(w.dossier.Created.Location()).Format("02/01/2006")
-}
-
 func (w *Writer) documentFields(d Document, id, format string) fieldList {
 	return fieldList{{"docId", id}, {"docCode", fmt.Sprintf("%s.%07d", w.dossier.FileCode, len(w.documents)+1)},
 		{"maintenance", fmt.Sprintf("%02d", w.dossier.Retention)}, {"typeName", typeCode(d.Kind)}, {"codeNumber", d.Number}, {"codeNotation", d.Symbol},
-		{"issuedDate", w.formatDate(d.Date)}, {"organName", d.Issuer}, {"subject", d.Subject}, {"language", vietnamese},
+		{"issuedDate", datefmt.Date(d.Date.In(w.dossier.Created.Location()))}, {"organName", d.Issuer}, {"subject", d.Subject}, {"language", vietnamese},
 		{"numberOfPage", strconv.Itoa(d.Pages)}, {"inforSign"}, {"keyword"}, {"mode", d.mode()}, {"confidenceLevel", d.confidence()}, {"autograph"},
 		{"format", format}, {"riskRecovery", no}, {"riskRecoveryStatus"}, {"process", no}, {"description", d.Remark}}
 }
@@ -152,7 +146,7 @@ func (w *Writer) dossierFields() fieldList {
 		}
 	}
 	return fieldList{{"fileCode", d.FileCode}, {"title", d.Title}, {"maintenance", fmt.Sprintf("%02d", d.Retention)}, {"mode", mode}, {"language", vietnamese},
-		{"startDate", w.formatDate(d.Start)}, {"endDate", w.formatDate(d.End)}, {"keyword"}, {"totalDoc", strconv.Itoa(len(w.documents))}, {"numberOfPaper"},
+		{"startDate", datefmt.Date(d.Start.In(w.dossier.Created.Location()))}, {"endDate", datefmt.Date(d.End.In(w.dossier.Created.Location()))}, {"keyword"}, {"totalDoc", strconv.Itoa(len(w.documents))}, {"numberOfPaper"},
 		{"numberOfPage", strconv.Itoa(pages)}, {"format", "PDF"}, {"inforSign"}, {"confidenceLevel", confidence}, {"paperFileCode"},
 		{"riskRecovery", no}, {"riskRecoveryStatus"}, {"description"}}
 }

@@ -14,9 +14,9 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
-	"phonghop/shared/typeset"
 )
 
 // requestCheckInterval is the longest delay of an e-mail about a consultation or an invitation to a unit.
@@ -68,12 +68,7 @@ func (s Service) queueConsultation(ctx context.Context, id string) error {
 	}
 	// E-mail passes through external servers, so it has neither the questions nor the documents.
 	return s.sendOnce(ctx, out, state.AwaitedMembers(s.Registry.Roster().State().RemovedPersonIDs), subject+state.Title,
-		"Đề nghị cho ý kiến về: "+state.Title+".\nHạn trả lời: "+formatDateTime(state.Ends)+".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy.")
-}
-
-func formatDateTime(t time.Time) string {
-	t = t.In(workday.VietnamTimeZone)
-	return t.Format("15 giờ 04, ") + typeset.LongDate(t)
+		"Đề nghị cho ý kiến về: "+state.Title+".\nHạn trả lời: "+datefmt.LongTimeAndDate(state.Ends.In(workday.VietnamTimeZone))+".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy.")
 }
 
 // sendOnce queues a mailing to those of the people who have an address, unless it has been queued before.

@@ -21,10 +21,10 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
-	"phonghop/shared/typeset"
 )
 
 const (
@@ -163,7 +163,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 	describe := func(version official.Version) string {
 		title := state.OfficialTitle(meeting.OfficialVersion{Ref: v.Ref, Version: version})
 		if version.Number.Serial > 0 {
-			title += " " + typeset.LongDate(version.Number.Day())
+			title += " " + datefmt.LongDate(version.Number.Day())
 		}
 		return title
 	}

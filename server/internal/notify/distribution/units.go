@@ -10,7 +10,9 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 )
 
 // unitInvitationDeliveryPeriod is short, because a queued e-mail is not withdrawn if the meeting is moved or cancelled.
@@ -38,7 +40,7 @@ func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.Open
 	out.ID = fmt.Sprint(out.MeetingID, "-", m.Starts.Unix())
 	request := room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
 	if !m.Starts.IsZero() {
-		request += "Thời gian: " + formatDateTime(m.Starts) + ".\n"
+		request += "Thời gian: " + datefmt.LongTimeAndDate(m.Starts.In(workday.VietnamTimeZone)) + ".\n"
 	}
 	if m.Place != "" {
 		request += "Địa điểm: " + m.Place + ".\n"

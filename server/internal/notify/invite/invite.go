@@ -12,9 +12,9 @@ import (
 
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
-	"phonghop/shared/typeset"
 )
 
 // Invitation holds the data for inviting people to a meeting.
@@ -230,7 +230,7 @@ func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
 	}
 	t = t.In(s.Zone)
 	day := [...]string{"Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"}[t.Weekday()]
-	return prefix + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
+	return prefix + datefmt.LongTime(t) + ", " + day + ", " + datefmt.LongDate(t)
 }
 
 // TextForSMSOrChat returns the invitation, or the notice that replaces it, as one text for all recipients.

@@ -7,6 +7,7 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -46,5 +47,5 @@ func describeTaskSource(t task.Task) string {
 	if t.Source.Paper != "" {
 		return t.Source.Paper
 	}
-	return t.Assigner.Name + " giao ngày " + t.AssignedAt.In(workday.VietnamTimeZone).Format("02/01/2006")
+	return t.Assigner.Name + " giao ngày " + datefmt.Date(t.AssignedAt.In(workday.VietnamTimeZone))
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -61,7 +62,7 @@ func formatSubject(batch MorningBatch, digest task.ReminderDigest) string {
 			overdue++
 		}
 	}
-	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", batch.At.In(workday.VietnamTimeZone).Format("02/01/2006"), len(digest.Reminders))
+	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", datefmt.Date(batch.At.In(workday.VietnamTimeZone)), len(digest.Reminders))
 	if overdue > 0 {
 		out += fmt.Sprintf(", %d việc quá hạn", overdue)
 	}
@@ -84,7 +85,7 @@ func formatBody(room string, to roster.Person, batch MorningBatch, digest task.R
 func formatReminder(t task.Task, r task.Reminder) string {
 	due := "Việc không có hạn"
 	if day, err := time.Parse(time.DateOnly, t.Due); err == nil {
-		due = "Việc có hạn ngày " + day.Format("02/01/2006")
+		due = "Việc có hạn ngày " + datefmt.Date(day)
 	}
 	if t.Source.Paper != "" {
 		due += " theo " + t.Source.Paper

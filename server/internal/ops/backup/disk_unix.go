@@ -33,20 +33,6 @@ func chownToDataDirOwner(dataDir, root string) error {
 	})
 }
 
-// syncDir makes the entries of a directory durable. Some network file systems do
-// not support that.
-func syncDir(path string) error {
-	d, err := os.Open(path) //nolint:gosec // named by the operator
-	if err != nil {
-		return err
-	}
-	defer func() { _ = d.Close() }()
-	if err := d.Sync(); !errors.Is(err, syscall.EINVAL) && !errors.Is(err, errors.ErrUnsupported) {
-		return err
-	}
-	return nil
-}
-
 // deviceOf returns the device number of the file system that holds path.
 func deviceOf(path string) (uint64, bool) {
 	info, err := os.Stat(path)

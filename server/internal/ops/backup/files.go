@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 
 	"filippo.io/age"
+
+	"phonghop/shared/atomicfile"
 )
 
 // tempFileSuffix ends the name of a file that is being written.
@@ -39,25 +41,20 @@ func writeAtomic(path string, write contentWriter) error {
 
 // writeTempFile writes and syncs a temporary file next to path, and returns its name.
 func writeTempFile(path string, write contentWriter) (string, error) {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+tempFileSuffix)
-	if err != nil {
-		return "", err
-	}
-	if err = write(f); err == nil {
-		err = f.Sync()
-		evictFromPageCache(f)
-	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return "", errors.Join(err, os.Remove(f.Name()))
-	}
-	return f.Name(), nil
+	return atomicfile.WriteTemp(path, tempFileSuffix, func(f *os.File) error {
+		if err := write(f); err != nil {
+			return err
+		}
+		defer evictFromPageCache(f)
+		return f.Sync()
+	})
 }
 
 func commitTempFile(part, path string) error {
-	if err := os.Rename(part, path); err != nil {
-		return errors.Join(err, os.Remove(part))
+	if err := atomicfile.Commit(part, path); err != nil {
+		return err
 	}
-	return syncDir(filepath.Dir(path))
+	return atomicfile.SyncDir(filepath.Dir(path))
 }
 
 // hashingWriter is a writer that hashes and counts its input.

@@ -17,6 +17,7 @@ import (
 	"filippo.io/age"
 
 	"phonghop/server/internal/ops/backup/sheet"
+	"phonghop/shared/atomicfile"
 )
 
 // StateDir is the directory of a data folder that holds the backup keys and the
@@ -257,7 +258,7 @@ func overwriteAndRemove(path string) error {
 	if err := os.Rename(path, renamed); err != nil {
 		return err
 	}
-	if err := syncDir(filepath.Dir(path)); err != nil {
+	if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {
 		return errors.Join(err, os.Rename(renamed, path))
 	}
 	f, err := os.OpenFile(renamed, os.O_WRONLY, 0) //nolint:gosec // in the data folder
@@ -265,14 +266,14 @@ func overwriteAndRemove(path string) error {
 		_, err = f.Write(make([]byte, 512))
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
-	return errors.Join(err, os.Remove(renamed), syncDir(filepath.Dir(path)))
+	return errors.Join(err, os.Remove(renamed), atomicfile.SyncDir(filepath.Dir(path)))
 }
 
 // writeStateFile atomically replaces a file in StateDir.
 func writeStateFile(dataDir, name string, content []byte) error {
 	dir := filepath.Join(dataDir, StateDir)
 	if err := os.Mkdir(dir, 0o700); err == nil {
-		if err := syncDir(dataDir); err != nil {
+		if err := atomicfile.SyncDir(dataDir); err != nil {
 			return err
 		}
 	} else if !errors.Is(err, fs.ErrExist) {

@@ -21,6 +21,7 @@ import (
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/shared/atomicfile"
 )
 
 // restoredFiles lists the files and directories that Restore puts into a data folder. The database is last, so that the
@@ -124,7 +125,7 @@ func moveRestoredFilesToDataDir(temp, dataDir string) error {
 			return err
 		}
 	}
-	return syncDir(dataDir)
+	return atomicfile.SyncDir(dataDir)
 }
 
 // extractTarget receives the files of a backup.

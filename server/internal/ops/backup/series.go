@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/blob"
+	"phonghop/shared/atomicfile"
 )
 
 const (
@@ -281,7 +282,7 @@ func mkdirAllBelowRoot(root, dir string) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
-	return syncDir(filepath.Dir(dir))
+	return atomicfile.SyncDir(filepath.Dir(dir))
 }
 
 // These limits define which backups are kept. Hours and days without a backup do not count towards the limits. A clock

@@ -12,6 +12,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"phonghop/shared/atomicfile"
 )
 
 // Errors returned by Store and Cache.
@@ -99,7 +101,7 @@ func (s *Store) commitFile(temp string, info HashAndSize) error {
 	}
 	dir := filepath.Dir(path)
 	if err := os.Mkdir(dir, 0o700); err == nil {
-		if err := syncDir(s.root); err != nil {
+		if err := atomicfile.SyncDir(s.root); err != nil {
 			return wrapIOError("create folder", err)
 		}
 	} else if !errors.Is(err, fs.ErrExist) {
@@ -108,7 +110,7 @@ func (s *Store) commitFile(temp string, info HashAndSize) error {
 	if err := os.Rename(temp, path); err != nil {
 		return wrapIOError("move file into the store", err)
 	}
-	if err := syncDir(dir); err != nil {
+	if err := atomicfile.SyncDir(dir); err != nil {
 		return wrapIOError("move file into the store", err)
 	}
 	return nil

@@ -14,6 +14,3 @@ func isDiskFull(err error) bool {
 	)
 	return errors.Is(err, handleDiskFull) || errors.Is(err, diskFull) || errors.Is(err, quotaExceeded)
 }
-
-// syncDir does nothing, because NTFS journals directory entries.
-func syncDir(string) error { return nil }

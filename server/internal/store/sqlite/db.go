@@ -22,6 +22,7 @@ import (
 	"modernc.org/sqlite"
 
 	"phonghop/server/internal/store/sqlcommon"
+	"phonghop/shared/atomicfile"
 )
 
 // FileName is the name of the database file in the data directory. While it is open, the -wal and -shm files next to
@@ -251,7 +252,7 @@ func createDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	return syncDir(filepath.Dir(dir))
+	return atomicfile.SyncDir(filepath.Dir(dir))
 }
 
 // createFile creates the database file with owner-only permissions. SQLite copies them to the -wal and -shm files.

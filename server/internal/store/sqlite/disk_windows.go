@@ -11,6 +11,3 @@ func isDiskFull(err error) bool {
 	return errors.Is(err, windows.ERROR_HANDLE_DISK_FULL) || errors.Is(err, windows.ERROR_DISK_FULL) ||
 		errors.Is(err, windows.ERROR_DISK_QUOTA_EXCEEDED)
 }
-
-// syncDir does nothing, because NTFS journals directory entries.
-func syncDir(string) error { return nil }

@@ -7,7 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
+
+	"phonghop/shared/atomicfile"
 )
 
 // keyNamePattern matches key names. A key name consists of the name of the room's database schema, a dot and a random
@@ -52,7 +53,7 @@ func (f keyDir) save(name string, k Key) error {
 	if err := f.write(name, os.O_CREATE, k[:]); err != nil {
 		return fmt.Errorf("save the key of a secret vote: %w", err)
 	}
-	return f.sync()
+	return atomicfile.SyncDir(string(f))
 }
 
 // destroy overwrites the contents of a key's file and then removes the file.
@@ -68,7 +69,7 @@ func (f keyDir) destroy(name string) error {
 	if err = errors.Join(err, removeErr); err != nil {
 		return fmt.Errorf("destroy the key of a secret vote: %w", err)
 	}
-	return f.sync()
+	return atomicfile.SyncDir(string(f))
 }
 
 func (f keyDir) write(name string, flag int, data []byte) error {
@@ -80,16 +81,4 @@ func (f keyDir) write(name string, flag int, data []byte) error {
 		err = file.Sync()
 	}
 	return errors.Join(err, file.Close())
-}
-
-// sync makes the directory entries durable. Windows does not need it.
-func (f keyDir) sync() error {
-	if runtime.GOOS == "windows" {
-		return nil
-	}
-	d, err := os.Open(string(f))
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

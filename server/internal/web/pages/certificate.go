@@ -15,6 +15,7 @@ import (
 
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 )
 
@@ -110,13 +111,11 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificatePageD
 			expiryKey = "certificate.not_renewed"
 		}
 	}
-	data.ExpiryText = fillPlaceholders(data.T(expiryKey), pki.IssuerName(cert), formatDay(cert.NotAfter))
+	data.ExpiryText = fillPlaceholders(data.T(expiryKey), pki.IssuerName(cert), datefmt.Date(cert.NotAfter.In(workday.VietnamTimeZone)))
 	if !resolvesToThisHost(r.Context(), name, httpx.LocalIP(r).Unmap()) {
 		data.DNSWarning = fillPlaceholders(data.T("certificate.lost"), name, httpx.HostWithoutPort(h.externalAddress(r)))
 	}
 }
-
-func formatDay(t time.Time) string { return t.In(workday.VietnamTimeZone).Format("02/01/2006") }
 
 // fillPlaceholders replaces {0}, {1}, ... in text with values.
 func fillPlaceholders(text string, values ...string) string {
@@ -162,7 +161,7 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	var bundleErr *pki.BundleError
 	switch {
 	case errors.As(err, &bundleErr):
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.flaw."+string(bundleErr.Problem)), formatDay(bundleErr.At)), "")
+		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.flaw."+string(bundleErr.Problem)), datefmt.Date(bundleErr.At.In(workday.VietnamTimeZone))), "")
 		return nil
 	case err != nil:
 		return err

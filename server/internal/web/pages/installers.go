@@ -14,6 +14,8 @@ import (
 	"phonghop/server/internal/installers"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/workday"
 )
 
 const installersPath = "/installers"
@@ -54,7 +56,7 @@ func (v installerView) Label() string {
 func (v installerView) Size() string { return fmt.Sprintf("%d MB", (v.SizeBytes+1<<20-1)>>20) }
 
 // Day returns the date of the upload.
-func (v installerView) Day() string { return formatDay(v.UploadedAt) }
+func (v installerView) Day() string { return datefmt.Date(v.UploadedAt.In(workday.VietnamTimeZone)) }
 
 // installerOffers returns the installers for the requesting device, and the others. It offers none over plain HTTP, where
 // a program could be replaced in transit.

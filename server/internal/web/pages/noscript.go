@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -190,13 +191,13 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 	}
 	for _, reset := range resets {
 		at := reset.At.In(workday.VietnamTimeZone)
-		fill := strings.NewReplacer("{0}", reset.Name, "{1}", at.Format("15:04"), "{2}", at.Format("02/01/2006"))
+		fill := strings.NewReplacer("{0}", reset.Name, "{1}", datefmt.Time(at), "{2}", datefmt.Date(at))
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
 	for _, m := range h.Registry.Meetings(caller.ID()) {
 		row := meetingRow{ID: m.ID, Title: m.Title, CancellationReason: m.Cancelled, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
 		if !m.Starts.IsZero() {
-			row.StartTime = m.Starts.In(workday.VietnamTimeZone).Format("15:04, 02/01/2006")
+			row.StartTime = datefmt.TimeAndDate(m.Starts.In(workday.VietnamTimeZone))
 		}
 		data.Meetings = append(data.Meetings, row)
 	}

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	desks "phonghop/shared/domain/secretariat"
@@ -54,7 +55,7 @@ func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 				func() { d.options.OnSelectItem(r.Item) }))
 			continue
 		}
-		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.TextLineWithIcon(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, dueDayText(r.DueDate))),
+		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.TextLineWithIcon(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, datefmt.Day(r.DueDate))),
 			d.remindButton(r))).WithColors(theme.CardBackground, theme.NegativeColor))
 	}
 	return out
@@ -66,17 +67,9 @@ func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
-		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(at), i18n.FormatTimeOfDay(at)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
 	}
 	return widget.NewWrappingRow(theme.Gap, objects...)
-}
-
-func dueDayText(dueDate string) string {
-	day, err := time.Parse(time.DateOnly, dueDate)
-	if err != nil {
-		return dueDate
-	}
-	return i18n.FormatShortDate(day)
 }
 
 // buildDocumentPreparerLines shows who prepares an item's documents. It returns nil if nobody was asked.
@@ -85,7 +78,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 	if r.Submitter == "" {
 		return nil
 	}
-	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, dueDayText(r.DueDate)))}
+	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, datefmt.Day(r.DueDate)))}
 	if r.SubmissionExpected && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
@@ -96,7 +89,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
-		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
+		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, datefmt.Time(at)+" "+datefmt.Date(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
 	if submission.ReplacedDocumentTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
 	}
@@ -133,7 +126,7 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 // the person is the item's presenter and the date is the meeting's deadline for documents.
 func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
-	from, due := r.Submitter, dueDayText(r.DueDate)
+	from, due := r.Submitter, datefmt.Day(r.DueDate)
 	if from == "" {
 		from, due = i.ReporterID, form.FormatDate(d.meeting.View.ProposedSubmissionDeadline)
 	}

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -107,9 +108,9 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 // documentDeadlineLine shows the deadline for documents. It adds a warning if the holidays of the deadline's year are
 // not known yet, because the date may then be wrong.
 func documentDeadlineLine(v admin.MeetingEditorView) fyne.CanvasObject {
-	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
+	text := i18n.T("desk.due", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
 	if v.DocumentDeadlinePassed {
-		text = i18n.T("desk.overdue", i18n.FormatShortDate(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
+		text = i18n.T("desk.overdue", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
 	}
 	if v.DeadlineUncertain {
 		text += ". " + i18n.T("vote.ahead.deadline_lunar")

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -208,7 +209,7 @@ func (p *pages) openFileChoice() {
 }
 
 func describeFile(f protocol.ErasableFile) string {
-	return i18n.JoinWithDots(f.At.Local().Format("15:04"), i18n.FormatDate(f.At.Local()), strings.Join(f.Meetings, "; "))
+	return i18n.JoinWithDots(datefmt.Time(f.At.Local()), i18n.FormatDate(f.At.Local()), strings.Join(f.Meetings, "; "))
 }
 
 // openForm asks for the reason. After a successful request, it shows the erasure in place of the choice of files.

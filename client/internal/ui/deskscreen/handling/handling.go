@@ -3,15 +3,12 @@
 package handling
 
 import (
-	"time"
-
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -69,9 +66,4 @@ func (r *response[T]) status() []fyne.CanvasObject {
 
 func help(key string, values ...any) fyne.CanvasObject {
 	return widget.NewText(i18n.T(key, values...), widget.StyleSecondary)
-}
-
-func formatDateTime(t time.Time) string {
-	t = t.In(workday.VietnamTimeZone)
-	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatShortDate(t)
 }

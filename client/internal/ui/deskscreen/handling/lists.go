@@ -11,7 +11,9 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -53,9 +55,9 @@ func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting
 }
 
 func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: d.Name, Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", formatDateTime(d.At)))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: d.Name, Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone))))}
 	if !d.Deleted.IsZero() {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", formatDateTime(d.Deleted)), widget.ChipNeutral).WithIcon(icons.Check))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).WithIcon(icons.Check))
 	} else if isRecalled {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipNotice))
 	}
@@ -77,7 +79,7 @@ func (p Pages) OpenRegister() {
 				title = i18n.T("plain.hidden")
 			}
 			lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
-				widget.NewText(i18n.JoinWithDots(formatDateTime(e.At), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}
+				widget.NewText(i18n.JoinWithDots(datefmt.TimeAndDate(e.At.In(workday.VietnamTimeZone)), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}
 			if len(e.Recipients) > 0 {
 				lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
 			}
@@ -116,7 +118,7 @@ func (p Pages) OpenIndependentLAN() {
 			}
 		}
 		if status.Declared {
-			objects = append(objects, help("handling.lan_declared_by", status.By, formatDateTime(status.At)))
+			objects = append(objects, help("handling.lan_declared_by", status.By, datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone))))
 		}
 		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(label, widget.ButtonOutlined, func() {

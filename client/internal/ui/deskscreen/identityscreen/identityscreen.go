@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -126,7 +127,7 @@ func (p *pages) buildProvider(v provider) []fyne.CanvasObject {
 	switch key, known := textKeyByProblem[v.check.Problem]; {
 	case v.check.At.IsZero():
 	case v.check.Problem == "":
-		out = append(out, widget.NewBanner(widget.BannerSuccess, i18n.T("identity.works", i18n.FormatTimeOfDay(v.check.At.In(workday.VietnamTimeZone))), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerSuccess, i18n.T("identity.works", datefmt.Time(v.check.At.In(workday.VietnamTimeZone))), "", nil))
 	case v.check.Certificate != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("identity.problem_untrusted"), "", nil),
 			widget.NewText(i18n.T("identity.trust_help", deskui.FormatFingerprint(v.check.Certificate)), widget.StyleBody),

@@ -14,7 +14,9 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -44,7 +46,7 @@ func lastUse(k protocol.APIKey) string {
 	if k.LastUsed.IsZero() {
 		return i18n.T("integrations.key_unused")
 	}
-	return i18n.T("integrations.key_used", formatTime(k.LastUsed))
+	return i18n.T("integrations.key_used", datefmt.TimeAndDate(k.LastUsed.In(workday.VietnamTimeZone)))
 }
 
 func (p *pages) openAccount(id string) {
@@ -78,9 +80,9 @@ func (p *pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
 
 func (p *pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: protocol.APIKeyPrefix + k.ID + "_…",
-		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", formatTime(k.Created)), lastUse(k))}
+		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", datefmt.TimeAndDate(k.Created.In(workday.VietnamTimeZone))), lastUse(k))}
 	if !k.Revoked.IsZero() {
-		data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", i18n.T("integrations.key_revoked", formatTime(k.Revoked)), lastUse(k))
+		data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", i18n.T("integrations.key_revoked", datefmt.TimeAndDate(k.Revoked.In(workday.VietnamTimeZone))), lastUse(k))
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
 	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {

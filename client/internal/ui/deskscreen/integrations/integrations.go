@@ -5,7 +5,6 @@ package integrations
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -19,7 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -226,9 +224,4 @@ func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
 
 func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
 	return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, onTapped).WithIcon(icon)
-}
-
-func formatTime(t time.Time) string {
-	t = t.In(workday.VietnamTimeZone)
-	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatShortDate(t)
 }

@@ -14,6 +14,8 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -31,9 +33,9 @@ func lastAttempt(w protocol.Webhook) string {
 	case w.LastAttempt.At.IsZero():
 		return i18n.T("integrations.never_sent")
 	case w.LastAttempt.Error != "":
-		return i18n.T("integrations.failed", formatTime(w.LastAttempt.At))
+		return i18n.T("integrations.failed", datefmt.TimeAndDate(w.LastAttempt.At.In(workday.VietnamTimeZone)))
 	}
-	return i18n.T("integrations.sent", formatTime(w.LastAttempt.At))
+	return i18n.T("integrations.sent", datefmt.TimeAndDate(w.LastAttempt.At.In(workday.VietnamTimeZone)))
 }
 
 func queueLines(w protocol.Webhook) (out []string) {

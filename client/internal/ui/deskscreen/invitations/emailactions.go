@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -103,7 +104,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 		return invitee.ServerReply
 	case invitee.State == protocol.EmailSent:
 		at := invitee.At.In(workday.VietnamTimeZone)
-		return i18n.T("letters.at", i18n.FormatTimeOfDay(at), i18n.FormatShortDate(at))
+		return i18n.T("letters.at", datefmt.Time(at), datefmt.Date(at))
 	}
 	return ""
 }

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -61,7 +62,7 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 	for _, c := range copies {
 		if key := "letters.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
 			at := c.At.Local()
-			message := i18n.Join(" ", i18n.T(key, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), describeChanges(c.Changes))
+			message := i18n.Join(" ", i18n.T(key, datefmt.Time(at)+" "+datefmt.Date(at)), describeChanges(c.Changes))
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))
 		}
 	}

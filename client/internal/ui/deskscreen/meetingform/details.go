@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -42,7 +43,7 @@ func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 	v := d.meeting.View.DraftDeletion
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
-		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.DeletedBy, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), widget.StyleSecondary),
+		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.DeletedBy, datefmt.Time(at)+" "+datefmt.Date(at)), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.ButtonFilled, func() { d.meeting.ShowCommandResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).WithColors(theme.CardBackground, theme.NegativeColor)
 }
 

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -31,7 +32,7 @@ func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.Ca
 	objects = append(objects, ConflictBanners(v.Conflicts)...)
 	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
 		deadline := vote.Deadline.Local()
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, i18n.FormatTimeOfDay(deadline), i18n.FormatShortDate(deadline)), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)), "", nil))
 	}
 	var buttons []fyne.CanvasObject
 	if v.CanReschedule {

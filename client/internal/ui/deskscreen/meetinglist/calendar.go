@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 )
 
 // Lengths at 100 % scale.
@@ -171,9 +172,9 @@ func newEntry(m agenda.MeetingRow, day time.Time, detailed bool, onPress func())
 	color, background := phaseColors(m.Phase)
 	when := ""
 	if !m.Starts.Before(day) {
-		when = i18n.FormatTimeOfDay(m.Starts.Local())
+		when = datefmt.Time(m.Starts.Local())
 		if detailed && !m.Ends.IsZero() && startOfDay(m.Ends).Equal(day) {
-			when += " - " + i18n.FormatTimeOfDay(m.Ends.Local())
+			when += " - " + datefmt.Time(m.Ends.Local())
 		}
 	}
 	title := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: color, MaxLines: 2}

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 )
 
 const daysPerWeek = 7
@@ -47,7 +48,7 @@ func (p period) days() []time.Time {
 
 func (p period) title() string {
 	if p.isWeek {
-		return i18n.FormatShortDate(p.first) + " - " + i18n.FormatShortDate(p.end.AddDate(0, 0, -1))
+		return datefmt.Date(p.first) + " - " + datefmt.Date(p.end.AddDate(0, 0, -1))
 	}
 	return i18n.T("schedule.month_title", p.first.Format("01/2006"))
 }

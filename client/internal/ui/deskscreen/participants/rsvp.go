@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -57,7 +58,7 @@ func (pp *Pages) OpenInvitationReplies() {
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerSuccess, done, "", nil))
 		case !v.RemindedAt.IsZero() && v.UnansweredCount > 0:
-			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(v.RemindedAt.Local()), i18n.FormatTimeOfDay(v.RemindedAt.Local())), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", datefmt.Date(v.RemindedAt.Local()), datefmt.Time(v.RemindedAt.Local())), widget.StyleSecondary))
 		}
 		for _, r := range replyDisplayOrder {
 			objects = append(objects, pp.buildReplyCards(v, r)...)

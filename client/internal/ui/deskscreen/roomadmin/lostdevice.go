@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -81,7 +82,7 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 		title = i18n.T("lost.unnamed")
 	}
 	since := d.Since.In(workday.VietnamTimeZone)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.FormatTimeOfDay(since), i18n.FormatDate(since))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", datefmt.Time(since), i18n.FormatDate(since))}
 	switch {
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -213,7 +214,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	x := &ruleFields{form: f, exampleText: widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor)),
 		name:        f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
 		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
-		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
+		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), datefmt.Day(r.Date), false, 20),
 	}
 	f.ConfigureAsDateInput(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
@@ -289,15 +290,6 @@ func (rp *Pages) editRule(r roster.Rule) {
 		title = "rules.edit"
 	}
 	x.form.Open(i18n.T(title), i18n.T("common.save"), x.objects()...)
-}
-
-// formatRuleDate formats a rule's date for the input field.
-func formatRuleDate(date string) string {
-	t, err := time.ParseInLocation(time.DateOnly, date, time.Local)
-	if err != nil {
-		return ""
-	}
-	return form.FormatDate(t)
 }
 
 func upperFirst(s string) string {

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/security"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -206,7 +207,7 @@ func (p *page) deviceSection(title, help string, devices []protocol.DeviceApprov
 			}))
 		}
 		objects = append(objects, widget.NewPanel(widget.Column(8, widget.NewText(label, widget.StyleBody),
-			widget.NewText(display.JoinWithDots(d.Name, i18n.FormatShortDate(d.Since.In(workday.VietnamTimeZone))), widget.StyleSecondary), buttons)))
+			widget.NewText(display.JoinWithDots(d.Name, datefmt.Date(d.Since.In(workday.VietnamTimeZone))), widget.StyleSecondary), buttons)))
 	}
 	if len(devices) > p.devicesShown {
 		objects = append(objects, row(button(i18n.T("security.more"), icons.Plus, func() {

@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -239,7 +240,7 @@ func (s *Screen) logCard() []fyne.CanvasObject {
 // formatDateTime formats a time and date in the room's time zone.
 func formatDateTime(t time.Time) string {
 	t = t.In(workday.VietnamTimeZone)
-	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
+	return datefmt.Time(t) + ", " + i18n.FormatDate(t)
 }
 
 // parseProgramVersion extracts the version from a program string such as "phonghop 1.0".

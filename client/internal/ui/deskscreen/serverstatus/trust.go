@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -17,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -113,12 +113,10 @@ func (p *trustPage) entryCard(e protocol.TrustEntry) widget.CardData {
 
 func entrySummary(e protocol.TrustEntry) string {
 	if e.Kind == protocol.TrustRevocationList {
-		return i18n.T("trust.list_summary", formatDate(e.ValidFrom), i18n.FormatNumber(e.RevokedCount))
+		return i18n.T("trust.list_summary", datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)), i18n.FormatNumber(e.RevokedCount))
 	}
-	return i18n.T("trust.validity", formatDate(e.ValidFrom), formatDate(e.ValidUntil))
+	return i18n.T("trust.validity", datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)), datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone)))
 }
-
-func formatDate(t time.Time) string { return i18n.FormatShortDate(t.In(workday.VietnamTimeZone)) }
 
 // openEntry shows the details of an entry, and lets the user remove it.
 func (p *trustPage) openEntry(e protocol.TrustEntry) {
@@ -131,7 +129,7 @@ func (p *trustPage) openEntry(e protocol.TrustEntry) {
 			objects = append(objects, widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
 				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary), widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody))
 		} else if !e.ValidUntil.IsZero() {
-			objects = append(objects, widget.NewText(i18n.T("trust.next_list", formatDate(e.ValidUntil)), widget.StyleBody))
+			objects = append(objects, widget.NewText(i18n.T("trust.next_list", datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone))), widget.StyleBody))
 		}
 		if e.FromFolder {
 			return pane.FormLayout(title, h.Back, nil, append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...)

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -32,12 +33,7 @@ func calendarPeriod(now time.Time, months, offset int) org.Period {
 	return org.Period{From: org.DateOf(first), Until: org.DateOf(first.AddDate(0, months, -1))}
 }
 
-func formatDay(day org.Date) string {
-	t, _ := time.Parse(time.DateOnly, string(day))
-	return i18n.FormatShortDate(t)
-}
-
-func formatPeriod(p org.Period) string { return formatDay(p.From) + " - " + formatDay(p.Until) }
+func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + datefmt.Day(p.Until) }
 
 // filters returns the choice of period, and of body and unit if the room has any.
 func (s *Screen) filters() []fyne.CanvasObject {
@@ -98,8 +94,8 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 func (s *Screen) openPeriodForm() {
 	const maxDateRunes = 20
 	f := form.New(s.host, "statistics-period")
-	from := f.AddInput(i18n.T("stats.from"), "", formatDay(s.query.From), true, maxDateRunes)
-	until := f.AddInput(i18n.T("stats.until"), "", formatDay(s.query.Until), true, maxDateRunes)
+	from := f.AddInput(i18n.T("stats.from"), "", datefmt.Day(s.query.From), true, maxDateRunes)
+	until := f.AddInput(i18n.T("stats.until"), "", datefmt.Day(s.query.Until), true, maxDateRunes)
 	f.ConfigureAsDateInput(from)
 	f.ConfigureAsDateInput(until)
 	period := func() org.Period {

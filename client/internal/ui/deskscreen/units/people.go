@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -112,10 +113,10 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	}
 	var dates []string
 	if period.From != "" {
-		dates = append(dates, i18n.T("units.from")+" "+formatDate(period.From))
+		dates = append(dates, i18n.T("units.from")+" "+datefmt.Day(period.From))
 	}
 	if period.Until != "" {
-		dates = append(dates, i18n.T("units.until")+" "+formatDate(period.Until))
+		dates = append(dates, i18n.T("units.until")+" "+datefmt.Day(period.Until))
 	}
 	return table.Row{ID: strconv.Itoa(index), Cells: []table.Cell{name, {Text: title}, {Text: i18n.Join("\n", dates...)}, state}}
 }
@@ -131,18 +132,10 @@ func personTable(rows []table.Row, onActivated func(index int)) *table.Table {
 	return t
 }
 
-func formatDate(day org.Date) string {
-	t, err := time.Parse(time.DateOnly, string(day))
-	if err != nil {
-		return ""
-	}
-	return t.Format("02/01/2006")
-}
-
 // addPeriodInputs adds the fields for a first and a last day to a form. It returns them with a function that reads them.
 func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject, read func() org.Period) {
 	add := func(labelKey string, day org.Date) (*form.Input, func() org.Date) {
-		in := f.AddInput(i18n.T(labelKey), "", formatDate(day), false, 20)
+		in := f.AddInput(i18n.T(labelKey), "", datefmt.Day(day), false, 20)
 		f.ConfigureAsDateInput(in)
 		parse := func(text string) org.Date {
 			if d, ok := form.ParseDate(text, f.Now()); ok {
@@ -153,7 +146,7 @@ func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject,
 			}
 			return ""
 		}
-		in.Normalize = func(text string) string { return formatDate(parse(text)) }
+		in.Normalize = func(text string) string { return datefmt.Day(parse(text)) }
 		in.Validate = func(text string) string {
 			if parse(text) == "" {
 				return i18n.T("desk.date_bad")

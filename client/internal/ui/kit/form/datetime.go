@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/text"
 )
 
@@ -147,17 +148,7 @@ func ValidateTimeOfDay(s string) string {
 }
 
 // FormatDate formats a local date for a field. It returns "" for the zero time.
-func FormatDate(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return i18n.FormatShortDate(t.Local())
-}
+func FormatDate(t time.Time) string { return datefmt.Date(t.Local()) }
 
 // FormatTimeOfDay formats a local time of day for a field. It returns "" for the zero time.
-func FormatTimeOfDay(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	return i18n.FormatTimeOfDay(t.Local())
-}
+func FormatTimeOfDay(t time.Time) string { return datefmt.Time(t.Local()) }

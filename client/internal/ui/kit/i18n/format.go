@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"phonghop/shared/datefmt"
 )
 
 var weekdayTranslationKeys = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
@@ -13,14 +15,8 @@ var weekdayTranslationKeys = [...]string{"date.sunday", "date.monday", "date.tue
 // FormatDate formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026".
 // It uses t's own time zone, so convert t to the room's zone first.
 func FormatDate(t time.Time) string {
-	return T(weekdayTranslationKeys[t.Weekday()]) + ", " + FormatShortDate(t)
+	return T(weekdayTranslationKeys[t.Weekday()]) + ", " + datefmt.Date(t)
 }
-
-// FormatShortDate formats a date as "23/11/2026" in both languages.
-func FormatShortDate(t time.Time) string { return t.Format("02/01/2006") }
-
-// FormatTimeOfDay formats a time of day as "08:05".
-func FormatTimeOfDay(t time.Time) string { return t.Format("15:04") }
 
 // FormatDuration formats d as "2:40" or "1:02:40". A negative duration gives "0:00".
 func FormatDuration(d time.Duration) string {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2/lang"
+
+	"phonghop/shared/datefmt"
 )
 
 func withLanguage(t *testing.T, l Language) {
@@ -60,8 +62,8 @@ func TestDatesAndNumbers(t *testing.T) {
 	}
 	equal(FormatDate(day), "Thứ Hai, 23/11/2026")
 	equal(FormatDate(day.AddDate(0, 0, -1)), "Chủ Nhật, 22/11/2026")
-	equal(FormatShortDate(day), "23/11/2026")
-	equal(FormatTimeOfDay(day), "08:05")
+	equal(datefmt.Date(day), "23/11/2026")
+	equal(datefmt.Time(day), "08:05")
 	equal(FormatDuration(160*time.Second), "2:40")
 	equal(FormatDuration(3760*time.Second), "1:02:40")
 	equal(FormatDuration(-time.Second), "0:00")

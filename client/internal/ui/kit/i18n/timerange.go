@@ -1,6 +1,10 @@
 package i18n
 
-import "time"
+import (
+	"time"
+
+	"phonghop/shared/datefmt"
+)
 
 // FormatTimeRange formats the time of a meeting, such as "08:00 - 11:30 · Thứ Hai, 23/11/2026". If from and to are on
 // different days, it shows both dates.
@@ -10,11 +14,11 @@ func FormatTimeRange(from, to time.Time) string {
 	}
 	from = from.Local()
 	if to.IsZero() {
-		return FormatTimeOfDay(from) + " · " + FormatDate(from)
+		return datefmt.Time(from) + " · " + FormatDate(from)
 	}
 	to = to.Local()
-	if FormatShortDate(from) == FormatShortDate(to) {
-		return FormatTimeOfDay(from) + " - " + FormatTimeOfDay(to) + " · " + FormatDate(from)
+	if datefmt.Date(from) == datefmt.Date(to) {
+		return datefmt.Time(from) + " - " + datefmt.Time(to) + " · " + FormatDate(from)
 	}
-	return FormatTimeOfDay(from) + " · " + FormatDate(from) + " -\n" + FormatTimeOfDay(to) + " · " + FormatDate(to)
+	return datefmt.Time(from) + " · " + FormatDate(from) + " -\n" + datefmt.Time(to) + " · " + FormatDate(to)
 }

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/protocol"
 )
 
@@ -46,7 +47,7 @@ func formatSigningTime(signedAt time.Time) string {
 		return ""
 	}
 	signedAt = signedAt.Local()
-	return i18n.FormatShortDate(signedAt) + " " + i18n.FormatTimeOfDay(signedAt)
+	return datefmt.Date(signedAt) + " " + datefmt.Time(signedAt)
 }
 
 // verificationResultTranslationKey returns the translation key for the combined result of verifying all signatures. In
@@ -142,7 +143,7 @@ func revocationText(s protocol.Signature) string {
 	case !s.RevokedAt.IsZero():
 		return i18n.T("signed.says_revoked", formatSigningTime(s.RevokedAt))
 	case !s.RevocationListDate.IsZero():
-		return i18n.T("signed.not_revoked", i18n.FormatShortDate(s.RevocationListDate.Local()))
+		return i18n.T("signed.not_revoked", datefmt.Date(s.RevocationListDate.Local()))
 	}
 	return ""
 }

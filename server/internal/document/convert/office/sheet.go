@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"phonghop/shared/datefmt"
 )
 
 // workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
@@ -77,7 +79,7 @@ func (s *sheetEditor) visit(token xmlToken) {
 	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-2] == "headerFooter":
 		codes := []string{"&&", "&&", "&Z", "", "&F", strings.ReplaceAll(s.fileName, "&", "&&")} // && is a literal ampersand
 		if day := s.savedAt.In(vietnamZone); !s.savedAt.IsZero() {
-			codes = append(codes, "&D", day.Format("02/01/2006"), "&T", day.Format("15:04"))
+			codes = append(codes, "&D", datefmt.Date(day), "&T", datefmt.Time(day))
 		}
 		header := fontSizeBeforeFieldPattern.ReplaceAllString(string(token.text), "$1&B&B$2")
 		s.replace(token.from, token.to, escapeXML(strings.NewReplacer(codes...).Replace(header)))

@@ -1,4 +1,0 @@
-package pki
-
-// syncDir does nothing, because NTFS journals directory entries.
-func syncDir(string) error { return nil }
