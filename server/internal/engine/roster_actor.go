@@ -133,14 +133,23 @@ func (ra *RosterActor) close() {
 	ra.store.close()
 }
 
-// Do executes a roster command. On success the change is durable and visible. A refusal is a *roster.Refusal. After any
-// other error the command may be retried.
+// Do executes a roster command. On success the change is durable and visible. A refusal is a *roster.Refusal. After a
+// context error the command may still take effect, and may be retried.
 func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
-	err := ra.store.exclusively(ctx, func() error { return ra.execute(ctx, by, c) })
-	if c, ok := c.(roster.RemovePerson); ok && err == nil {
-		ra.options.onPersonRemoved(c.Person)
+	result := make(chan error, 1)
+	go func() { // so that the caller need not wait for a stalled commit
+		err := ra.store.exclusively(ctx, func() error { return ra.execute(ctx, by, c) })
+		if c, ok := c.(roster.RemovePerson); ok && err == nil {
+			ra.options.onPersonRemoved(c.Person)
+		}
+		result <- err
+	}()
+	select {
+	case err := <-result:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
 	}
-	return err
 }
 
 func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Command) error {
