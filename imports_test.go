@@ -351,7 +351,6 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/coreos/go-oidc":       {"server/internal/auth/identity"},
 		"github.com/grandcat/zeroconf":    {"shared/discovery"},
 		"github.com/danielgtaylor/huma":   {"server/internal/openapi"},
-		"github.com/oapi-codegen":         {"server/internal/openapi/testclient"},
 		"rsc.io/qr":                       {"shared/discovery"},
 		"codeberg.org/go-pdf/fpdf":        {"shared/typeset"},
 		"github.com/cloudflare/circl":     {"shared/ballot", "server/internal/vote/ballotbox"},

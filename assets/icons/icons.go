@@ -16,10 +16,7 @@ type Name string
 
 // The available icons, with their Lucide names.
 const (
-	ALargeSmall    Name = "a-large-small"
 	ArrowDown      Name = "arrow-down"
-	ArrowLeft      Name = "arrow-left"
-	ArrowRight     Name = "arrow-right"
 	ArrowUp        Name = "arrow-up"
 	Bell           Name = "bell"
 	BookOpen       Name = "book-open"
@@ -65,7 +62,6 @@ const (
 	Minimize       Name = "minimize"
 	Minus          Name = "minus"
 	Monitor        Name = "monitor"
-	Moon           Name = "moon"
 	MoveHorizontal Name = "move-horizontal"
 	MoveUpRight    Name = "move-up-right"
 	PanelLeft      Name = "panel-left"
@@ -87,7 +83,6 @@ const (
 	ShieldCheck    Name = "shield-check"
 	Slash          Name = "slash"
 	Square         Name = "square"
-	Sun            Name = "sun"
 	Trash2         Name = "trash-2"
 	TriangleAlert  Name = "triangle-alert"
 	Tv             Name = "tv"

@@ -2,13 +2,12 @@ package officetest
 
 import (
 	"bytes"
-	"cmp"
-	"context"
+	"encoding/json"
 	"net/http"
 	"slices"
 	"time"
 
-	"phonghop/server/internal/openapi/testclient"
+	"phonghop/server/internal/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
@@ -24,57 +23,49 @@ func useAPI(o *office) (check func()) {
 	o.call(secretary, http.MethodPost, account+"/keys", nil, &old)
 	o.call(secretary, http.MethodPost, account+"/keys", nil, &current)
 	o.call(secretary, http.MethodDelete, account+"/keys/"+old.Accounts[0].Keys[0].ID, nil, nil)
-	id := draftAprilMeeting(o, o.apiClient(current.Secret), http.StatusCreated)
+	id := draftAprilMeeting(o, current.Secret, http.StatusCreated)
 	return func() {
-		c, ctx := o.apiClient(current.Secret), o.t.Context()
-		if again := draftAprilMeeting(o, c, http.StatusOK); again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
+		if again := draftAprilMeeting(o, current.Secret, http.StatusOK); again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
 			o.t.Errorf("the repeated request gave the meeting %s instead of %s, or another document", again, id)
 		}
-		past, err := c.ListMeetingsWithResponse(ctx, &testclient.ListMeetingsParams{Person: new(finance), When: new(testclient.ListMeetingsParamsWhen("past"))})
-		o.must(err)
+		past := callAPI[integration.MeetingPage](o, current.Secret, http.MethodGet, "/meetings?when=past&person="+finance, nil, http.StatusOK)
 		for _, id := range regularMeetings {
-			if past.JSON200 == nil || !slices.ContainsFunc(past.JSON200.Meetings, func(m testclient.Meeting) bool { return m.Id == id }) {
-				o.t.Errorf("the past meetings lack %s: %s", id, past.Body)
+			if !slices.ContainsFunc(past.Meetings, func(m integration.Meeting) bool { return m.ID == id }) {
+				o.t.Errorf("the past meetings lack %s: %+v", id, past)
 			}
 		}
-		decisions, err := c.ListDecisionsWithResponse(ctx, "march")
-		o.must(err)
-		if d := decisions.JSON200; d == nil || len(d.Decisions) != 1 || d.Decisions[0].Votes[0].Verdict != "passed" {
-			o.t.Errorf("decisions: %s", decisions.Body)
+		d := callAPI[integration.DecisionList](o, current.Secret, http.MethodGet, "/meetings/march/decisions", nil, http.StatusOK).Decisions
+		if len(d) != 1 || d[0].Votes[0].Verdict != "passed" {
+			o.t.Errorf("decisions: %+v", d)
 		}
-		refused, err := o.apiClient(old.Secret).ListTasksWithResponse(ctx, nil)
-		o.must(err)
-		if refused.JSONDefault == nil || refused.JSONDefault.Code != protocol.CodeAPIKeyRevoked {
-			o.t.Errorf("the revoked key got %s", refused.Body)
+		if p := callAPI[protocol.Problem](o, old.Secret, http.MethodGet, "/tasks", nil, http.StatusUnauthorized); p.Code != protocol.CodeAPIKeyRevoked {
+			o.t.Errorf("the revoked key got %+v", p)
 		}
 	}
 }
 
-func draftAprilMeeting(o *office, c *testclient.ClientWithResponses, wantStatus int) (id string) {
-	created, err := c.CreateMeetingWithResponse(o.t.Context(), &testclient.CreateMeetingParams{IdempotencyKey: "lich-2027-04"}, testclient.NewMeeting{
-		Title: "Phiên họp thường kỳ tháng 4", StartsAt: new(date(time.April, 20, 8, 0)), Agenda: &[]testclient.NewAgendaItem{{Id: "economy", Title: "Tình hình quý I"}}})
+func draftAprilMeeting(o *office, key string, wantStatus int) (id string) {
+	body, err := json.Marshal(integration.NewMeeting{Title: "Phiên họp thường kỳ tháng 4", StartsAt: date(time.April, 20, 8, 0),
+		Agenda: []integration.NewAgendaItem{{ID: "economy", Title: "Tình hình quý I"}}})
 	o.must(err)
-	if created.StatusCode() != wantStatus {
-		o.t.Fatalf("create: %d %s", created.StatusCode(), created.Body)
-	}
-	id = cmp.Or(created.JSON201, created.JSON200).Id
-	uploaded, err := c.UploadDocumentWithBodyWithResponse(o.t.Context(), id, "economy", "report", &testclient.UploadDocumentParams{Name: "bao-cao.pdf"},
-		"application/pdf", bytes.NewReader(servertest.PDF("report april", 3)))
-	o.must(err)
-	if uploaded.StatusCode() != wantStatus {
-		o.t.Fatalf("upload: %d %s", uploaded.StatusCode(), uploaded.Body)
-	}
+	id = callAPI[integration.MeetingDetail](o, key, http.MethodPost, "/meetings", body, wantStatus).ID
+	path := "/meetings/" + id + "/items/economy/documents/report?name=bao-cao.pdf"
+	callAPI[integration.UploadResult](o, key, http.MethodPut, path, servertest.PDF("report april", 3), wantStatus)
 	return id
 }
 
-// apiClient returns a generated client that sends the key. Do not keep it across a restart.
-func (o *office) apiClient(key string) *testclient.ClientWithResponses {
-	transport := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}
-	c, err := testclient.NewClientWithResponses(o.address.URL(), testclient.WithHTTPClient(&http.Client{Transport: transport}),
-		testclient.WithRequestEditorFn(func(_ context.Context, r *http.Request) error {
-			r.Header.Set("Authorization", "Bearer "+key)
-			return nil
-		}))
+// callAPI calls the API for other systems with an API key. All its requests have the same idempotency key.
+func callAPI[T any](o *office, key, method, path string, body []byte, wantStatus int) (out T) {
+	o.t.Helper()
+	req, err := http.NewRequestWithContext(o.t.Context(), method, o.address.URL()+"/api/v1"+path, bytes.NewReader(body))
 	o.must(err)
-	return c
+	req.Header = http.Header{"Authorization": {"Bearer " + key}, "Idempotency-Key": {"lich-2027-04"}}
+	transport := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}
+	resp, err := transport.RoundTrip(req)
+	o.must(err)
+	defer func() { _ = resp.Body.Close() }()
+	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil || resp.StatusCode != wantStatus {
+		o.t.Fatalf("%s %s: status %d, %v", method, path, resp.StatusCode, err)
+	}
+	return out
 }

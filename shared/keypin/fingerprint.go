@@ -24,9 +24,6 @@ type Fingerprint [FingerprintSize]byte
 // ErrInvalidFingerprint means that a string is not in the format of Fingerprint.String.
 var ErrInvalidFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
 
-// ErrInvalidShortCode means that a string is not in the format of Fingerprint.ShortCode.
-var ErrInvalidShortCode = errors.New("invalid key code: want 12 letters and digits in groups of four")
-
 // FingerprintOf returns the fingerprint of the certificate's public key.
 func FingerprintOf(cert *x509.Certificate) Fingerprint {
 	return sha256.Sum256(cert.RawSubjectPublicKeyInfo)
@@ -113,23 +110,4 @@ func (f Fingerprint) ShortCode() string {
 		b.WriteByte(shortCodeAlphabet[acc>>have&31])
 	}
 	return b.String()
-}
-
-// ParseShortCode normalizes a typed code to the format of ShortCode. It ignores case, spaces and hyphens, and reads O as 0,
-// and I and L as 1. The error is ErrInvalidShortCode.
-func ParseShortCode(s string) (string, error) {
-	if len(s) > 64 {
-		return "", ErrInvalidShortCode
-	}
-	s = strings.ToUpper(s)
-	s = strings.NewReplacer(" ", "", "-", "", "O", "0", "I", "1", "L", "1").Replace(s)
-	if len(s) != ShortCodeBits/5 {
-		return "", ErrInvalidShortCode
-	}
-	for _, r := range s {
-		if !strings.ContainsRune(shortCodeAlphabet, r) {
-			return "", ErrInvalidShortCode
-		}
-	}
-	return s[:4] + "-" + s[4:8] + "-" + s[8:], nil
 }

@@ -30,30 +30,6 @@ func TestShortCodeEncodesFirst60BitsInBase32(t *testing.T) {
 	}
 }
 
-func TestParseCode(t *testing.T) {
-	for in, want := range map[string]string{
-		"KH7Q-2M4T-XW9P":   "KH7Q-2M4T-XW9P",
-		"kh7q2m4txw9p":     "KH7Q-2M4T-XW9P",
-		" kh7q 2m4t xw9p ": "KH7Q-2M4T-XW9P",
-		"OIL0-1111-0000":   "0110-1111-0000",
-		"":                 "",
-		"KH7Q-2M4T-XW9":    "",
-		"KH7Q-2M4T-XW9U":   "",
-		"ĐH7Q-2M4T-XW9P":   "",
-	} {
-		got, err := ParseShortCode(in)
-		if want == "" {
-			if !errors.Is(err, ErrInvalidShortCode) {
-				t.Errorf("ParseShortCode(%q) = %q, %v; want ErrInvalidShortCode", in, got, err)
-			}
-			continue
-		}
-		if err != nil || got != want {
-			t.Errorf("ParseShortCode(%q) = %q, %v; want %q", in, got, err, want)
-		}
-	}
-}
-
 func TestFingerprintRoundTrips(t *testing.T) {
 	form := regexp.MustCompile(`^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$`)
 	rapid.Check(t, func(t *rapid.T) {
@@ -63,9 +39,6 @@ func TestFingerprintRoundTrips(t *testing.T) {
 		}
 		if !form.MatchString(f.ShortCode()) {
 			t.Fatalf("code %q", f.ShortCode())
-		}
-		if c, err := ParseShortCode(strings.ToLower(f.ShortCode())); err != nil || c != f.ShortCode() {
-			t.Fatalf("ParseShortCode = %q, %v", c, err)
 		}
 		b, err := json.Marshal(struct{ F Fingerprint }{f})
 		if err != nil {
@@ -93,15 +66,9 @@ func TestParseRejectsInvalidFingerprints(t *testing.T) {
 
 func FuzzParse(f *testing.F) {
 	f.Add(Fingerprint{1, 2, 3}.String())
-	f.Add("KH7Q-2M4T-XW9P")
 	f.Fuzz(func(t *testing.T, s string) {
 		if p, err := Parse(s); err == nil && p.String() != s {
 			t.Errorf("Parse accepts %q, which is not the form of %q", s, p)
-		}
-		if c, err := ParseShortCode(s); err == nil {
-			if again, err := ParseShortCode(c); err != nil || again != c {
-				t.Errorf("ParseShortCode(%q) = %q is not stable", s, c)
-			}
 		}
 	})
 }

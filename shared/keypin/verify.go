@@ -73,22 +73,14 @@ func FingerprintOfChain(chain []*x509.Certificate) (Fingerprint, error) {
 	return FingerprintOf(chain[0]), nil
 }
 
-// VerifyConnection returns a callback for tls.Config.VerifyConnection that accepts only the server with fingerprint
+// VerifyChain accepts only the certificate chain, as sent in a TLS handshake, of the server with fingerprint
 // want: either its certificate has that key, or a room CA in the chain has it and issued the server certificate. Host
 // names are ignored.
 //
 // Expiry is ignored too. Tablets lose their clocks, a room has no time server, and the server keeps its key on
 // renewal, so rejecting an expired certificate would gain nothing.
 //
-// The errors are ErrNoCertificate, *KeyChangedError and *ChainError. The zero fingerprint matches no server. Use it
-// with InsecureSkipVerify, as ClientConfig does.
-func VerifyConnection(want Fingerprint) func(tls.ConnectionState) error {
-	return func(cs tls.ConnectionState) error {
-		return VerifyChain(want, cs.PeerCertificates)
-	}
-}
-
-// VerifyChain performs the check of VerifyConnection on a chain as sent by the server.
+// The errors are ErrNoCertificate, *KeyChangedError and *ChainError. The zero fingerprint matches no server.
 func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	if len(chain) == 0 {
 		return ErrNoCertificate

@@ -145,7 +145,7 @@ func TestHandshake(t *testing.T) {
 	}
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
-			err := handshake(t, VerifyConnection(tc.want), tc.key, tc.chain...)
+			err := handshake(t, verifierOf(tc.want), tc.key, tc.chain...)
 			switch {
 			case tc.err == nil && err != nil:
 				t.Fatalf("refused: %v", err)
@@ -161,7 +161,7 @@ func TestHandshake(t *testing.T) {
 func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
 	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
-	err := handshake(t, VerifyConnection(FingerprintOf(room.cert)), key, other.issueLeaf(t, key, nil), other.cert)
+	err := handshake(t, verifierOf(FingerprintOf(room.cert)), key, other.issueLeaf(t, key, nil), other.cert)
 	var changed *KeyChangedError
 	if !errors.As(err, &changed) || changed.Want != FingerprintOf(room.cert) || changed.Got != FingerprintOf(other.cert) {
 		t.Fatalf("error %v", err)
@@ -246,10 +246,14 @@ func TestConcurrentFirstUsePinsOneKey(t *testing.T) {
 }
 
 func TestNoCertificate(t *testing.T) {
-	if err := VerifyConnection(Fingerprint{1})(tls.ConnectionState{}); !errors.Is(err, ErrNoCertificate) {
+	if err := verifierOf(Fingerprint{1})(tls.ConnectionState{}); !errors.Is(err, ErrNoCertificate) {
 		t.Fatal(err)
 	}
 	if err := New(Fingerprint{}).VerifyConnection(tls.ConnectionState{}); !errors.Is(err, ErrNoCertificate) {
 		t.Fatal(err)
 	}
+}
+
+func verifierOf(want Fingerprint) func(tls.ConnectionState) error {
+	return func(cs tls.ConnectionState) error { return VerifyChain(want, cs.PeerCertificates) }
 }

@@ -18,19 +18,8 @@ import (
 	"phonghop/assets/fonts"
 )
 
-// Size is a page size in portrait orientation.
-type Size struct{ Width, Height float64 }
-
-// Page sizes.
-var (
-	A4            = Size{210, 297}
-	A3            = Size{297, 420}
-	A0            = Size{841, 1189}
-	WideSlideSize = Size{190.5, 338.67} // 16:9 in landscape, as used for slides
-)
-
-// Color is a colour in sRGB.
-type Color struct{ R, G, B int }
+// A4 is the size of every page, in portrait orientation.
+var A4 = struct{ Width, Height float64 }{210, 297}
 
 // Options holds a document's metadata and page format.
 type Options struct {
@@ -38,8 +27,6 @@ type Options struct {
 	Title, Author, Subject string
 	// Date is the creation time in the PDF metadata.
 	Date time.Time
-	// Page is the portrait page size; the zero value means A4.
-	Page Size
 	// Landscape selects landscape orientation.
 	Landscape bool
 	// Sans selects Noto Sans instead of Tinos.
@@ -61,7 +48,6 @@ type Doc struct {
 	opt             Options
 	fontFamily      string
 	y               float64         // top of the next block
-	drawBackground  func()          // draws under the text of each new page
 	pendingHeadings []measuredBlock // drawn together with the next block
 	deferredBlock   measuredBlock   // the last block, not yet drawn; it follows pendingHeadings
 	anchors         Anchors
@@ -79,7 +65,7 @@ func New(opt Options) *Doc {
 	pdf := fpdf.NewCustom(&fpdf.InitType{
 		OrientationStr: orientation(opt.Landscape),
 		UnitStr:        "mm",
-		Size:           fpdf.SizeType{Wd: opt.Page.Width, Ht: opt.Page.Height},
+		Size:           fpdf.SizeType{Wd: A4.Width, Ht: A4.Height},
 	})
 	pdf.SetCatalogSort(true)
 	pdf.SetCreationDate(opt.Date)
@@ -100,9 +86,6 @@ func New(opt Options) *Doc {
 }
 
 func withDefaults(opt Options) Options {
-	if opt.Page == (Size{}) {
-		opt.Page = A4
-	}
 	if opt.BodySize == 0 {
 		opt.BodySize = 14
 	}
@@ -136,29 +119,15 @@ func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
 	pdf.SetFont(family, style, size)
 }
 
-// SetBackground sets a function that draws the page background. The function is called at the start of every new page
-// from now on.
-func (d *Doc) SetBackground(draw func()) { d.drawBackground = draw }
-
-// NewPage starts a page in the current format.
+// NewPage starts a page.
 func (d *Doc) NewPage() {
 	d.drawDeferredContent()
-	d.startPage(d.opt.Page, d.opt.Landscape)
+	d.startPage()
 }
 
-// NewPageWithSize starts a page with the given size and orientation. Later pages also use this format.
-func (d *Doc) NewPageWithSize(page Size, landscape bool) {
-	d.drawDeferredContent()
-	d.opt.Page, d.opt.Landscape = page, landscape
-	d.startPage(page, landscape)
-}
-
-func (d *Doc) startPage(page Size, landscape bool) {
-	d.pdf.AddPageFormat(orientation(landscape), fpdf.SizeType{Wd: page.Width, Ht: page.Height})
+func (d *Doc) startPage() {
+	d.pdf.AddPageFormat(orientation(d.opt.Landscape), fpdf.SizeType{Wd: A4.Width, Ht: A4.Height})
 	d.y = d.opt.Margins[0]
-	if d.drawBackground != nil {
-		d.drawBackground()
-	}
 	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
 		const numberSize, numberTop = 13, 10
 		d.drawAlignedText(d.LeftMargin(), numberTop, d.ContentWidth(), strconv.Itoa(n), "", numberSize, "C")
@@ -181,12 +150,6 @@ func (d *Doc) ContentWidth() float64 {
 func (d *Doc) Y() float64 {
 	d.drawDeferredContent()
 	return d.y
-}
-
-// SetY sets the vertical position of the next block.
-func (d *Doc) SetY(y float64) {
-	d.drawDeferredContent()
-	d.y = y
 }
 
 // RemainingHeight returns the height left on the page.

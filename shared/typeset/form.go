@@ -13,7 +13,6 @@ type Letterhead struct {
 	Issuer   []string // name lines of the issuing body, in capitals
 	Number   string   // such as "12/TTr-STC"; if empty, a blank is left before Symbol
 	Symbol   string   // such as "/NQ-HĐND", used while the number is not yet assigned
-	Subject  string   // the "V/v ..." line of an official letter
 	Place    string
 	Date     time.Time // the zero time leaves the date blank
 	DateLine string    // replaces Place and Date; if set, the number line is omitted unless Number or Symbol is set
@@ -62,11 +61,6 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 	}
 	d.drawLetterheadLine(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", h.LeaveBlanks)
 	d.y = bottom + lh
-	if h.Subject != "" {
-		d.WithColumn(d.LeftMargin(), leftW, func() {
-			d.Paragraph(h.Subject, ParagraphStyle{Size: 12, Align: "C", After: 0.1})
-		})
-	}
 	if h.Draft {
 		d.drawDraftMark(d.LeftMargin()+leftW/2, d.y+1)
 	}
@@ -203,28 +197,10 @@ func (d *Doc) Title(kind string, subject ...string) {
 	d.y += 5
 }
 
-// DrawAddressee writes the "Kính gửi: ..." (To:) block.
-func (d *Doc) DrawAddressee(to ...string) {
-	if len(to) == 1 {
-		d.Paragraph("Kính gửi: "+to[0], ParagraphStyle{Align: "C", After: 4})
-		return
-	}
-	d.Paragraph("Kính gửi:", ParagraphStyle{Indent: 30, After: 0.5})
-	for _, line := range to {
-		d.Paragraph("- "+line, ParagraphStyle{Hang: 45, Align: "L", After: 0.5})
-	}
-	d.AddVerticalSpace(3)
-}
-
 // Section writes a bold heading and keeps it on one page with the content that follows. It also adds the heading to the
 // PDF outline at the given level. Level 0 is the top; a negative level adds no outline entry.
 func (d *Doc) Section(text string, level int) {
 	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
-}
-
-// DrawCenteredHeading writes a centred heading, as used for parts and annexes.
-func (d *Doc) DrawCenteredHeading(level int, lines ...string) {
-	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
 }
 
 // queueHeading stores a heading and the space below it without drawing them. They are drawn with the next content, so

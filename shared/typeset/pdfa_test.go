@@ -31,7 +31,7 @@ func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}}, []Row{{Cells: []string{"An"}}})
 	d.RegisterImage("picture", picture.Bytes())
 	d.DrawImage("picture", 10, 10, 5, 5)
-	d.NewPageWithSize(A3, true)
+	d.NewPage()
 	d.Canvas().SetAlpha(0.5, "Normal")
 	d.DrawSignatureBlock(Signature{Lines: []string{"CHỦ TỊCH"}, Name: "An", Recipients: []string{"Lưu: VT"}})
 	if err := d.Write(&out); err != nil {

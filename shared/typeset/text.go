@@ -111,13 +111,6 @@ const (
 // markup.
 func (d *Doc) Text(text string) { d.Paragraph(text, ParagraphStyle{Indent: bodyIndent}) }
 
-// WriteParagraphs writes several body paragraphs.
-func (d *Doc) WriteParagraphs(texts ...string) {
-	for _, text := range texts {
-		d.Text(text)
-	}
-}
-
 // Paragraph writes text in style p, across as many pages as needed.
 func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 	const maxWholeLines, heldLines = 4, 2 // of a longer paragraph, only the last lines move with a signature

@@ -5,9 +5,6 @@ import (
 	"io"
 	"strings"
 	"testing"
-	"time"
-
-	"phonghop/shared/datefmt"
 )
 
 func TestNumber(t *testing.T) {
@@ -30,20 +27,6 @@ func TestDecimal(t *testing.T) {
 	}
 	if got := FormatPercent(1, 0); got != "-" {
 		t.Errorf("Percent of nothing = %q", got)
-	}
-}
-
-func TestLongDate(t *testing.T) {
-	for in, want := range map[string]string{
-		"2026-09-05": "ngày 05 tháng 9 năm 2026", "2026-02-28": "ngày 28 tháng 02 năm 2026", "2026-11-18": "ngày 18 tháng 11 năm 2026",
-	} {
-		day, err := time.Parse(time.DateOnly, in)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := datefmt.LongDate(day); got != want {
-			t.Errorf("datefmt.LongDate(%s) = %q, want %q", in, got, want)
-		}
 	}
 }
 
@@ -114,7 +97,7 @@ func TestHeadingStaysWithNextBlock(t *testing.T) {
 	for name, next := range map[string]func(d *Doc){
 		"a line": func(d *Doc) { d.Text("Số phiếu thu được: 17.") },
 		"a table": func(d *Doc) {
-			d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}, NumberColumns: true}, []Row{{Cells: []string{long}}})
+			d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}}, []Row{{Cells: []string{long}}})
 		},
 		"a box": func(d *Doc) { d.Checkbox("Tán thành", true) },
 		"a heading": func(d *Doc) {
@@ -125,7 +108,7 @@ func TestHeadingStaysWithNextBlock(t *testing.T) {
 		d := New(Options{})
 		for y := 150.0; y < 277; y += 3 {
 			d.NewPage()
-			d.SetY(y)
+			d.y = y
 			d.Section("II. KẾT QUẢ, "+long[:len(long)/6], -1)
 			stands, draw := 0, d.pendingHeadings[0].draw
 			d.pendingHeadings[0].draw = func() {
@@ -155,10 +138,10 @@ func TestTallRowContinuesOnNextPage(t *testing.T) {
 	d := New(Options{Landscape: true})
 	d.Text("Bảng tổng hợp")
 	long := strings.Repeat("Đề nghị bổ sung giải trình về nguồn vốn. ", 200)
-	s := d.StartTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}, {Title: "Ý kiến", Width: 2}}})
+	s := d.startTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}, {Title: "Ý kiến", Width: 2}}})
 	lines := len(s.wrap(long, "", s.widths[1]))
 	for range 3 {
-		s.WriteRow(Row{Cells: []string{"Nguyễn Văn An", long}})
+		s.writeRow(Row{Cells: []string{"Nguyễn Văn An", long}})
 		if d.RemainingHeight() < 0 {
 			t.Fatalf("%.0f mm lie below the edge", -d.RemainingHeight())
 		}

@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-var update = flag.Bool("update", false, "rewrite testclient/openapi.json")
+var update = flag.Bool("update", false, "rewrite testdata/openapi.json")
 
 func get(t *testing.T, handler http.HandlerFunc) *httptest.ResponseRecorder {
 	t.Helper()
@@ -60,9 +60,9 @@ func TestEveryRouteIsDescribed(t *testing.T) { // [I12]
 	}
 }
 
-// Other systems depend on this document, so every change must be deliberate. See package testclient.
+// Other systems depend on this document, so every change must be deliberate.
 func TestIntegrationDocumentIsUnchanged(t *testing.T) {
-	const path = "testclient/openapi.json"
+	const path = "testdata/openapi.json"
 	got := get(t, ServeIntegrationRoutes).Body.String() + "\n"
 	if *update {
 		if err := os.WriteFile(path, []byte(got), 0o600); err != nil {

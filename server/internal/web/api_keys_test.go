@@ -41,7 +41,7 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	old := newOtherSystem(admin, "a", protocol.ScopeMeetingsRead, protocol.ScopeMeetingsWrite)
 	issued := admin.manage("POST", "/v1/service-accounts/a/keys", nil)
 	s, oldID := withAPIKey(admin, issued.Secret), issued.Accounts[0].Keys[0].ID
-	id := old.create("1", sampleNewMeeting()).JSON201.Id
+	id := old.create("1", sampleNewMeeting()).created.ID
 	admin.manage("DELETE", "/v1/service-accounts/a/keys/"+oldID, nil)
 	s.expectError("GET", "/api/v1/tasks", nil, http.StatusForbidden, protocol.CodeAPIScopeMissing)
 	old.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyRevoked)

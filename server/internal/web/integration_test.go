@@ -2,18 +2,19 @@ package web_test
 
 import (
 	"bytes"
-	"context"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"phonghop/server/internal/engine"
-	api "phonghop/server/internal/openapi/testclient"
+	api "phonghop/server/internal/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -23,13 +24,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// otherSystem is a service account. It calls the server through the generated client, or through the testDevice for
-// requests that the client cannot make.
-type otherSystem struct {
-	*testDevice
-	*api.ClientWithResponses
-	ctx context.Context
-}
+// otherSystem is a service account, which calls the API for other systems.
+type otherSystem struct{ *testDevice }
 
 // newOtherSystem creates a service account with a key. Without scopes, it has all.
 func newOtherSystem(admin *testDevice, id string, scopes ...protocol.Scope) otherSystem {
@@ -44,17 +40,7 @@ func newOtherSystem(admin *testDevice, id string, scopes ...protocol.Scope) othe
 func withAPIKey(admin *testDevice, key string) otherSystem {
 	d := newSignedInDevice(admin.t, admin.room, "")
 	d.token = key
-	c, err := api.NewClientWithResponses(d.room.URL, api.WithHTTPClient(d.http), api.WithRequestEditorFn(func(_ context.Context, r *http.Request) error {
-		if now := d.room.Services(); d.lastServices.Swap(now) != any(now) {
-			d.http.CloseIdleConnections() // see testDevice.do
-		}
-		r.Header.Set("Authorization", "Bearer "+key)
-		return nil
-	}))
-	if err != nil {
-		admin.t.Fatal(err)
-	}
-	return otherSystem{d, c, admin.t.Context()}
+	return otherSystem{d}
 }
 
 // manage calls a route that manages service accounts or webhooks.
@@ -66,29 +52,51 @@ func (d *testDevice) manage(method, path string, body any) (out protocol.Integra
 	return out
 }
 
-// received returns the response of the generated client. It panics if there was none.
-func received[T any](response *T, err error) *T {
-	if err != nil {
-		panic(err)
-	}
-	return response
+// apiResponse is a response of the API for other systems. Depending on the status, one of the pointers is set.
+type apiResponse[T any] struct {
+	status      int
+	body        []byte
+	ok, created *T
+	problem     *protocol.Problem
 }
 
-func wantProblem(t *testing.T, got *api.Problem, code, what string) {
+func callAPI[T any](s otherSystem, method, path string, body []byte, header map[string]string) (out apiResponse[T]) {
+	s.t.Helper()
+	resp := s.do(method, "/api/v1"+path, bytes.NewReader(body), header)
+	defer func() { _ = resp.Body.Close() }()
+	out.status = resp.StatusCode
+	target := cmp.Or(map[int]any{http.StatusOK: &out.ok, http.StatusCreated: &out.created}[out.status], any(&out.problem))
+	var err error
+	if out.body, err = io.ReadAll(resp.Body); err != nil || json.Unmarshal(out.body, target) != nil {
+		s.t.Fatalf("%s %s: %d %s, %v", method, path, out.status, out.body, err)
+	}
+	return out
+}
+
+func getAPI[T any](s otherSystem, path string) apiResponse[T] {
+	return callAPI[T](s, "GET", path, nil, nil)
+}
+
+func wantProblem(t *testing.T, got *protocol.Problem, code, what string) {
 	t.Helper()
-	if got == nil || got.Code != code || what != "" && (got.What == nil || *got.What != what) {
-		text, _ := json.Marshal(got)
-		t.Errorf("got the error %s, want %s (%s)", text, code, what)
+	if got == nil || got.Code != code || what != "" && got.What != what {
+		t.Errorf("got the error %+v, want %s (%s)", got, code, what)
 	}
 }
 
-func (s otherSystem) create(key string, m api.NewMeeting) *api.CreateMeetingResponse {
-	return received(s.CreateMeetingWithResponse(s.ctx, &api.CreateMeetingParams{IdempotencyKey: key}, m))
+func (s otherSystem) create(key string, m api.NewMeeting) apiResponse[api.MeetingDetail] {
+	body, _ := json.Marshal(m)
+	return s.createFromJSON(key, body)
 }
 
-func (s otherSystem) put(meetingID, item string, file []byte) *api.UploadDocumentResponse {
-	params := &api.UploadDocumentParams{Name: "tờ trình.pdf", Title: new("Tờ trình số 12")}
-	return received(s.UploadDocumentWithBodyWithResponse(s.ctx, meetingID, item, "vb-12", params, "application/octet-stream", bytes.NewReader(file)))
+func (s otherSystem) createFromJSON(key string, body []byte) apiResponse[api.MeetingDetail] {
+	return callAPI[api.MeetingDetail](s, "POST", "/meetings", body, map[string]string{"Idempotency-Key": key})
+}
+
+func (s otherSystem) put(meetingID, item string, file []byte) apiResponse[api.UploadResult] {
+	query := url.Values{"name": {"tờ trình.pdf"}, "title": {"Tờ trình số 12"}}
+	path := "/meetings/" + meetingID + "/items/" + item + "/documents/vb-12?" + query.Encode()
+	return callAPI[api.UploadResult](s, "PUT", path, file, map[string]string{"Content-Type": "application/octet-stream"})
 }
 
 // meetingIDs returns the IDs on all pages of a meeting list.
@@ -101,65 +109,65 @@ func (s otherSystem) meetingIDs(query string) string {
 			s.t.Fatalf("%s: status %d, %d meetings", query, status, len(page.Meetings))
 		}
 		for _, m := range page.Meetings {
-			ids = append(ids, m.Id)
+			ids = append(ids, m.ID)
 		}
-		if page.NextCursor == nil {
+		if page.NextCursor == "" {
 			return strings.Join(ids, " ")
 		}
-		cursor = *page.NextCursor
+		cursor = page.NextCursor
 	}
 }
 
 func sampleNewMeeting() api.NewMeeting {
-	return api.NewMeeting{Title: "Phiên họp tháng 11", StartsAt: new(time.Date(2040, 11, 23, 8, 0, 0, 0, time.FixedZone("", 7*3600))),
-		Participants: &[]api.NewParticipant{
-			{Person: servertest.Chair, Role: new(api.NewParticipantRole("chair")), Member: new(true), Chairman: new(true)},
-			{Person: servertest.Delegate, Member: new(true)}, {Person: servertest.Guest, Role: new(api.NewParticipantRole("guest"))}},
-		Agenda: &[]api.NewAgendaItem{{Id: "budget", Title: "Dự toán", Reporter: new(servertest.Delegate)}, {Id: "annex", Parent: new("budget"), Title: "Phân bổ"}}}
+	return api.NewMeeting{Title: "Phiên họp tháng 11", StartsAt: time.Date(2040, 11, 23, 8, 0, 0, 0, time.FixedZone("", 7*3600)),
+		Participants: []api.NewParticipant{
+			{Person: servertest.Chair, Role: "chair", Member: true, Chairman: true},
+			{Person: servertest.Delegate, Member: true}, {Person: servertest.Guest, Role: "guest"}},
+		Agenda: []api.NewAgendaItem{{ID: "budget", Title: "Dự toán", Reporter: servertest.Delegate}, {ID: "annex", Parent: "budget", Title: "Phân bổ"}}}
 }
 
-func TestGeneratedClientPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
+func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 	r := servertest.New(t)
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	s, other := newOtherSystem(secretary, "a"), newOtherSystem(secretary, "b")
 	created := s.create("lịch/11", sampleNewMeeting())
-	m := created.JSON201
-	if m == nil || m.Status != "draft" || len(m.Participants) != 4 || m.Participants[3].Roles[0] != "guest" || len(m.Agenda) != 2 || *m.Agenda[1].Parent != "budget" {
-		t.Fatalf("created: %s", created.Body)
+	m := created.created
+	if m == nil || m.Status != "draft" || len(m.Participants) != 4 || m.Participants[3].Roles[0] != "guest" || len(m.Agenda) != 2 || m.Agenda[1].Parent != "budget" {
+		t.Fatalf("created: %s", created.body)
 	}
 	first, second := servertest.PDF("first", 2), servertest.PDF("second", 3)
 	for i, step := range []struct {
 		file            []byte
 		status, version int
 	}{{first, 201, 1}, {first, 200, 1}, {second, 201, 2}, {first, 200, 2}} { // the last is a late retry
-		got := s.put(m.Id, "budget", step.file)
-		if got.StatusCode() != step.status || !strings.Contains(string(got.Body), fmt.Sprintf(`"version":%d`, step.version)) {
-			t.Errorf("upload %d: %d %s", i, got.StatusCode(), got.Body)
+		got := s.put(m.ID, "budget", step.file)
+		if got.status != step.status || !strings.Contains(string(got.body), fmt.Sprintf(`"version":%d`, step.version)) {
+			t.Errorf("upload %d: %d %s", i, got.status, got.body)
 		}
 	}
-	wantProblem(t, s.put(m.Id, "budget", []byte("not a document")).JSONDefault, "pdf_not_pdf", "")
-	wantProblem(t, s.put(m.Id, "missing", first).JSONDefault, protocol.CodeNotFound, "item")
-	wantProblem(t, other.put(m.Id, "budget", first).JSONDefault, protocol.CodeNotFound, "meeting")
-	if own, foreign := s.meetingIDs(""), other.meetingIDs(""); own != m.Id || foreign != "" {
+	wantProblem(t, s.put(m.ID, "budget", []byte("not a document")).problem, "pdf_not_pdf", "")
+	wantProblem(t, s.put(m.ID, "missing", first).problem, protocol.CodeNotFound, "item")
+	wantProblem(t, other.put(m.ID, "budget", first).problem, protocol.CodeNotFound, "meeting")
+	if own, foreign := s.meetingIDs(""), other.meetingIDs(""); own != m.ID || foreign != "" {
 		t.Errorf("its creator lists the draft as %q, another account as %q", own, foreign)
 	}
 
-	secretary.runCommand(m.Id, meeting.ChangeItem{ID: "annex", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"}})
-	secretary.runCommand(m.Id, meeting.Publish{})
+	secretary.runCommand(m.ID, meeting.ChangeItem{ID: "annex", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"}})
+	secretary.runCommand(m.ID, meeting.Publish{})
 	r.Stop()
 	r.Start()
-	if again := s.create("lịch/11", sampleNewMeeting()); again.JSON200 == nil || again.JSON200.Id != m.Id || again.JSON200.Agenda[1].Title != "Phân bổ chi tiết" {
-		t.Errorf("repeated after a restart: %d %s", again.StatusCode(), again.Body)
+	if again := s.create("lịch/11", sampleNewMeeting()); again.ok == nil || again.ok.ID != m.ID || again.ok.Agenda[1].Title != "Phân bổ chi tiết" {
+		t.Errorf("repeated after a restart: %d %s", again.status, again.body)
 	}
-	wantProblem(t, s.create("lịch/11", api.NewMeeting{Title: m.Title}).JSONDefault, protocol.CodeIdempotencyConflict, "")
-	if same := other.create("lịch/11", sampleNewMeeting()).JSON201; same == nil || same.Id == m.Id {
+	wantProblem(t, s.create("lịch/11", api.NewMeeting{Title: m.Title}).problem, protocol.CodeIdempotencyConflict, "")
+	if same := other.create("lịch/11", sampleNewMeeting()).created; same == nil || same.ID == m.ID {
 		t.Error("two accounts share an idempotency key")
 	}
-	d := received(other.ListDocumentsWithResponse(s.ctx, m.Id)).JSON200.Documents[0]
-	if file := received(other.DownloadFileWithResponse(s.ctx, m.Id, d.File.Sha256)); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || !bytes.Equal(file.Body, second) {
-		t.Errorf("document %+v, download status %d", d, file.StatusCode())
+	d := getAPI[api.DocumentList](other, "/meetings/"+m.ID+"/documents").ok.Documents[0]
+	if file := other.fetchBody(d.File.Path); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || string(file) != string(second) {
+		t.Errorf("document %+v, %d bytes downloaded", d, len(file))
 	}
-	path := "/v1/meetings/" + m.Id + "/items/budget/documents/" + d.File.Sha256
+	path := "/v1/meetings/" + m.ID + "/items/budget/documents/" + d.File.SHA256
 	if status := newSignedInDevice(t, r, servertest.Delegate).callJSON("GET", path, nil, nil); status != http.StatusOK {
 		t.Errorf("a delegate opens the document: status %d", status)
 	}
@@ -182,11 +190,11 @@ func TestInvalidNewMeetingCreatesNothing(t *testing.T) { // [I8]
 		`{"title":"a","agenda":[{"id":"1","title":"a"},{"id":"2","title":"b","parent":"none"}]}`: "agenda[1].parent",
 		`{"title":"a","agenda":[{"id":"1","title":"a","restricted":true}]}`:                      "restricted",
 	} {
-		got := received(s.CreateMeetingWithBodyWithResponse(s.ctx, &api.CreateMeetingParams{IdempotencyKey: "k"}, "application/json", strings.NewReader(body)))
-		wantProblem(t, got.JSONDefault, protocol.CodeInvalid, what)
+		got := s.createFromJSON("k", []byte(body))
+		wantProblem(t, got.problem, protocol.CodeInvalid, what)
 	}
-	wantProblem(t, s.create("", sampleNewMeeting()).JSONDefault, protocol.CodeInvalid, "Idempotency-Key")
-	if left := r.Services().Registry.Meetings(servertest.Secretary); len(left) > 0 || s.create("k", sampleNewMeeting()).JSON201 == nil {
+	wantProblem(t, s.create("", sampleNewMeeting()).problem, protocol.CodeInvalid, "Idempotency-Key")
+	if left := r.Services().Registry.Meetings(servertest.Secretary); len(left) > 0 || s.create("k", sampleNewMeeting()).created == nil {
 		t.Errorf("refused requests left %v, or used up their key", left)
 	}
 }
@@ -200,9 +208,9 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 			r.EventLog().FailNext(nil)
 		}
 		r.EventLog().FailNext(engine.ErrStorageFull)
-		wantProblem(t, s.create(key, sampleNewMeeting()).JSONDefault, protocol.CodeStorageFull, "")
-		if got := s.create(key, sampleNewMeeting()); got.JSON201 == nil || len(got.JSON201.Participants) != 4 || len(got.JSON201.Agenda) != 2 {
-			t.Errorf("interrupted after %d commits: %s", commits, got.Body)
+		wantProblem(t, s.create(key, sampleNewMeeting()).problem, protocol.CodeStorageFull, "")
+		if got := s.create(key, sampleNewMeeting()); got.created == nil || len(got.created.Participants) != 4 || len(got.created.Agenda) != 2 {
+			t.Errorf("interrupted after %d commits: %s", commits, got.body)
 		}
 	}
 	if got := strings.Fields(s.meetingIDs("")); len(got) != 6 {
@@ -219,9 +227,9 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 	}
 	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
 	s.create("other", sampleNewMeeting())
-	got := s.create("1", api.NewMeeting{Title: "Họp", Body: new("committee"), Agenda: &[]api.NewAgendaItem{{Id: "1", Title: "Báo cáo", Reporter: new(servertest.Chair)}}})
-	if m := got.JSON201; m == nil || *m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.Id {
-		t.Errorf("created: %s", got.Body)
+	got := s.create("1", api.NewMeeting{Title: "Họp", Body: "committee", Agenda: []api.NewAgendaItem{{ID: "1", Title: "Báo cáo", Reporter: servertest.Chair}}})
+	if m := got.created; m == nil || m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.ID {
+		t.Errorf("created: %s", got.body)
 	}
 }
 
@@ -233,18 +241,18 @@ func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 		t.Fatal(err)
 	}
 	s, file := newOtherSystem(newSignedInDevice(t, r, "officer"), "a"), servertest.PDF("a", 1)
-	wantProblem(t, s.put(testMeetingID, "open", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
-	own := s.create("1", sampleNewMeeting()).JSON201.Id
+	wantProblem(t, s.put(testMeetingID, "open", file).problem, protocol.CodeAPIOwnerNotAllowed, "")
+	own := s.create("1", sampleNewMeeting()).created.ID
 	for _, route := range [][2]string{{"PUT", "/v1/people/officer/lock"}, {"DELETE", "/v1/people/officer"}} {
 		if status := secretary.callJSON(route[0], route[1], protocol.AccountLock{On: true}, nil); status != http.StatusNoContent {
 			t.Fatalf("%s: status %d", route, status)
 		}
-		wantProblem(t, s.create("2", sampleNewMeeting()).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
-		wantProblem(t, s.put(own, "budget", file).JSONDefault, protocol.CodeAPIOwnerNotAllowed, "")
+		wantProblem(t, s.create("2", sampleNewMeeting()).problem, protocol.CodeAPIOwnerNotAllowed, "")
+		wantProblem(t, s.put(own, "budget", file).problem, protocol.CodeAPIOwnerNotAllowed, "")
 	}
 
 	secretary.manage("PUT", "/v1/service-accounts/a", protocol.ServiceAccountSettings{Name: "a", Scopes: protocol.Scopes()})
-	if s.create("2", sampleNewMeeting()).JSON201 == nil || s.put(testMeetingID, "open", file).JSON201 == nil {
+	if s.create("2", sampleNewMeeting()).created == nil || s.put(testMeetingID, "open", file).created == nil {
 		t.Error("the account cannot write after it got a new owner")
 	}
 }
@@ -282,14 +290,14 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 	}
 	for query, what := range map[string]string{"limit=0": "limit", "limit=201": "limit", "limit=x": "limit", "cursor=abc": "cursor", "when=soon": "when",
 		"from=2026-11-23": "from", "persn=chair": "persn", "person=a&person=b": "person", "unit_role=hosts": "unit", "a=%": "query"} {
-		var problem api.Problem
+		var problem protocol.Problem
 		s.callJSON("GET", "/api/v1/meetings?"+query, nil, &problem)
 		wantProblem(t, &problem, protocol.CodeInvalid, what)
 	}
-	if units := received(s.ListUnitsWithResponse(s.ctx)).JSON200.Units; len(units) != 2 || *units[1].Parent != "office" {
+	if units := getAPI[api.UnitList](s, "/units").ok.Units; len(units) != 2 || units[1].Parent != "office" {
 		t.Errorf("units: %+v", units)
 	}
-	if page := received(s.ListPeopleWithResponse(s.ctx, &api.ListPeopleParams{Limit: new(int64(4))})).JSON200; len(page.People) != 4 || page.NextCursor != nil {
+	if page := getAPI[api.PersonPage](s, "/people?limit=4").ok; len(page.People) != 4 || page.NextCursor != "" {
 		t.Errorf("people, without the projector: %+v", page)
 	}
 }
@@ -364,21 +372,21 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 		s.expectError("GET", base+"/files/"+hash, nil, http.StatusNotFound, protocol.CodeNotFound)
 	}
 	for _, id := range []string{"draft", "library", "missing"} {
-		wantProblem(t, received(s.GetMeetingWithResponse(s.ctx, id)).JSONDefault, protocol.CodeNotFound, "meeting")
+		wantProblem(t, getAPI[api.MeetingDetail](s, "/meetings/"+id).problem, protocol.CodeNotFound, "meeting")
 	}
-	wantProblem(t, s.put(testMeetingID, "closed", servertest.PDF("a", 1)).JSONDefault, protocol.CodeNotFound, "item")
+	wantProblem(t, s.put(testMeetingID, "closed", servertest.PDF("a", 1)).problem, protocol.CodeNotFound, "item")
 
-	if agenda := received(s.GetMeetingWithResponse(s.ctx, testMeetingID)).JSON200.Agenda; len(agenda) != 2 || agenda[1].Title != "Công khai" {
+	if agenda := getAPI[api.MeetingDetail](s, "/meetings/"+testMeetingID).ok.Agenda; len(agenda) != 2 || agenda[1].Title != "Công khai" {
 		t.Errorf("agenda: %+v", agenda)
 	}
-	decisions := received(s.ListDecisionsWithResponse(s.ctx, testMeetingID))
-	if d := decisions.JSON200.Decisions; len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
-		strings.Contains(string(decisions.Body), "vote.") { // an untranslated key
-		t.Errorf("decisions: %s", decisions.Body)
+	decisions := getAPI[api.DecisionList](s, "/meetings/"+testMeetingID+"/decisions")
+	if d := decisions.ok.Decisions; len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
+		strings.Contains(string(decisions.body), "vote.") { // an untranslated key
+		t.Errorf("decisions: %s", decisions.body)
 	}
 	for query, want := range map[string]int{"": 1, "meeting=m1&assignee=secretary&status=assigned": 1, "assignee=chair": 0, "status=confirmed": 0, "updated_since=2099-01-01T00:00:00Z": 0} {
 		var page api.TaskPage
-		if s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page); len(page.Tasks) != want || want > 0 && page.Tasks[0].Due.String() != "2040-01-31" {
+		if s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page); len(page.Tasks) != want || want > 0 && page.Tasks[0].Due != "2040-01-31" {
 			t.Errorf("tasks for %q: %+v", query, page)
 		}
 	}

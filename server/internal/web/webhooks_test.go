@@ -13,7 +13,7 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	api "phonghop/server/internal/openapi/testclient"
+	api "phonghop/server/internal/integration"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -90,7 +90,7 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 		t.Errorf("after the test: %+v", list)
 	}
 	f, _ := holdMeetingWithSecrets(t, r) // also issues the minutes of the restricted item
-	if m := w.next(protocol.EventMeetingPublished).Meeting; m.Id != testMeetingID || m.Status != "published" {
+	if m := w.next(protocol.EventMeetingPublished).Meeting; m.ID != testMeetingID || m.Status != "published" {
 		t.Errorf("published: %+v", m)
 	}
 	w.next(protocol.EventMeetingClosed)
@@ -101,11 +101,11 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	w.setDown(false)
 	r.Start()
 	d, s := w.next(protocol.EventDocumentIssued).Document, newOtherSystem(f.secretary, "a")
-	if d.Kind != "attendance" || d.File.Sha256 != issued.Scan.Hash || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
+	if d.Kind != "attendance" || d.File.SHA256 != issued.Scan.Hash || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
 		t.Errorf("issued: %+v", d)
 	}
 
-	id := s.create("1", sampleNewMeeting()).JSON201.Id
+	id := s.create("1", sampleNewMeeting()).created.ID
 	f.secretary.runCommand(id, meeting.Publish{})
 	w.next(protocol.EventMeetingPublished)
 	f.secretary.runCommand(id, meeting.Cancel{Reason: "Hoãn"})

@@ -59,6 +59,3 @@ type View struct {
 
 // Text is a page's words and their positions.
 type Text = protocol.PageText
-
-// DocumentOutline is a document's table of contents and page sizes.
-type DocumentOutline = protocol.DocumentInfo

@@ -72,13 +72,3 @@ func People() []Person {
 	}
 	return all
 }
-
-// personNameByKey returns the name of the person with a key, or "".
-func personNameByKey(key string) string {
-	for _, p := range People() {
-		if p.Key == key {
-			return p.Name
-		}
-	}
-	return ""
-}

@@ -24,7 +24,6 @@ const (
 	CornerRadius      = 12 // corners of cards and buttons
 	SmallCornerRadius = 8  // corners of small elements inside them
 	Gap               = 12 // space between related elements
-	ScreenMargin      = 24 // space around a screen's content
 	IconSize          = 24
 )
 

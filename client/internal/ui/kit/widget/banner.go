@@ -50,14 +50,6 @@ func (b *Banner) SetText(text string) {
 	b.Refresh()
 }
 
-// SetAction changes the button's label.
-func (b *Banner) SetAction(label string) {
-	if b.action != nil {
-		b.action.SetLabel(label)
-		b.Refresh()
-	}
-}
-
 func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.Name) {
 	switch b.kind {
 	case BannerNotice:

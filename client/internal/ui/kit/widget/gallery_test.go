@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -145,7 +146,7 @@ func readerGallery() fyne.CanvasObject {
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Quy hoạch khu đô thị ven sông", Subtitle: i18n.T("agenda.minutes", 40), Compact: true}, tap))))
-	column := widget.NewSidebar(i18n.T("agenda.title"), side, view, 320)
+	column := pane.WithSidebar(view, side, 320)
 	bar := widget.WithPadding(12, 4, widget.NewWrappingRow(4,
 		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap),
 		widget.NewIconButton(icons.Hand, sampleText("Phát biểu", "Speak"), tap),
