@@ -60,6 +60,9 @@ func callAPI[T any](o *office, key, method, path string, body []byte, wantStatus
 	req, err := http.NewRequestWithContext(o.t.Context(), method, o.address.URL()+"/api/v1"+path, bytes.NewReader(body))
 	o.must(err)
 	req.Header = http.Header{"Authorization": {"Bearer " + key}, "Idempotency-Key": {"lich-2027-04"}}
+	if method == http.MethodPost {
+		req.Header.Set("Content-Type", "application/json")
+	}
 	transport := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}
 	resp, err := transport.RoundTrip(req)
 	o.must(err)

@@ -305,7 +305,8 @@ func (s *commandSender) sendOnce(ctx context.Context, m protocol.Message) (answe
 	}
 	select {
 	case data := <-s.device.responses:
-		return answer, json.Unmarshal(data, &answer)
+		err := json.Unmarshal(data, &answer)
+		return answer, err
 	case err := <-s.device.readLoopResult:
 		return answer, errors.Join(errors.New("connection closed"), err)
 	case <-ctx.Done():

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -66,6 +67,23 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 		want := rosterActor.State()
 		fx.reopen()
 		assertEqual(t, "after a restart", fx.registry.Roster().State(), want)
+	})
+}
+
+func TestRosterIsRestoredFromItsSnapshot(t *testing.T) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		for i := range 310 {
+			must(t, fx.registry.Roster().Do(t.Context(), ownerActor, setPersonByIDCommand(fmt.Sprint("p", i), false)))
+		}
+		must(t, fx.registry.Roster().Do(t.Context(), ownerActor, removePersonCommand("p1")))
+		want := fx.registry.Roster().State()
+		fx.reopen()
+		assertEqual(t, "after a restart", fx.registry.Roster().State(), want)
+		saved, err := fx.log.Load(t.Context(), "room", roster.ReducerVersion)
+		if err != nil || len(saved.Snapshots) != 1 || len(saved.Entries) > 50 {
+			t.Errorf("%d snapshots and %d later events, %v", len(saved.Snapshots), len(saved.Entries), err)
+		}
+		must(t, fx.registry.Roster().Do(t.Context(), ownerActor, removePersonCommand("p2"))) // the sequence continues
 	})
 }
 

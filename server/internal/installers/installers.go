@@ -112,7 +112,8 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 	if !ok {
 		return in, fs.ErrNotExist
 	}
-	return in, json.Unmarshal(f.Data, &in)
+	err = json.Unmarshal(f.Data, &in)
+	return in, err
 }
 
 // Put stores a file and replaces the installer with the same ID. by is the ID of the person who uploads it. It returns

@@ -169,7 +169,8 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 		return st, "", err
 	}
 	if account.State != "" {
-		return st, account.State, json.Unmarshal([]byte(account.State), &st)
+		err := json.Unmarshal([]byte(account.State), &st)
+		return st, account.State, err
 	}
 	return st, "", nil
 }
