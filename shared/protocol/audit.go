@@ -5,6 +5,12 @@ import (
 	"time"
 )
 
+// Endpoints for the audit log. See [H71] and [H73].
+const (
+	ReadAuditLog     Endpoint[None, AuditLog]           = "GET /v1/audit{?person,category,text,refused,from,to,before,form}"
+	ReportActivities Endpoint[DocumentActivities, None] = "POST /v1/audit/activities"
+)
+
 // AuditRecord is one record of the audit log. The first group of fields is also used by the sign-in log.
 type AuditRecord struct {
 	ID          int64     `json:"id"`

@@ -2,6 +2,15 @@ package protocol
 
 import "time"
 
+// Endpoints for confidential documents. See [A25] to [A27].
+const (
+	ListDeliveries        Endpoint[None, Deliveries]               = "GET /v1/meetings/{meeting}/items/{item}/deliveries/{document}"
+	ConfirmRecall         Endpoint[RecallConfirmation, None]       = "POST /v1/recalls/confirmations"
+	GetSecretRegister     Endpoint[None, SecretRegister]           = "GET /v1/secret-register"
+	GetIndependentLAN     Endpoint[None, IndependentLAN]           = "GET /v1/independent-lan"
+	DeclareIndependentLAN Endpoint[LANDeclaration, IndependentLAN] = "PUT /v1/independent-lan"
+)
+
 // HandlingParam is the query parameter with which a client states that it knows a document to be confidential, and
 // enforces its rules. The value is "1".
 const HandlingParam = "handling"

@@ -2,6 +2,15 @@ package protocol
 
 import "time"
 
+// Endpoints for erasing files. See [H60] to [H63].
+const (
+	FindErasableFiles Endpoint[None, ErasableFiles]        = "GET /v1/erasable-files{?q}"
+	ListErasures      Endpoint[None, Erasures]             = "GET /v1/erasures"
+	RequestErasure    Endpoint[EraseFileRequest, Erasures] = "PUT /v1/erasures/{hash}"
+	ApproveErasure    Endpoint[None, Erasures]             = "POST /v1/erasures/{hash}/approval"
+	WithdrawErasure   Endpoint[None, Erasures]             = "DELETE /v1/erasures/{hash}"
+)
+
 // Limits on erasures; see SPEC.md, [H60].
 const (
 	// ErasureListLength is the greatest number of entries in ErasableFiles, and of finished erasures in Erasures.

@@ -2,6 +2,13 @@ package protocol
 
 import "strings"
 
+// Endpoints for exports. See [X1] and [X2].
+const (
+	CreateExport    Endpoint[ExportRequest, ExportStatus] = "POST /v1/exports"
+	GetExportStatus Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
+	DownloadExport  Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
+)
+
 // ExportKind is what an export contains (SPEC section X).
 type ExportKind string
 

@@ -6,6 +6,14 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+// Endpoints for the identity provider, for administrators. See [G22] to [G24].
+const (
+	GetIdentityProvider   Endpoint[None, IdentityProvider]             = "GET /v1/identity-provider"
+	SaveIdentitySettings  Endpoint[IdentitySettings, IdentityProvider] = "PUT /v1/identity-provider"
+	CheckIdentityProvider Endpoint[None, IdentityProvider]             = "POST /v1/identity-provider/check"
+	ChangeIdentityLinks   Endpoint[IdentityLinks, IdentityProvider]    = "POST /v1/identity-provider/links"
+)
+
 // Error codes of a sign-in through the office's identity provider.
 const (
 	// CodeProviderUnavailable means that the identity provider cannot be reached or is misconfigured.

@@ -2,6 +2,19 @@ package protocol
 
 import "time"
 
+// Endpoints for service accounts and webhooks, for administrators. See [I2] and [I10].
+const (
+	ListIntegrations     Endpoint[None, Integrations]                   = "GET /v1/integrations"
+	SaveServiceAccount   Endpoint[ServiceAccountSettings, Integrations] = "PUT /v1/service-accounts/{account}"
+	DeleteServiceAccount Endpoint[None, Integrations]                   = "DELETE /v1/service-accounts/{account}"
+	IssueAPIKey          Endpoint[None, Integrations]                   = "POST /v1/service-accounts/{account}/keys"
+	RevokeAPIKey         Endpoint[None, Integrations]                   = "DELETE /v1/service-accounts/{account}/keys/{key}"
+	SaveWebhook          Endpoint[WebhookSettings, Integrations]        = "PUT /v1/webhooks/{webhook}"
+	DeleteWebhook        Endpoint[None, Integrations]                   = "DELETE /v1/webhooks/{webhook}"
+	ReplaceWebhookSecret Endpoint[None, Integrations]                   = "POST /v1/webhooks/{webhook}/secret"
+	TestWebhook          Endpoint[None, Integrations]                   = "POST /v1/webhooks/{webhook}/test"
+)
+
 // Limits on service accounts and webhooks.
 const (
 	MaxServiceAccounts = 50   // per room

@@ -6,6 +6,15 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+// Endpoints for a meeting's invitations. See [H34] and [H35].
+const (
+	ListInvitations    Endpoint[None, Invitations]                 = "GET /v1/meetings/{meeting}/invitations"
+	MailInvitations    Endpoint[SendInvitations, Invitations]      = "POST /v1/meetings/{meeting}/invitations"
+	AddInvitationCopy  Endpoint[RecordInvitationCopy, Invitations] = "POST /v1/meetings/{meeting}/invitations/copies"
+	GetPhoneList       Endpoint[None, File]                        = "GET /v1/meetings/{meeting}/phones"
+	GetMeetingCalendar Endpoint[None, File]                        = "GET /v1/meetings/{meeting}/calendar"
+)
+
 // Reasons why an e-mail was not delivered. The first reasons are problems with the recipient. The others are problems
 // with the outgoing mail server; in those cases the e-mail stays queued.
 const (

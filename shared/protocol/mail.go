@@ -1,5 +1,12 @@
 package protocol
 
+// Endpoints for the mail settings, for administrators. See [H34b].
+const (
+	GetMailSettings  Endpoint[None, MailSettings]         = "GET /v1/mail"
+	SaveMailSettings Endpoint[MailSettings, MailSettings] = "PUT /v1/mail"
+	SendTestMail     Endpoint[MailTest, MailTestResult]   = "POST /v1/mail/test"
+)
+
 // MaxMailPassword limits MailSettings.Password, in bytes.
 const MaxMailPassword = 256
 

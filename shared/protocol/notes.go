@@ -1,5 +1,8 @@
 package protocol
 
+// ListNotes lists the caller's private notes. See [H24b].
+const ListNotes Endpoint[None, NoteList] = "GET /v1/notes{?from}"
+
 // Limits of GET /v1/notes.
 const (
 	// NotedPagesPerResponse is the number of pages after which a response ends with the current meeting.

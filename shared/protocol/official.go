@@ -8,6 +8,17 @@ import (
 	"phonghop/shared/domain/official"
 )
 
+// Endpoints that take an official document from draft to issued. See [O4] to [O8].
+const (
+	GetOfficialStatus Endpoint[None, OfficialStatus]           = "GET /v1/meetings/{meeting}/official/{paper}{?item}"
+	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{paper}/submit{?item}"
+	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{paper}/approve{?item}"
+	NumberDocument    Endpoint[NumberOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{paper}/number{?item}"
+	AttachScan        Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{paper}/scan{?item}"
+	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]  = "POST /v1/meetings/{meeting}/official/{paper}/issue{?item}"
+	GetNumberRegister Endpoint[None, NumberRegister]           = "GET /v1/register{?year,paper}"
+)
+
 // The routes of an official document are below /v1/meetings/{meeting}/official/{paper}. They take the parameter "item"
 // for the minutes of a restricted item. All of them respond with an OfficialStatus, and all can be retried.
 

@@ -2,6 +2,20 @@ package protocol
 
 import "time"
 
+// Endpoints for generated documents and their templates. The paper of GetReport is a kind with ".pdf" or ".docx".
+// See [H29] to [H32], and [H36].
+const (
+	GetAttendanceList Endpoint[None, File]                = "GET /v1/meetings/{meeting}/attendance{?sitting,form}"
+	GetSeatCards      Endpoint[None, File]                = "GET /v1/meetings/{meeting}/seat-cards{?address}"
+	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/meetings/{meeting}/papers"
+	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/papers/{paper}{?item,own}"
+	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/papers/{paper}/text{?item}"
+	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/papers/{paper}/text{?item}"
+	SaveTemplate      Endpoint[File, None]                = "PUT /v1/forms/{paper}{?name}"
+	GetSampleTemplate Endpoint[None, File]                = "GET /v1/forms/{paper}/sample"
+	DeleteTemplate    Endpoint[None, None]                = "DELETE /v1/forms/{paper}"
+)
+
 // Kinds of report generated for a meeting. Each is available as PDF and DOCX.
 const (
 	ReportMinutes     = "minutes"

@@ -7,6 +7,9 @@ import (
 	"phonghop/shared/text"
 )
 
+// SearchMeeting searches the documents of one meeting, and the caller's own texts in it. See [H23].
+const SearchMeeting Endpoint[None, SearchResponse] = "GET /v1/meetings/{meeting}/search{?q,item,hash,from}"
+
 // Limits on a search in documents.
 const (
 	// MaxHits is the number of hits per response. Use the response's Next to fetch more.

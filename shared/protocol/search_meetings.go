@@ -8,6 +8,9 @@ import (
 	"phonghop/shared/text"
 )
 
+// SearchAllMeetings searches all meetings that the caller may see. See [H24a].
+const SearchAllMeetings Endpoint[None, MeetingSearchResponse] = "GET /v1/search{?q,unit,kind,after,before,from,library}"
+
 // Limits on a search across meetings.
 const (
 	// MaxFoundMeetings is the number of meetings per response. Use the response's Next to fetch more.

@@ -3,7 +3,19 @@ package protocol
 import (
 	"time"
 
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
+)
+
+// Endpoints for the security profile, approved devices, the idle lock and the account list. See [G30] to [G36].
+const (
+	Unlock               Endpoint[UnlockRequest, None]         = "POST /v1/sessions/current/unlock"
+	GetSecurity          Endpoint[None, Security]              = "GET /v1/security"
+	SetSecurityProfile   Endpoint[roster.SetProfile, Security] = "PUT /v1/security"
+	ReplaceRecoveryCodes Endpoint[None, Security]              = "POST /v1/security/recovery-codes"
+	ApproveDevice        Endpoint[None, Security]              = "PUT /v1/security/devices/{device}"
+	RejectDevice         Endpoint[None, Security]              = "DELETE /v1/security/devices/{device}"
+	ListAccounts         Endpoint[None, AccountList]           = "GET /v1/accounts{?form}"
 )
 
 // These codes answer a sign-in whose PIN is correct, when the security profile requires more ([G31]). The client

@@ -1,6 +1,75 @@
 package protocol
 
-import "time"
+import (
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Endpoints for sessions, and for the WebSocket that a session opens.
+const (
+	SignIn             Endpoint[SignInRequest, Session]  = "POST /v1/sessions"
+	SignOut            Endpoint[None, None]              = "DELETE /v1/sessions/current"
+	IssueCacheKey      Endpoint[None, CacheKey]          = "POST /v1/sessions/current/cache-key"
+	GetMe              Endpoint[None, roster.Person]     = "GET /v1/me"
+	IssueAdmissionCode Endpoint[None, SignInUnblockCode] = "POST /v1/people/{person}/admission"
+	ListSignIns        Endpoint[None, SignInLog]         = "GET /v1/sign-ins{?person,refused,from,to,before,form}"
+	IssueSocketTicket  Endpoint[None, SocketTicket]      = "POST /v1/socket-ticket"
+	OpenSocket         Endpoint[None, None]              = "GET /v1/socket{?ticket}"
+)
+
+type (
+	// SignInRequest is the body of POST /v1/sessions.
+	SignInRequest struct {
+		Person string `json:"person"`
+		PIN    string `json:"pin"`
+		Device Device `json:"device"`
+		// DeviceKey is a random secret of the device, at most MaxPINBytes bytes. Unlike Device.ID it is never shown or
+		// logged, so nobody else can pose as the device.
+		DeviceKey string `json:"device_key,omitempty"`
+		// External means that PIN holds the directory password or the code of an OpenID Connect sign-in.
+		External bool `json:"external,omitempty"`
+		// Name is the person's full name, typed by the user. It replaces Person if the room hides its names.
+		Name string `json:"name,omitempty"`
+		// NewPIN replaces the PIN or password, if the server has asked for that.
+		NewPIN string `json:"new_pin,omitempty"`
+		// Code is an administrator's TOTP code or recovery code.
+		Code string `json:"code,omitempty"`
+		// SecondFactor asks for an administrator's sign-in with a password and TOTP, even if the profile does not.
+		SecondFactor bool `json:"second_factor,omitempty"`
+	}
+
+	// Device describes a client device at sign-in.
+	Device struct {
+		ID     string `json:"id"` // random; persists across restarts
+		Name   string `json:"name,omitempty"`
+		Shared bool   `json:"shared,omitempty"` // used by several people
+	}
+
+	// Session is the response to a sign-in.
+	Session struct {
+		Token   string        `json:"token"`
+		Person  roster.Person `json:"person"`
+		Expires time.Time     `json:"expires"`
+		// PINResets lists the times a secretary reset the person's PIN, oldest first. The client shows them to the
+		// person.
+		PINResets []PINReset `json:"pin_resets,omitempty"`
+		// RecoveryCodes are set once, by the sign-in that sets up TOTP. Each replaces a TOTP code one time.
+		RecoveryCodes []string `json:"recovery_codes,omitempty"`
+	}
+
+	// SignInLog is the response of GET /v1/sign-ins, newest first.
+	SignInLog struct {
+		SignIns []SignInRecord `json:"sign_ins"`
+		Next    int64          `json:"next,omitempty"` // the "before" value for the next page, or 0 if there is none
+		Head    string         `json:"head,omitempty"` // identifies the log's content up to its newest record
+	}
+
+	// SocketTicket lets a browser open one WebSocket, as the query parameter "ticket".
+	SocketTicket struct {
+		Ticket string `json:"ticket"`
+	}
+)
 
 // PINReset reports that a secretary set a person's PIN.
 type PINReset struct {

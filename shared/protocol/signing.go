@@ -6,6 +6,17 @@ import (
 	"phonghop/shared/domain/official"
 )
 
+// Endpoints for digital signatures. See [O11] to [O13], and [Y6].
+const (
+	UploadSignedFile      Endpoint[File, OfficialStatus]           = "POST /v1/meetings/{meeting}/official/{paper}/signed{?item,version,role}"
+	StartSigning          Endpoint[BeginSigning, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{paper}/signing{?item}"
+	ContinueSigning       Endpoint[SignedDigest, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{paper}/signing/{signing}{?item}"
+	CreateSignServiceURLs Endpoint[SigningTarget, SignServiceURLs] = "POST /v1/meetings/{meeting}/official/{paper}/sign-service{?item}"
+	SignServiceDownload   Endpoint[None, File]                     = "GET /v1/sign-service/{token}/{file}"
+	SignServiceUpload     Endpoint[File, SignServiceReceipt]       = "POST /v1/sign-service/{token}"
+	CreateAnswerForm      Endpoint[None, SigningTarget]            = "POST /v1/meetings/{meeting}/answer-form"
+)
+
 // Limits on digital signing.
 const (
 	MaxSignatureImage = 1 << 20  // bytes of the image of a signature or seal

@@ -362,26 +362,3 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		t.Errorf("only %d commands were compared", checked)
 	}
 }
-
-// The HTTP routes listed in SPEC.md match the routes that the server registers.
-func TestSpecRoutesMatchServer(t *testing.T) { // [H6]
-	source := ""
-	for _, file := range []string{"routes.go", "api/routes.go", "pages/routes.go"} {
-		data, err := os.ReadFile("../../server/internal/web/" + file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		source += string(data)
-	}
-	for _, m := range regexp.MustCompile(`const (doc|taskDoc) = "([^"]+)"`).FindAllStringSubmatch(source, -1) {
-		source = strings.ReplaceAll(source, m[1]+`+"`, `"`+m[2])
-	}
-	var served []string
-	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(source, -1) {
-		// Skip the front page and its files. They are only for browsers, so SPEC.md does not list them.
-		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" && !slices.Contains(served, m[1]) {
-			served = append(served, m[1])
-		}
-	}
-	assertSameSet(t, "routes", firstColumn(specRows(t, "Route")), served)
-}

@@ -6,6 +6,12 @@ import (
 	"phonghop/shared/domain/org"
 )
 
+// Endpoints for the statistics of a period. See [H41] and [H42].
+const (
+	GetStatistics    Endpoint[None, Statistics] = "GET /v1/statistics{?from,until,body,unit}"
+	ExportStatistics Endpoint[None, File]       = "GET /v1/statistics/report{?from,until,body,unit,form}"
+)
+
 // MaxStatisticsYears limits the length of a statistics period.
 const MaxStatisticsYears = 10
 

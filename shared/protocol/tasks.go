@@ -2,6 +2,23 @@ package protocol
 
 import "phonghop/shared/domain/task"
 
+// Endpoints for tasks and their files. See [Z7] to [Z9].
+const (
+	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,over,review,kind,form}"
+	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-figures{?meeting,review,kind}"
+	GetTaskCalendar     Endpoint[None, TaskCalendar] = "GET /v1/task-calendar"
+	ReplaceTaskCalendar Endpoint[None, TaskCalendar] = "POST /v1/task-calendar"
+	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"
+	GetCalendarFeed     Endpoint[None, File]         = "GET /v1/calendars/{person}/{key}"
+	GetTaskFile         Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}{?prefetch}"
+	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info"
+	GetTaskRecognition  Endpoint[None, Recognition]  = "GET /v1/tasks/{task}/documents/{hash}/recognition"
+	GetTaskOriginal     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/original"
+	GetTaskPageImage    Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}{?width}"
+	GetTaskPageTile     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile{?width,x,y}"
+	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text"
+)
+
 type (
 	// TaskStats holds statistics on the tasks that the caller may review.
 	TaskStats struct {

@@ -2,6 +2,13 @@ package protocol
 
 import "time"
 
+// Endpoints for the certificates and revocation lists that signatures are checked against. See [H19a].
+const (
+	GetSignatureTrust    Endpoint[None, SignatureTrust] = "GET /v1/signature-trust"
+	AddSignatureTrust    Endpoint[File, SignatureTrust] = "POST /v1/signature-trust"
+	RemoveSignatureTrust Endpoint[None, SignatureTrust] = "DELETE /v1/signature-trust/{entry}"
+)
+
 // SignatureTrust is the response of the routes under /v1/signature-trust: what the room checks PDF signatures against.
 type SignatureTrust struct {
 	Entries []TrustEntry `json:"entries"` // certificates, then revocation lists, each sorted by name

@@ -5,6 +5,15 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+// Endpoints for units, positions and standing bodies. See [U1] to [U10].
+const (
+	ChangeOrg        Endpoint[org.Change, None]    = "POST /v1/organization/changes"
+	ExportOrg        Endpoint[None, File]          = "GET /v1/organization/export"
+	PreviewOrgImport Endpoint[File, ImportPreview] = "POST /v1/organization/import"
+	LockAccount      Endpoint[AccountLock, None]   = "PUT /v1/people/{person}/lock"
+	ListUnitMeetings Endpoint[None, UnitMeetings]  = "GET /v1/units/{unit}/meetings{?role,body,from,to}"
+)
+
 // UnitRole is a way in which a unit takes part in a meeting.
 type UnitRole string
 

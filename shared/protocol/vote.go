@@ -2,6 +2,17 @@ package protocol
 
 import "phonghop/shared/domain/poll"
 
+// Endpoints for votes and their records. See [Q7] to [Q14].
+const (
+	GetVote               Endpoint[None, VoteView]                        = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}"
+	IssueBallotCredential Endpoint[CredentialRequest, CredentialResponse] = "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential"
+	CastSecretBallot      Endpoint[SecretBallot, BallotResponse]          = "POST /v1/ballots"
+	ListBallots           Endpoint[None, BallotList]                      = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots"
+	GetVoteReport         Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report{?form}"
+	GetOpinionReport      Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions{?form}"
+	GetOpinionForm        Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}"
+)
+
 // Bodies of the vote routes; see SPEC.md, section Q. Byte strings are base64 in JSON.
 type (
 	// VoteView is the response of GET …/votes/{vote}. It holds the vote data that the caller may see but that is not

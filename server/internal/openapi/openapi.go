@@ -1,5 +1,5 @@
 // Package openapi generates the OpenAPI 3.1 documents of the HTTP server from the Go types of its requests and
-// responses, and serves them together with a reference page. Routes is the only input that is written by hand.
+// responses, and serves them together with a reference page. Its input is httpx.Router.Routes.
 package openapi
 
 import (
@@ -16,47 +16,14 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"phonghop/server/internal/integration"
+	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 
-// Route describes one HTTP route.
-type Route struct {
-	Pattern string // as for http.ServeMux
-	Summary string
-	// Body and Reply are a value of the JSON body's type, a Content, or nil for no body.
-	Body, Reply any
-	// Status is the status of a success. The default is 200, or 204 without a Reply.
-	Status int
-	// Query lists the names of the URL parameters, separated by spaces.
-	Query string
-	// Public is true if the route needs neither a session nor an API key.
-	Public bool
-
-	// The other fields are for the API for other systems.
-
-	ID          string // the name of the method in generated clients
-	Scope       protocol.Scope
-	Description string
-	Params      any // a struct whose fields have a "query" or a "header" tag
-}
-
-// Content is a body that is not only JSON.
-type Content struct {
-	mediaTypes []string
-	json       any
-}
-
-// File returns a body that has one of the media types.
-func File(mediaTypes ...string) Content { return Content{mediaTypes: mediaTypes} }
-
-// OrJSON returns a body that may also be JSON of the value's type.
-func (c Content) OrJSON(value any) Content { return Content{c.mediaTypes, value} }
-
 const (
 	schemaPrefix = "#/components/schemas/"
-	jsonType     = "application/json"
 
 	integrationTag = "integration"
 	deviceTag      = "device"
@@ -66,8 +33,14 @@ const introduction = `Routes under /api/v1 are for other systems, and need the k
 	`later versions only add routes, optional fields and values. Restricted agenda items never appear in them. ` +
 	`All other routes are used by the project's own apps and pages, and are defined by the protocol specification.`
 
+type webhookHeaders struct {
+	ID        string `header:"Webhook-Id" required:"true" doc:"The same in every retry. Use it to drop duplicates."`
+	Timestamp string `header:"Webhook-Timestamp" required:"true" doc:"The time of this attempt, in Unix seconds."`
+	Signature string `header:"Webhook-Signature" required:"true" doc:"\"v1,\" and the base64 of the HMAC-SHA256 of ID.TIMESTAMP.BODY."`
+}
+
 // newDocument describes the routes, and the webhooks.
-func newDocument(routes []Route) *huma.OpenAPI {
+func newDocument(routes []httpx.Route) *huma.OpenAPI {
 	registry := huma.NewMapRegistry(schemaPrefix, schemaName)
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonSet](), reflect.TypeFor[[]string]())
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonMap[poll.Ballot]](), reflect.TypeFor[map[string]poll.Ballot]())
@@ -78,7 +51,7 @@ func newDocument(routes []Route) *huma.OpenAPI {
 		}},
 	}
 	for _, r := range routes {
-		op := r.operation(registry)
+		op := operation(r, registry)
 		if r.Scope == "" && !r.Public {
 			doc.Components.SecuritySchemes["session"] = &huma.SecurityScheme{Type: "http", Scheme: "bearer", Description: "The token from POST /v1/sessions. Browsers send it as a cookie."}
 			op.Security = []map[string][]string{{"session": {}}}
@@ -88,7 +61,7 @@ func newDocument(routes []Route) *huma.OpenAPI {
 	doc.Webhooks = map[string]*huma.PathItem{"event": {Post: &huma.Operation{
 		OperationID: "receiveEvent", Summary: "Receive an event", Tags: []string{integrationTag}, Parameters: parameters(registry, webhookHeaders{}),
 		Description: "Follows the Standard Webhooks specification. A message is retried for 7 days, and may arrive twice or out of order.",
-		RequestBody: &huma.RequestBody{Required: true, Content: content(registry, integration.WebhookEvent{})},
+		RequestBody: &huma.RequestBody{Required: true, Content: content(registry, reflect.TypeFor[integration.WebhookEvent](), "")},
 		Responses:   map[string]*huma.Response{"2XX": {Description: "The receiver has stored the event."}},
 	}}}
 	correctSchemas(registry)
@@ -130,37 +103,33 @@ var (
 	word          = regexp.MustCompile(`[A-Za-z0-9]+`)
 )
 
-func (r Route) operation(registry huma.Registry) *huma.Operation {
-	method, urlPath, _ := strings.Cut(strings.TrimSuffix(r.Pattern, "{$}"), " ")
+func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
+	method, urlPath, _ := strings.Cut(strings.TrimSuffix(r.Template.Pattern(), "{$}"), " ")
 	op := &huma.Operation{Method: method, Path: urlPath, Summary: r.Summary, Description: r.Description, Tags: []string{deviceTag},
-		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Pattern, -1), "-")))}
+		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Template.Pattern(), -1), "-")))}
 	for _, match := range pathParameter.FindAllStringSubmatch(urlPath, -1) {
 		op.Parameters = append(op.Parameters, &huma.Param{Name: match[1], In: "path", Required: true, Schema: &huma.Schema{Type: huma.TypeString}})
 	}
-	for name := range strings.FieldsSeq(r.Query) {
+	for _, name := range r.Template.QueryNames() {
 		op.Parameters = append(op.Parameters, &huma.Param{Name: name, In: "query", Schema: &huma.Schema{Type: huma.TypeString}})
 	}
 	if r.Params != nil {
 		op.Parameters = append(op.Parameters, parameters(registry, r.Params)...)
 	}
-	status := cmp.Or(r.Status, http.StatusOK)
-	if r.Status == 0 && r.Reply == nil {
-		status = http.StatusNoContent
-	}
-	reply := content(registry, r.Reply)
-	failure := content(registry, protocol.Problem{})
+	status, reply := r.SuccessStatus(), content(registry, r.Reply, r.Produces)
+	failure := content(registry, reflect.TypeFor[protocol.Problem](), "")
 	if !strings.Contains(urlPath, "/v1/") { // pages show errors and redirects as HTML
-		failure[html] = &huma.MediaType{}
+		failure["text/html"] = &huma.MediaType{}
 	}
 	op.Responses = map[string]*huma.Response{
 		strconv.Itoa(status): {Description: http.StatusText(status), Content: reply},
 		"default":            {Description: "An error. Programs should test its code.", Content: failure},
 	}
 	if status == http.StatusSeeOther {
-		op.Responses["200"] = &huma.Response{Description: "A form, if the user must sign in or correct the input.", Content: content(registry, File(html))}
+		op.Responses["200"] = &huma.Response{Description: "A form, if the user must sign in or correct the input.", Content: content(registry, nil, "html")}
 	}
-	if r.Body != nil {
-		op.RequestBody = &huma.RequestBody{Required: true, Content: content(registry, r.Body)}
+	if r.Body != nil || r.Consumes != "" {
+		op.RequestBody = &huma.RequestBody{Required: true, Content: content(registry, r.Body, r.Consumes)}
 	}
 	if r.Scope != "" {
 		op.Tags, op.Security = []string{integrationTag}, []map[string][]string{{"apiKey": {string(r.Scope)}}}
@@ -184,43 +153,60 @@ func parameters(registry huma.Registry, params any) (out []*huma.Param) {
 	return out
 }
 
-func content(registry huma.Registry, body any) map[string]*huma.MediaType {
-	c, ok := body.(Content)
-	if !ok {
-		c.json = body
-	}
+// content describes a body that is JSON of the type, unless that is nil, or has one of the formats.
+func content(registry huma.Registry, body reflect.Type, formats string) map[string]*huma.MediaType {
 	out := map[string]*huma.MediaType{}
-	for _, mediaType := range c.mediaTypes {
+	for format := range strings.FieldsSeq(formats) {
+		mediaType, _, _ := strings.Cut(httpx.MediaType(format), ";")
 		out[mediaType] = &huma.MediaType{}
 	}
-	if c.json != nil {
-		out[jsonType] = &huma.MediaType{Schema: registry.Schema(reflect.TypeOf(c.json), true, "")}
+	if body != nil {
+		out["application/json"] = &huma.MediaType{Schema: registry.Schema(body, true, "")}
 	}
 	return out
 }
 
-// The documents are built on first use, because most servers are never asked for them.
-var (
-	allRoutesJSON         = sync.OnceValues(func() ([]byte, error) { return encode(newDocument(Routes())) })
-	integrationRoutesJSON = sync.OnceValues(func() ([]byte, error) { return encode(newDocument(integrationRoutes)) })
-)
-
-func encode(doc *huma.OpenAPI) ([]byte, error) { return json.MarshalIndent(doc, "", "  ") }
-
-// ServeAllRoutes serves the OpenAPI document of all routes.
-func ServeAllRoutes(w http.ResponseWriter, _ *http.Request) { serve(w, jsonType, allRoutesJSON) }
-
-// ServeIntegrationRoutes serves the OpenAPI document of the API for other systems, for generating clients.
-func ServeIntegrationRoutes(w http.ResponseWriter, _ *http.Request) {
-	serve(w, jsonType, integrationRoutesJSON)
+// Document returns the OpenAPI document of the routes, as JSON.
+func Document(routes []httpx.Route) ([]byte, error) {
+	return json.MarshalIndent(newDocument(routes), "", "  ")
 }
 
-func serve(w http.ResponseWriter, contentType string, build func() ([]byte, error)) {
-	data, err := build()
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
+// split separates the routes for other systems from the others.
+func split(routes []httpx.Route) (forSystems, forDevices []httpx.Route) {
+	for _, r := range routes {
+		if r.Scope != "" {
+			forSystems = append(forSystems, r)
+		} else {
+			forDevices = append(forDevices, r)
+		}
 	}
-	w.Header().Set("Content-Type", contentType)
-	_, _ = w.Write(data) // the client may have disconnected
+	return forSystems, forDevices
+}
+
+// Register adds the routes that serve the documents of all of r's routes, and their reference page.
+func Register(r *httpx.Router) {
+	all := serve("json", func() ([]byte, error) { return Document(r.Routes()) })
+	forSystems := serve("json", func() ([]byte, error) {
+		routes, _ := split(r.Routes())
+		return Document(routes)
+	})
+	r.HandleHTTP("GET /api/docs", serveReference(r), httpx.Route{Summary: "Show this reference", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /api/openapi.json", all,
+		httpx.Route{Summary: "Get the OpenAPI document of all routes", Public: true, Produces: "json"})
+	r.HandleHTTP("GET /api/v1/openapi.json", forSystems,
+		httpx.Route{Summary: "Get the OpenAPI document for other systems", Public: true, Produces: "json"})
+}
+
+// serve returns a handler that builds its response on first use, because most servers are never asked for it.
+func serve(format string, build func() ([]byte, error)) http.HandlerFunc {
+	build = sync.OnceValues(build)
+	return func(w http.ResponseWriter, _ *http.Request) {
+		data, err := build()
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		w.Header().Set("Content-Type", httpx.MediaType(format))
+		_, _ = w.Write(data) // the client may have disconnected
+	}
 }

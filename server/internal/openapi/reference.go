@@ -10,7 +10,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
+
+	"phonghop/server/internal/web/httpx"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -22,15 +23,18 @@ var (
 	referenceStyle string
 )
 
-// ServeReference serves a readable form of the OpenAPI document. The page has no scripts and loads nothing, so it works
+// serveReference serves a readable form of the OpenAPI document. The page has no scripts and loads nothing, so it works
 // without the internet and can be saved as one file.
-func ServeReference(w http.ResponseWriter, _ *http.Request) {
-	sum := sha256.Sum256([]byte(referenceStyle))
-	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'; frame-ancestors 'none'; base-uri 'none'")
-	serve(w, html+"; charset=utf-8", referencePage)
+func serveReference(router *httpx.Router) http.HandlerFunc {
+	page := serve("html", func() ([]byte, error) { return referencePage(router.Routes()) })
+	return func(w http.ResponseWriter, r *http.Request) {
+		sum := sha256.Sum256([]byte(referenceStyle))
+		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'; frame-ancestors 'none'; base-uri 'none'")
+		page(w, r)
+	}
 }
 
-var referencePage = sync.OnceValues(func() ([]byte, error) {
+func referencePage(routes []httpx.Route) ([]byte, error) {
 	page, err := template.New("reference").Funcs(template.FuncMap{
 		"schemaName": func(s *huma.Schema) string { return strings.TrimPrefix(s.Ref, schemaPrefix) },
 		"mapValues":  func(s *huma.Schema) *huma.Schema { values, _ := s.AdditionalProperties.(*huma.Schema); return values },
@@ -40,15 +44,16 @@ var referencePage = sync.OnceValues(func() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	operations := func(routes []Route, registry huma.Registry) (out []*huma.Operation) {
+	operations := func(routes []httpx.Route, registry huma.Registry) (out []*huma.Operation) {
 		for _, r := range routes {
-			op := r.operation(registry)
+			op := operation(r, registry)
 			op.Metadata = map[string]any{"public": r.Public, "scope": r.Scope}
 			out = append(out, op)
 		}
 		return out
 	}
-	doc := newDocument(Routes())
+	integrationRoutes, deviceRoutes := split(routes)
+	doc := newDocument(routes)
 	registry := doc.Components.Schemas
 	var out bytes.Buffer
 	err = page.Execute(&out, map[string]any{
@@ -57,7 +62,7 @@ var referencePage = sync.OnceValues(func() ([]byte, error) {
 		"Integration": operations(integrationRoutes, registry), "Device": operations(deviceRoutes, registry),
 	})
 	return out.Bytes(), err
-})
+}
 
 // describeLimits returns the allowed values of a schema as text.
 func describeLimits(s *huma.Schema) string {

@@ -5,8 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,40 +16,28 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// contentRoutes lists every route that serves document content, named as in SPEC.md [H6], with the expected status for
-// each of the users below.
-var contentRoutes = []struct {
-	route, query, body string
-	want               [5]int
-}{
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/info", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/recognition", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/original", "", "", [5]int{403, 403, 404, 403, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/annotated", "?layer=shared", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/carried", "?from={hash}", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}", "?width=800", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/tile", "?width=3200&x=0&y=0", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/text", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", "", `{"degrees":90}`, [5]int{403, 403, 404, 403, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/info", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/recognition", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/original", "", "", [5]int{403, 403, 404, 403, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}", "?width=800", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile", "?width=3200&x=0&y=0", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text", "", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/search", "?q=trang&hash={hash}", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/search", "?q=trang", "", [5]int{200, 200, 404, 404, 401}},   // only the items that the user may see
-	{"GET /api/v1/meetings/{meeting}/files/{hash}", "", "", [5]int{401, 401, 401, 401, 401}}, // needs an API key
-	{"GET /read/{meeting}", "", "", [5]int{200, 200, 404, 404, 200}},                         // anonymous users get the sign-in page
-	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
-	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
-	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},
+// contentStatuses are the statuses that a request for a document's content gets from a delegate who may read it, a guest
+// of another item, the secretary of another meeting, a former participant and an anonymous user.
+type contentStatuses [5]int
+
+var (
+	forReaders       = contentStatuses{200, 404, 404, 404, 401}
+	forPreparers     = contentStatuses{403, 403, 404, 403, 401}
+	forAPIKeys       = contentStatuses{401, 401, 401, 401, 401}
+	onPageForReaders = contentStatuses{200, 404, 404, 404, 200} // anonymous users get the sign-in page
+)
+
+// indirectContentRequests could reveal a document although their paths name none.
+var indirectContentRequests = []routeCase{
+	{route: protocol.SearchMeeting.Pattern(), query: "?q=trang&hash={hash}", content: forReaders},
+	{route: protocol.SearchMeeting.Pattern(), query: "?q=trang", content: contentStatuses{200, 200, 404, 404, 401}}, // only visible items
+	{route: "GET /read/{meeting}", content: contentStatuses{200, 200, 404, 404, 200}},
+	{route: "GET /read/{meeting}/now", content: contentStatuses{200, 200, 404, 404, 200}},
+	{route: protocol.GetMeeting.Pattern(), content: contentStatuses{200, 200, 404, 404, 401}},
 	// This request tries to gain access to the file by attaching it, by its hash, to an agenda item that the caller may
 	// edit.
-	{"POST /v1/meetings/{meeting}/commands", "", `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`,
-		[5]int{404, 404, 404, 404, 401}},
+	{route: protocol.ExecuteCommand.Pattern(), content: contentStatuses{404, 404, 404, 404, 401},
+		body: `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`},
 }
 
 // Only people who may see an agenda item can fetch the item's documents. Browsers must not cache these documents.
@@ -78,7 +65,10 @@ func TestDocumentAccess(t *testing.T) {
 	people := []string{servertest.Delegate, servertest.Guest, "foreign", "former", ""}
 	for i, who := range people {
 		d := newSignedInDevice(t, r, who)
-		for _, c := range contentRoutes {
+		for _, c := range slices.Concat(routeCases, indirectContentRequests) {
+			if c.content == (contentStatuses{}) {
+				continue
+			}
 			method, path, _ := strings.Cut(c.route, " ")
 			into := testMeetingID
 			if strings.HasSuffix(path, "/commands") {
@@ -93,8 +83,8 @@ func TestDocumentAccess(t *testing.T) {
 			resp := d.do(method, fill(path+c.query), body, map[string]string{"Cookie": "__Host-phonghop=" + d.token, "Authorization": ""})
 			data, err := io.ReadAll(resp.Body)
 			_ = resp.Body.Close()
-			if err != nil || resp.StatusCode != c.want[i] {
-				t.Errorf("%s%s by %q: %d, want %d, %v", c.route, c.query, who, resp.StatusCode, c.want[i], err)
+			if err != nil || resp.StatusCode != c.content[i] {
+				t.Errorf("%s%s by %q: %d, want %d, %v", c.route, c.query, who, resp.StatusCode, c.content[i], err)
 			}
 			if resp.Header.Get("Cache-Control") != "no-store" {
 				t.Errorf("%s by %q: Cache-Control = %s, want no-store", c.route, who, resp.Header.Get("Cache-Control"))
@@ -103,28 +93,6 @@ func TestDocumentAccess(t *testing.T) {
 				t.Errorf("%s%s reveals the document to %q: %.300s", c.route, c.query, who, data)
 			}
 		}
-	}
-}
-
-// The contentRoutes table must list every route in SPEC.md whose path refers to a document.
-func TestContentRoutesTableIsComplete(t *testing.T) {
-	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	tested := map[string]bool{}
-	for _, c := range contentRoutes {
-		tested[c.route] = true
-	}
-	routes := regexp.MustCompile("(?m)^\\| `((?:GET|POST|PUT|DELETE) [^`]*\\{hash\\}[^`]*)` \\|").FindAllStringSubmatch(string(spec), -1)
-	for _, m := range routes {
-		// The routes for erasures serve no content. TestOnlyManagedFilesCanBeErased tests who may use them.
-		if !tested[m[1]] && !strings.Contains(m[1], " /v1/erasures/") {
-			t.Errorf("%s is not tested for who may use it", m[1])
-		}
-	}
-	if len(routes) < 9 {
-		t.Errorf("%d routes found", len(routes))
 	}
 }
 

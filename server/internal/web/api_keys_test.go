@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/openapi"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
@@ -18,18 +17,18 @@ func TestEachRouteNeedsTheScopeThatOpenAPINames(t *testing.T) { // [I2] [I3]
 	admin := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
 	for i, scope := range protocol.Scopes() {
 		s := newOtherSystem(admin, commandID(i), scope)
-		for _, route := range openapi.Routes() {
-			method, path, _ := strings.Cut(route.Pattern, " ")
+		for _, route := range serverRoutes(admin.room) {
+			method, path, _ := strings.Cut(route.Template.Pattern(), " ")
 			if route.Public || !strings.Contains(path, "/v1/") || path == "/v1/socket" || route.Scope == "" && i > 0 {
 				continue
 			}
 			var problem protocol.Problem
 			s.callJSON(method, path, nil, &problem)
 			if route.Scope == "" && problem.Code != protocol.CodeSignInRequired {
-				t.Errorf("%s with an API key: %q", route.Pattern, problem.Code)
+				t.Errorf("%s with an API key: %q", route.Template.Pattern(), problem.Code)
 			}
 			if route.Scope != "" && (problem.Code == protocol.CodeAPIScopeMissing) == (route.Scope == scope) {
-				t.Errorf("%s with the scope %s: %q", route.Pattern, scope, problem.Code)
+				t.Errorf("%s with the scope %s: %q", route.Template.Pattern(), scope, problem.Code)
 			}
 		}
 	}

@@ -128,6 +128,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 	}
 
 	before := placesWithMarker(t, devices, hash)
+	const documentPath, taskDocumentPath = "/v1/meetings/{meeting}/items/{item}/documents/{hash}", "/v1/tasks/{task}/documents/{hash}"
 	for _, place := range []string{documentPath, documentPath + "/info", documentPath + "/annotated", documentPath + "/pages/{page}/text", taskDocumentPath,
 		"/v1/search", "/v1/meetings/{meeting}/search", "/api/v1/meetings/{meeting}/files/{hash}", "data export"} {
 		if !slices.Contains(before, place) {

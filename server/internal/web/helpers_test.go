@@ -34,6 +34,7 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 	t.Helper()
 	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
+	learnRoutes(r)
 	d := &testDevice{t: t, room: r, http: &http.Client{Transport: validatingTransport{tr, t}, Timeout: 20 * time.Second}}
 	if person == "" {
 		return d

@@ -57,7 +57,7 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 			lw := &leaseCheckingWriter{ResponseWriter: w, lease: lease}
 			mux.ServeHTTP(lw, r)
 			lw.checkLease()
-		case r.Pattern == "GET /v1/socket":
+		case r.Pattern == protocol.OpenSocket.Pattern():
 			panic(http.ErrAbortHandler) // after a 503, clients would back off for up to 5 s
 		default:
 			responder.WriteError(w, r, errLeaseExpired)

@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -15,17 +16,31 @@ import (
 	"github.com/getkin/kin-openapi/routers"
 
 	"phonghop/server/internal/openapi"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // Every response that a testDevice or the access table gets is validated against the OpenAPI document.
 
+// knownRoutes are the routes of any room; all rooms have the same.
+var knownRoutes atomic.Pointer[[]httpx.Route]
+
+// learnRoutes must be called before a response is validated.
+func learnRoutes(r *servertest.Room) {
+	if knownRoutes.Load() == nil {
+		knownRoutes.Store(new(serverRoutes(r)))
+	}
+}
+
 // strictOpenAPI returns the served OpenAPI document, changed to refuse undocumented fields.
 var strictOpenAPI = sync.OnceValue(func() *openapi3.T {
-	w := httptest.NewRecorder()
-	openapi.ServeAllRoutes(w, nil)
-	doc, err := openapi3.NewLoader().LoadFromData(w.Body.Bytes())
+	data, err := openapi.Document(*knownRoutes.Load())
+	if err != nil {
+		panic(err)
+	}
+	doc, err := openapi3.NewLoader().LoadFromData(data)
 	if err != nil {
 		panic(err)
 	}
@@ -40,8 +55,8 @@ var strictOpenAPI = sync.OnceValue(func() *openapi3.T {
 // describedRoutes finds the pattern of a request.
 var describedRoutes = sync.OnceValue(func() *http.ServeMux {
 	mux := http.NewServeMux()
-	for _, r := range openapi.Routes() {
-		mux.Handle(r.Pattern, http.NotFoundHandler())
+	for _, r := range *knownRoutes.Load() {
+		mux.Handle(r.Template.Pattern(), http.NotFoundHandler())
 	}
 	return mux
 })
@@ -87,7 +102,7 @@ func validateAgainstOpenAPI(r *http.Request, status int, header http.Header, bod
 func checkAgainstOpenAPI(t testing.TB, r *http.Request, status int, header http.Header, body []byte) {
 	t.Helper()
 	if err := validateAgainstOpenAPI(r, status, header, body); err != nil {
-		t.Errorf("the response differs from server/internal/openapi/routes.go: %.1500s", err)
+		t.Errorf("the response differs from the OpenAPI document: %.1500s", err)
 	}
 }
 
@@ -115,6 +130,7 @@ func (v validatingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 }
 
 func TestValidationFindsWrongResponses(t *testing.T) { // [I12]
+	learnRoutes(servertest.New(t))
 	const person = `{"id":"a","kind":"person","name":"An"`
 	for _, c := range []struct {
 		status            int
@@ -140,13 +156,13 @@ func TestValidationFindsWrongResponses(t *testing.T) { // [I12]
 // The document must say which routes need credentials.
 func TestOpenAPISecurityMatchesAccessTable(t *testing.T) { // [I12]
 	public := map[string]bool{}
-	for _, r := range openapi.Routes() {
-		public[r.Pattern] = r.Public
+	for _, r := range serverRoutes(servertest.New(t)) {
+		public[r.Template.Pattern()] = r.Public
 	}
 	for _, row := range routeCases {
 		isPage := !strings.Contains(row.route, "/v1/") // answers with a sign-in form
 		if refused := row.access(anonymousRole, meeting.Open) == protocol.CodeSignInRequired; !isPage && row.route != "GET /v1/socket" && refused == public[row.route] {
-			t.Errorf("%s: Public = %t in server/internal/openapi/routes.go, but the access table differs", row.route, public[row.route])
+			t.Errorf("%s: Public = %t, but the access table differs", row.route, public[row.route])
 		}
 	}
 }

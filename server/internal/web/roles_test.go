@@ -1,17 +1,12 @@
 package web_test
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -35,211 +30,6 @@ const (
 var roles = []string{servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, nonParticipantProjector, nonParticipantAdmin, formerParticipant, removedPerson, anonymousRole}
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
-
-// routeCase is a row of the access table: a route, its SPEC.md rules and a sample request. Requests that could change
-// data are written so that they change nothing, even when the server allows them.
-type routeCase struct {
-	route, specRuleIDs string
-	access             accessRule
-	body               string
-}
-
-const (
-	itemPath         = "/v1/meetings/{meeting}/items/{item}"
-	documentPath     = itemPath + "/documents/{hash}"
-	votePath         = itemPath + "/votes/{vote}"
-	officialPath     = "/v1/meetings/{meeting}/official/{paper}"
-	taskDocumentPath = "/v1/tasks/{task}/documents/{hash}"
-)
-
-var routeCases = []routeCase{
-	{"GET /healthz", "H6", allowEveryone, ""},
-	{"GET /metrics", "H6", denyAsFeatureDisabled, ""},
-	{"GET /join", "H6", allowEveryone, ""},
-	{"GET /help", "H6", allowEveryone, ""},
-	{"GET /read", "H6", allowEveryone, ""},
-	{"POST /read/sign-in", "G4", denyAsUnknownName, "no form"},
-	{"POST /read/sign-out", "H6", allowEveryone, ""},
-	{"GET /read/{meeting}", "H6 A1 A2", htmlPageAccessRule(allowParticipants), ""},
-	{"GET /read/{meeting}/now", "H6 A1 A2", htmlPageAccessRule(allowParticipants), ""},
-	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", htmlPageAccessRule(allowItemViewers), ""},
-	{"GET /help.png", "H6", allowEveryone, ""},
-	{"GET /authority.pem", "H6", allowEveryone, ""},
-	{"GET /phonghop.mobileconfig", "H6", allowEveryone, ""},
-	{"GET /certificate", "P6", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"POST /certificate", "P6", htmlPageAccessRule(allowAdminsOnly), "no form"},
-	{"POST /certificate/drop", "P6", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"GET /app/{installer}", "J6", denyAsNotFound, ""},
-	{"GET /installers", "J6", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"POST /installers", "J6", htmlPageAccessRule(allowAdminsOnly), "no form"},
-	{"POST /installers/drop", "J6", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"GET /recovery", "P7", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"POST /recovery", "P7", htmlPageAccessRule(allowAdminsOnly), ""},
-	{"GET /v1/room", "H6", allowEveryone, ""},
-	{"POST /v1/sessions", "H6", allowEveryone, "{}"},
-	{"DELETE /v1/sessions/current", "G5", allowAnySignedIn, ""},
-	{"POST /v1/sessions/current/cache-key", "G5", allowAnySignedIn, ""},
-	{"POST /v1/sessions/current/unlock", "G35", allowAnySignedIn, `{"pin":"` + servertest.PIN + `"}`},
-	{"GET /v1/security", "G30", allowAdminsOnly, ""},
-	{"PUT /v1/security", "G30", allowAdminsOnly, "{}"},
-	{"POST /v1/security/recovery-codes", "G32", allowOnly(protocol.CodeNotAllowed), ""}, // also refused without a second factor
-	{"PUT /v1/security/devices/{device}", "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"DELETE /v1/security/devices/{device}", "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"GET /v1/accounts", "G36", allowAdminsOnly, ""},
-	{"GET /v1/me", "H1", allowAnySignedIn, ""},
-	{"PUT /v1/room", "H12", allowAdminsOnly, "{}"},
-	{"PUT /v1/lists/{list}", "H25", allowAdminsOnly, "{}"},
-	{"PUT /v1/emblem", "T7", allowAdminsOnly, "{}"},
-	{"POST /v1/people", "H9", allowAdminsOnly, "{}"},
-	{"PUT /v1/people/{person}", "H10", allowAdminsOnly, "{}"},
-	{"DELETE /v1/people/{person}", "H6", allowAdminsOnly, ""},
-	{"PUT /v1/people/{person}/pin", "H11", allowAdminsOnly, "{}"},
-	{"POST /v1/people/{person}/admission", "G4a", allowAdminsOnly, ""},
-	{"GET /v1/people/{person}/devices", "H28", allowAdminsOnly, ""},
-	{"DELETE /v1/people/{person}/devices/{device}", "H28", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"GET /v1/devices", "H37", allowAdminsOnly, ""},
-	{"PUT /v1/devices/current", "H38", allowAnySignedIn, "{}"},
-	{"GET " + itemPath + "/deliveries/{document}", "A25", allowChairOrSecretary, ""},
-	{"POST /v1/recalls/confirmations", "A25", allowAnySignedIn, "{}"},
-	{"GET /v1/secret-register", "A27", allowUploaders, ""},
-	{"GET /v1/independent-lan", "A26", allowUploaders, ""},
-	{"PUT /v1/independent-lan", "A26", allowAdminsOnly, "{}"},
-	{"GET /v1/server-log", "H39", allowAdminsOnly, ""},
-	{"GET /v1/identity-provider", "G22", allowAdminsOnly, ""},
-	{"PUT /v1/identity-provider", "G22", allowAdminsOnly, "{}"},
-	{"POST /v1/identity-provider/check", "G24", allowAdminsOnly, ""},
-	{"POST /v1/identity-provider/links", "G23", allowAdminsOnly, "{}"},
-	{"GET /sign-in/office", "G21", denyAsFeatureDisabled, ""},
-	{"GET /sign-in/office/callback", "G21", denyAsFeatureDisabled, ""},
-	{"GET /v1/mail", "H34b", allowAdminsOnly, ""},
-	{"PUT /v1/mail", "H34b", allowAdminsOnly, "{}"},
-	{"POST /v1/mail/test", "H34b", allowAdminsOnly, "{}"},
-	{"GET /v1/integrations", "I2", allowAdminsOnly, ""},
-	{"PUT /v1/service-accounts/{account}", "I2", allowAdminsOnly, "{}"},
-	{"DELETE /v1/service-accounts/{account}", "I2", allowAdminsOnly, ""},
-	{"POST /v1/service-accounts/{account}/keys", "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"DELETE /v1/service-accounts/{account}/keys/{key}", "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"PUT /v1/webhooks/{webhook}", "I10", allowAdminsOnly, "{}"},
-	{"DELETE /v1/webhooks/{webhook}", "I10", allowAdminsOnly, ""},
-	{"POST /v1/webhooks/{webhook}/secret", "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"POST /v1/webhooks/{webhook}/test", "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"GET /api/docs", "I12", allowEveryone, ""},
-	{"GET /api/openapi.json", "I12", allowEveryone, ""},
-	{"GET /api/v1/openapi.json", "I12", allowEveryone, ""},
-	{"GET /api/v1/meetings", "I3", denySessions, ""},
-	{"POST /api/v1/meetings", "I3", denySessions, "{}"},
-	{"GET /api/v1/meetings/{meeting}", "I3", denySessions, ""},
-	{"GET /api/v1/meetings/{meeting}/documents", "I3", denySessions, ""},
-	{"GET /api/v1/meetings/{meeting}/files/{hash}", "I3", denySessions, ""},
-	{"PUT /api/v1/meetings/{meeting}/items/{item}/documents/{document}", "I3", denySessions, ""},
-	{"GET /api/v1/meetings/{meeting}/decisions", "I3", denySessions, ""},
-	{"GET /api/v1/tasks", "I3", denySessions, ""},
-	{"GET /api/v1/units", "I3", denySessions, ""},
-	{"GET /api/v1/people", "I3", denySessions, ""},
-	{"GET /v1/signature-trust", "H19a", allowAdminsOnly, ""},
-	{"POST /v1/signature-trust", "H19a", allowAdminsOnly, "no certificate"},
-	{"DELETE /v1/signature-trust/{entry}", "H19a", allowAdminsOnly, ""},
-	{"GET /v1/contacts", "H33", allowAdminsOnly, ""},
-	{"GET /v1/directory", "H40", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"PUT /v1/people/{person}/contact", "H33", allowAdminsOnly, "{}"},
-	{"POST /v1/slips", "H26", allowAdminsOnly, "{}"},
-	{"GET /v1/audit", "H71", allowAdminsOnly, ""},
-	{"POST /v1/audit/activities", "H73", allowAnySignedIn, `{"activities":[]}`},
-	{"GET /v1/sign-ins", "H27", allowAdminsOnly, ""},
-	{"GET /v1/health-report", "H27a", allowAdminsOnly, ""},
-	{"PUT /v1/days-off/{year}", "T6", allowAdminsOnly, "{}"},
-	{"DELETE /v1/days-off/{year}", "T6", allowAdminsOnly, ""},
-	{"PUT /v1/groups/{group}", "T8", allowAdminsOnly, "{}"},
-	{"DELETE /v1/groups/{group}", "T8", allowAdminsOnly, ""},
-	{"POST /v1/organization/changes", "U1 U3", allowAdminsOnly, "{}"},
-	{"GET /v1/organization/export", "U8", allowAdminsOnly, ""},
-	{"POST /v1/organization/import", "U9", allowAdminsOnly, "no workbook"},
-	{"PUT /v1/people/{person}/lock", "U4", allowAdminsOnly, "{}"},
-	{"GET /v1/units/{unit}/meetings", "U10", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // no unit exists
-	{"PUT /v1/halls", "U7", allowAdminsOnly, "{}"},
-	{"PUT /v1/rules/{rule}", "T5", allowAdminsOnly, "{}"},
-	{"DELETE /v1/rules/{rule}", "T5", allowAdminsOnly, ""},
-	{"GET /v1/meetings", "H14", allowAnySignedIn, ""},
-	{"GET /v1/meetings/{meeting}", "H15 A1 A2", allowParticipants, ""},
-	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", allowOwnRequest, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
-	{"POST /v1/documents", "H17", allowUploaders, ""},
-	{"GET /v1/uploads/{upload}", "H17a", allowUploaders, ""},
-	{"DELETE /v1/uploads/{upload}", "H17a", allowUploaders, ""},
-	{"POST " + documentPath + "/turned", "H17b", allowIfBoth(allowUploaders, allowItemViewers), "{}"},
-	{"GET " + documentPath, "H18", allowItemViewers, ""},
-	{"GET " + documentPath + "/info", "H19", allowItemViewers, ""},
-	{"GET " + documentPath + "/recognition", "H22a", allowItemViewers, ""},
-	{"GET " + documentPath + "/original", "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound), ""},
-	{"GET " + documentPath + "/annotated", "W8", allowItemViewers, ""},
-	{"GET " + documentPath + "/carried", "W10", allowItemViewers, ""},
-	{"GET " + documentPath + "/pages/{page}", "H20", allowItemViewers, ""},
-	{"GET " + documentPath + "/pages/{page}/tile", "H21", allowItemViewers, ""},
-	{"GET " + documentPath + "/pages/{page}/text", "H22", allowItemViewers, ""},
-	{"GET " + taskDocumentPath, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // no task exists
-	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
-	{"GET " + taskDocumentPath + "/recognition", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
-	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(allowUploaders, denyAsNotFound), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}/tile", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
-	{"GET " + taskDocumentPath + "/pages/{page}/text", "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""},
-	{"GET /v1/tasks", "Z8", allowAnySignedIn, ""},
-	{"GET /v1/task-figures", "Z8", allowAnySignedIn, ""},
-	{"GET /v1/erasable-files", "H60", allowAdminsOnly, ""},
-	{"GET /v1/erasures", "H63", allowAdminsOnly, ""},
-	{"PUT /v1/erasures/{hash}", "H61", allowAdminsOnly, "{}"},
-	{"POST /v1/erasures/{hash}/approval", "H61", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"DELETE /v1/erasures/{hash}", "H61", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"GET /v1/statistics", "H41", allowAnySignedIn, ""},
-	{"GET /v1/statistics/report", "H42", allowAnySignedIn, ""},
-	{"GET /v1/task-calendar", "Z9", allowAnySignedIn, ""},
-	{"POST /v1/task-calendar", "Z9", allowAnySignedIn, ""},
-	{"DELETE /v1/task-calendar", "Z9", allowAnySignedIn, ""},
-	{"GET /v1/calendars/{person}/{key}", "Z9", denyAsNotFound, ""}, // nobody has the key
-	{"GET /v1/meetings/{meeting}/search", "H23", allowParticipants, ""},
-	{"GET /v1/search", "H24a", allowAnySignedIn, ""},
-	{"GET /v1/notes", "H24b", allowAnySignedIn, ""},
-	{"GET /v1/meetings/{meeting}/attendance", "H29", allowChairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/seat-cards", "H30", allowChairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", allowChairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers", "H32", allowChairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), ""},
-	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound), "{}"},
-	{"GET " + officialPath, "O4", allowParticipants, ""},
-	{"POST " + officialPath + "/submit", "O5", allowSecretaryOnly, "no JSON"},
-	{"POST " + officialPath + "/approve", "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair)), "no JSON"},
-	{"POST " + officialPath + "/number", "O6", allowSecretaryOnly, "no JSON"},
-	{"POST " + officialPath + "/scan", "O7", allowSecretaryOnly, "no JSON"},
-	{"POST " + officialPath + "/signed", "O11", allowChairOrSecretary, "no PDF"},
-	{"POST " + officialPath + "/signing", "O12", allowChairOrSecretary, "no JSON"},
-	{"POST " + officialPath + "/signing/{signing}", "O12", allowChairOrSecretary, "no JSON"},
-	{"POST " + officialPath + "/sign-service", "O13", allowChairOrSecretary, "no JSON"},
-	{"GET /v1/sign-service/{token}/{file}", "O13", denyAsNotFound, ""}, // nobody has the token
-	{"POST /v1/sign-service/{token}", "O13", allowEveryone, ""},        // the refusal is in the body
-	{"POST " + officialPath + "/issue", "O8", allowSecretaryOnly, "no JSON"},
-	{"POST /v1/meetings/{meeting}/answer-form", "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound), ""}, // a meeting has no answers
-	{"GET /v1/register", "O6", allowUploaders, ""},
-	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), "no DOCX"},
-	{"GET /v1/forms/{paper}/sample", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound), ""},
-	{"GET /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, ""},
-	{"POST /v1/meetings/{meeting}/invitations", "H34", allowSecretaryOnly, "{}"},
-	{"POST /v1/meetings/{meeting}/invitations/copies", "H34a", allowSecretaryOnly, "{}"},
-	{"GET /v1/meetings/{meeting}/phones", "H35", allowSecretaryOnly, ""},
-	{"GET /v1/meetings/{meeting}/calendar", "H35", allowParticipants, ""},
-	{"GET " + votePath, "Q7", allowItemViewers, ""},
-	{"POST " + votePath + "/credential", "Q8", allowItemViewers, "{}"},
-	{"GET " + votePath + "/ballots", "Q11", allowOnly(protocol.CodeNotFound), ""}, // nothing is announced
-	{"GET " + votePath + "/report", "Q13", allowItemViewers, ""},
-	{"GET " + votePath + "/opinions", "Q14", allowItemViewers, ""},
-	{"GET " + votePath + "/opinions/{person}", "Q14", allowItemViewers, ""},
-	{"POST /v1/ballots", "Q9", allowEveryone, "{}"},
-	{"POST /v1/exports", "X1", allowIfBoth(allowAnyPerson, allowParticipants), `{"kind":"pack","meeting":"m1"}`},
-	{"GET /v1/exports/{export}", "X2", allowOnly(protocol.CodeNotFound), ""}, // nobody has that export
-	{"GET /v1/exports/{export}/file", "X2", allowOnly(protocol.CodeNotFound), ""},
-	{"POST /v1/socket-ticket", "M2", allowAnySignedIn, ""},
-	{"GET /v1/socket", "M2", allowEveryone, ""},
-}
 
 // htmlPageAccessRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
 func htmlPageAccessRule(allowed accessRule) accessRule {
@@ -320,19 +110,10 @@ func (p *roleFixture) advanceMeetingToPhase(to meeting.Phase) {
 	}
 }
 
-var queryByRoute = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/tile": "?width=3200&x=0&y=0", "/search": "?q=open", "/annotated": "?layer=shared", "/carried": "?from={hash}",
-	"/v1/documents": "?name=a.pdf", "/opinions/{person}": "?form=forms"}
-
 // request sends the request of a table row and returns the error code.
 func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
 	t.Helper()
-	method, path, _ := strings.Cut(row.route, " ")
-	for end, query := range queryByRoute {
-		if strings.HasSuffix(path, end) {
-			path += query
-			break
-		}
-	}
+	method, path, _ := strings.Cut(strings.TrimSuffix(row.route, "{$}")+row.query, " ")
 	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "places",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{paper}", "official/minutes", "{paper}", "minutes.docx").Replace(path)
 	p.requestCount++
@@ -344,7 +125,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	} else if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	if role != removedPerson && role != anonymousRole && (row.route == "DELETE /v1/sessions/current" || row.route == "POST /read/sign-out") {
+	if role != removedPerson && role != anonymousRole && (row.route == protocol.SignOut.Pattern() || row.route == "POST /read/sign-out") {
 		defer func() { p.devices[role].token = p.room.SignIn(role) }()
 	}
 	resp := httptest.NewRecorder()
@@ -430,53 +211,6 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 					t.Errorf("%s, %q, %s: %q, want %q [%s]", kind, role, phase, got, want, n.rule)
 				}
 			}
-		}
-	}
-}
-
-// Every HTTP route must have a row in the access table of this file, and every row must have a rule.
-func TestEveryRouteIsInTheTable(t *testing.T) {
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	nested, err := filepath.Glob("*/*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	source := ""
-	for _, name := range append(files, nested...) {
-		if data, err := os.ReadFile(name); err == nil && !strings.HasSuffix(name, "_test.go") && filepath.Base(name) != "setup.go" { // served only before a room exists
-			source += string(data)
-		}
-	}
-	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	code := strings.NewReplacer(`doc+"`, `"GET `+documentPath, `taskDoc+"`, `"GET `+taskDocumentPath).Replace(source)
-	var served, listed []string
-	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(code, -1) {
-		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" { // the front page and its files are public
-			served = append(served, m[1])
-		}
-	}
-	for _, row := range routeCases {
-		listed = append(listed, row.route)
-		for _, rule := range strings.Fields(row.specRuleIDs) {
-			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {
-				t.Errorf("%s: SPEC.md has no rule %s", row.route, rule)
-			}
-		}
-	}
-	for _, route := range served {
-		if !slices.Contains(listed, route) {
-			t.Errorf("%s is missing from the access table", route)
-		}
-	}
-	for i, route := range listed {
-		if !slices.Contains(served, route) || slices.Contains(listed[:i], route) {
-			t.Errorf("%s is in the access table twice, or is not served", route)
 		}
 	}
 }

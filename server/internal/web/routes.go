@@ -10,13 +10,12 @@ import (
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/pages"
+	"phonghop/shared/protocol"
 )
 
-// newServeMux creates the handlers and registers their routes. The route tables are in api/routes.go and
-// pages/routes.go.
-func (s *Server) newServeMux(c Config, auth *httpx.Authenticator, trail *audittrail.Trail) *http.ServeMux {
-	mux, responder := http.NewServeMux(), auth.Responder
-	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
+// registerRoutes creates the handlers and registers their routes.
+func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
+	router, auth, responder := s.router, s.router.Auth, s.router.Responder
 
 	people := &api.PeopleHandler{
 		Identity: c.Identity,
@@ -56,17 +55,22 @@ func (s *Server) newServeMux(c Config, auth *httpx.Authenticator, trail *audittr
 		Identity:  c.Identity,
 		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
 		Installers: c.Installers, Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
-	}).Register(mux)
+	}).Register(router)
 
-	mux.HandleFunc("GET /api/docs", openapi.ServeReference)
-	mux.HandleFunc("GET /api/openapi.json", openapi.ServeAllRoutes)
-	mux.HandleFunc("GET /api/v1/openapi.json", openapi.ServeIntegrationRoutes)
-	router.HandleSignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)
-	mux.Handle("GET /v1/socket", s.sockets)
+	openapi.Register(router)
+	httpx.Handle(router, protocol.IssueSocketTicket, s.sockets.IssueTicket,
+		httpx.Route{Summary: "Get a ticket for the WebSocket", Routine: true, Status: http.StatusCreated})
+	router.HandleHTTP(protocol.Template(protocol.OpenSocket), s.sockets.ServeHTTP,
+		httpx.Route{Summary: "Open the WebSocket", Status: http.StatusSwitchingProtocols})
 	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })
+	metrics := notFound
 	if c.Gatherer != nil {
-		mux.Handle("GET /metrics", httpx.RestrictToLocalRequests(s.Metrics(), notFound))
+		metrics = httpx.RestrictToLocalRequests(s.Metrics(), notFound).ServeHTTP
 	}
-	mux.Handle("/", notFound)
-	return mux
+	router.HandleHTTP("GET /metrics", metrics,
+		httpx.Route{Summary: "Get Prometheus metrics, from the server's own machine", Public: true, Produces: "text/plain"})
+	router.Mux.Handle("/", notFound)
 }
+
+// Routes describes all routes of the server.
+func (s *Server) Routes() []httpx.Route { return s.router.Routes() }

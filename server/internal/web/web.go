@@ -131,6 +131,7 @@ type Config struct {
 type Server struct {
 	handler  http.Handler
 	routes   http.Handler // handler without the audit trail and the handling of proxies
+	router   *httpx.Router
 	hub      *ws.Hub
 	sockets  *ws.Handler
 	accounts *account.Service
@@ -164,8 +165,10 @@ func New(c Config) (*Server, error) {
 	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
 
 	metrics := newHTTPMetrics(c.Metrics, s.hub.ConnCount)
-	trail := &audittrail.Trail{Log: c.AuditLog, Registry: c.Registry}
-	handler := requireLease(s.newServeMux(c, auth, trail), c.Lease, c.IsMisdirected, responder)
+	s.router = &httpx.Router{Mux: http.NewServeMux(), Responder: responder, Auth: auth}
+	trail := &audittrail.Trail{Log: c.AuditLog, Registry: c.Registry, IsRoutine: s.router.IsRoutine}
+	s.registerRoutes(c, trail)
+	handler := requireLease(s.router.Mux, c.Lease, c.IsMisdirected, responder)
 	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
 	s.routes = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
 	s.handler = httpx.WithClientAddress(trail.Middleware(s.routes), c.TrustedProxies, c.Log)

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"net/http"
 	"time"
 
 	"phonghop/server/internal/web/httpx"
@@ -11,23 +10,28 @@ import (
 	"phonghop/shared/protocol"
 )
 
+func (h *ReportHandler) registerAnswerForm(r *httpx.Router) {
+	httpx.Handle(r, protocol.CreateAnswerForm, h.createAnswerForm,
+		httpx.Route{Summary: "Generate the form of one's written opinion for signing"})
+}
+
 // createAnswerForm generates the PDF of the caller's answer to a consultation, unless it exists. It returns the
 // protocol.SigningTarget with which the caller signs that file.
-func (h *ReportHandler) createAnswerForm(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	id, who := r.PathValue("meeting"), caller.Person.ID
-	o, err := h.findOfficial(r.Context(), caller, id, meeting.AnswerRef)
+func (h *ReportHandler) createAnswerForm(r httpx.Request) (out protocol.SigningTarget, err error) {
+	id, who := r.PathValue("meeting"), r.Caller.Person.ID
+	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
 	if err == nil && len(o.document.Versions) == 0 {
 		if err = h.storeAnswerForm(r, o); err == nil {
 			o.state, err = h.Registry.UnfilteredState(r.Context(), id)
 		}
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil
+	return protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil
 }
 
-func (h *ReportHandler) storeAnswerForm(r *http.Request, o officialRequest) error {
+func (h *ReportHandler) storeAnswerForm(r httpx.Request, o officialRequest) error {
 	who := o.viewer.Person
 	command := func(answeredAt time.Time, file official.File, anchor official.Anchor) meeting.Command {
 		return meeting.AttachAnswerForm{AnsweredAt: answeredAt, Form: secretariat.AnswerForm{File: file, Anchor: anchor}}

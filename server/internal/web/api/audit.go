@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"encoding/hex"
 	"net/http"
@@ -17,6 +16,7 @@ import (
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -40,26 +40,29 @@ const (
 	activityBurst = 5000
 )
 
+// Register adds h's routes.
+func (h *AuditHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.ReadAuditLog, h.listRecords,
+		httpx.Route{Summary: "Read the audit log", Role: roster.Auditor, Produces: "csv"})
+	httpx.Handle(r, protocol.ReportActivities, h.recordActivities,
+		httpx.Route{Summary: "Report the documents opened or printed on this device", Routine: true})
+}
+
 // listRecords returns the audit log, as paged JSON or as one CSV file. A request that cannot be recorded is refused.
-func (h *AuditHandler) listRecords(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *AuditHandler) listRecords(r httpx.Request) error {
 	q, err := parseAuditQuery(r.URL.Query())
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	records, head, err := readAuditLog(r, h.Log, q, h.findWithoutSecretNames)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	h.Log.MarkAlertsRead(caller.ID())
+	h.Log.MarkAlertsRead(r.Caller.ID())
 	room := h.Registry.Roster().State()
-	if r.URL.Query().Get("form") == "csv" {
-		var out bytes.Buffer
+	if r.Query("form") == "csv" {
 		table := report.SignIns{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
-		if err := table.AuditCSV(&out); err != nil {
-			return 0, nil, err
-		}
-		sendDownload(w, "text/csv; charset=utf-8", "Nhật ký giám sát.csv", out.Bytes())
-		return 0, nil, nil
+		return sendGenerated(r, "Nhật ký giám sát.csv", table.AuditCSV)
 	}
 	page := protocol.AuditLog{Records: append([]protocol.AuditRecord{}, records...), Head: head, RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour))}
 	if len(records) == q.Limit {
@@ -71,8 +74,11 @@ func (h *AuditHandler) listRecords(w http.ResponseWriter, r *http.Request, calle
 	alerts, err := h.Log.Find(r.Context(), audit.Query{
 		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing}, From: h.Now().AddDate(0, 0, -recentAlertDays), Limit: signInsPageSize,
 	})
-	page.Alerts = len(alerts)
-	return http.StatusOK, page, err
+	if err == nil {
+		page.Alerts = len(alerts)
+		r.WriteJSON(http.StatusOK, page)
+	}
+	return err
 }
 
 // findWithoutSecretNames is like audit.Log.Find, but hides the name of each file that has a grade, and skips the records
@@ -101,7 +107,7 @@ func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query
 
 // readAuditLog records that the caller reads the log, and then returns the matching records and the head of the chain.
 // If the request asks for CSV, it returns all matching records instead of one page.
-func readAuditLog(r *http.Request, log *audit.Log, q audit.Query, find func(context.Context, audit.Query) ([]protocol.AuditRecord, error)) (records []protocol.AuditRecord, head string, err error) {
+func readAuditLog(r httpx.Request, log *audit.Log, q audit.Query, find func(context.Context, audit.Query) ([]protocol.AuditRecord, error)) (records []protocol.AuditRecord, head string, err error) {
 	filters := r.URL.Query()
 	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
 	switch filters.Get("form") {
@@ -146,28 +152,24 @@ func parseAuditQuery(query url.Values) (audit.Query, error) {
 
 // recordActivities stores what a device reports about its user. It accepts a report about a document that the person
 // may no longer read, because the device may have been offline since then.
-func (h *AuditHandler) recordActivities(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.DocumentActivities](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *AuditHandler) recordActivities(r httpx.Request, body protocol.DocumentActivities) error {
 	if len(body.Activities) > protocol.MaxDocumentActivities {
-		return 0, nil, httpx.NewBadRequestError("activities")
+		return httpx.NewBadRequestError("activities")
 	}
-	stored, _ := h.limiterByPerson.LoadOrStore(caller.ID(), rate.NewLimiter(1, activityBurst))
+	stored, _ := h.limiterByPerson.LoadOrStore(r.Caller.ID(), rate.NewLimiter(1, activityBurst))
 	if limiter, _ := stored.(*rate.Limiter); !limiter.AllowN(h.Now(), len(body.Activities)) {
 		refusal := httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "activities")
 		refusal.RetryAfter = protocol.MaxDocumentActivities
-		return 0, nil, refusal
+		return refusal
 	}
 	entries := make([]audit.Entry, len(body.Activities))
 	for i, a := range body.Activities {
 		if !isValidActivity(a) {
-			return 0, nil, httpx.NewBadRequestError("activities")
+			return httpx.NewBadRequestError("activities")
 		}
-		entries[i] = h.activityEntry(r.Context(), caller, a)
+		entries[i] = h.activityEntry(r.Context(), r.Caller, a)
 	}
-	return http.StatusNoContent, nil, h.Log.Record(r.Context(), entries...)
+	return h.Log.Record(r.Context(), entries...)
 }
 
 func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a protocol.DocumentActivity) audit.Entry {

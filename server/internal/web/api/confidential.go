@@ -1,70 +1,71 @@
 package api
 
 import (
-	"net/http"
-
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
+func (h *DocumentHandler) registerConfidential(r *httpx.Router) {
+	httpx.Handle(r, protocol.ListDeliveries, h.listDeliveries,
+		httpx.Route{Summary: "List the devices that received a confidential document"})
+	httpx.Handle(r, protocol.ConfirmRecall, h.confirmRecall,
+		httpx.Route{Summary: "Confirm that this device deleted recalled files", Routine: true})
+	httpx.Handle(r, protocol.GetSecretRegister, h.serveSecretRegister,
+		httpx.Route{Summary: "Read the register of state secrets", Allow: h.isStaff})
+	httpx.Handle(r, protocol.GetIndependentLAN, h.serveIndependentLAN,
+		httpx.Route{Summary: "Check the independent LAN mode", Allow: h.isStaff})
+	httpx.Handle(r, protocol.DeclareIndependentLAN, h.declareIndependentLAN,
+		httpx.Route{Summary: "Declare or end the independent LAN mode", Role: roster.Administrator})
+}
+
 // listDeliveries tells a meeting's secretaries and chairs which devices received a confidential document, and which have
 // confirmed its recall.
-func (h *DocumentHandler) listDeliveries(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) listDeliveries(r httpx.Request) (out protocol.Deliveries, err error) {
 	id, item := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item"))
-	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	if me := state.People[caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
-		return 0, nil, httpx.ErrNotAllowed
+	if me := state.People[r.Caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
+		return out, httpx.ErrNotAllowed
 	}
 	doc, ok := state.Contents[item].Document(meeting.DocumentID(r.PathValue("document")))
 	if !ok {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	var hashes []string
 	for _, v := range doc.Versions {
 		hashes = append(hashes, v.Hash)
 	}
-	return http.StatusOK, protocol.Deliveries{Devices: h.Confidential.Deliveries(id, item, hashes...)}, nil
+	return protocol.Deliveries{Devices: h.Confidential.Deliveries(id, item, hashes...)}, nil
 }
 
-func (h *DocumentHandler) confirmRecall(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.RecallConfirmation](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *DocumentHandler) confirmRecall(r httpx.Request, body protocol.RecallConfirmation) error {
 	if len(body.Hashes) > protocol.MaxRecalledFiles {
-		return 0, nil, httpx.NewBadRequestError("hashes")
+		return httpx.NewBadRequestError("hashes")
 	}
-	return http.StatusNoContent, nil, h.Confidential.ConfirmRecall(r.Context(), caller.ID(), caller.Session.Device.ID, body.Hashes)
+	return h.Confidential.ConfirmRecall(r.Context(), r.Caller.ID(), r.Caller.Session.Device.ID, body.Hashes)
 }
 
-// requireStaff admits people who have a role in the room or prepare a meeting.
-func (h *DocumentHandler) requireStaff(handle httpx.SignedInHandlerFunc) httpx.SignedInHandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-		if !caller.Person.HasAnyRole() && !h.Registry.MayPrepareMeetings(caller.ID()) {
-			return 0, nil, httpx.ErrNotAllowed
-		}
-		return handle(w, r, caller)
-	}
+// isStaff reports whether the caller has a role in the room or prepares a meeting.
+func (h *DocumentHandler) isStaff(caller httpx.Caller) bool {
+	return caller.Person.HasAnyRole() || h.mayPrepareMeetings(caller)
 }
 
-func (h *DocumentHandler) serveSecretRegister(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	register, err := h.Confidential.Register(r.Context(), caller.ID())
-	return http.StatusOK, register, err
+func (h *DocumentHandler) mayPrepareMeetings(caller httpx.Caller) bool {
+	return h.Registry.MayPrepareMeetings(caller.ID())
 }
 
-func (h *DocumentHandler) serveIndependentLAN(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
-	return http.StatusOK, h.Confidential.LAN.Refresh(r.Context()), nil
+func (h *DocumentHandler) serveSecretRegister(r httpx.Request) (protocol.SecretRegister, error) {
+	return h.Confidential.Register(r.Context(), r.Caller.ID())
 }
 
-func (h *DocumentHandler) declareIndependentLAN(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.LANDeclaration](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	status, err := h.Confidential.LAN.Declare(r.Context(), body.Declared, caller.Person.Name)
-	return http.StatusOK, status, err
+func (h *DocumentHandler) serveIndependentLAN(r httpx.Request) (protocol.IndependentLAN, error) {
+	return h.Confidential.LAN.Refresh(r.Context()), nil
+}
+
+func (h *DocumentHandler) declareIndependentLAN(r httpx.Request, body protocol.LANDeclaration) (protocol.IndependentLAN, error) {
+	return h.Confidential.LAN.Declare(r.Context(), body.Declared, r.Caller.Person.Name)
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"errors"
-	"net/http"
 	"slices"
 	"time"
 
@@ -13,35 +12,43 @@ import (
 	"phonghop/shared/protocol"
 )
 
+func (h *PeopleHandler) registerDevices(r *httpx.Router) {
+	httpx.Handle(r, protocol.ListPersonDevices, h.listPersonDevices,
+		httpx.Route{Summary: "List a person's devices", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ReportDeviceLost, h.reportLostDevice,
+		httpx.Route{Summary: "Report a device as lost", Role: roster.Administrator})
+	httpx.Handle(r, protocol.SignOutDevice, h.signOutDevice, httpx.Route{Summary: "Sign a device out", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ListDevices, h.listAllDevices, httpx.Route{Summary: "List all devices", Role: roster.Administrator})
+	httpx.Handle(r, protocol.SendDeviceReport, h.saveDeviceReport,
+		httpx.Route{Summary: "Report this device's downloads", Routine: true})
+}
+
 // listPersonDevices lists a person's sessions for administrators.
-func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personFromURLPath(r, caller)
+func (h *PeopleHandler) listPersonDevices(r httpx.Request) (out protocol.Devices, err error) {
+	p, err := h.personFromURLPath(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	sessions, err := h.Accounts.Sessions(r.Context(), p.ID)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	out := protocol.Devices{Devices: []protocol.SignedInDevice{}}
+	out = protocol.Devices{Devices: []protocol.SignedInDevice{}}
 	for _, session := range sessions {
 		if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
 			continue
 		}
-		out.Devices = append(out.Devices, toSignedInDevice(session, caller))
+		out.Devices = append(out.Devices, toSignedInDevice(session, r.Caller))
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 func toSignedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
 	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.StartedAt, Current: session.ID == caller.Session.ID, Wipe: session.PendingWipe}
 }
 
-// personFromURLPath returns the person named in the path. The caller must be an administrator.
-func (h *PeopleHandler) personFromURLPath(r *http.Request, caller httpx.Caller) (roster.Person, error) {
-	if !caller.Person.Admin {
-		return roster.Person{}, httpx.ErrNotAllowed
-	}
+// personFromURLPath returns the person named in the path.
+func (h *PeopleHandler) personFromURLPath(r httpx.Request) (roster.Person, error) {
 	p, ok := h.Registry.Roster().State().People[roster.PersonID(r.PathValue("person"))]
 	if !ok {
 		return roster.Person{}, httpx.ErrNotFound
@@ -51,50 +58,50 @@ func (h *PeopleHandler) personFromURLPath(r *http.Request, caller httpx.Caller) 
 
 // reportLostDevice handles a report that a device is lost. It revokes the device's session and orders the device to
 // erase its data. Repeated reports for one device create only one log entry.
-func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personFromURLPath(r, caller)
+func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
+	p, err := h.personFromURLPath(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if err := h.requirePersonBelongsToThisRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
-		return 0, nil, err
+		return err
 	}
 	session, err := h.Accounts.EndSessionAndRequestDeviceWipe(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
 	if err == nil {
 		err = h.Auth.Approvals.Remove(r.Context(), session.Device.ID)
 	}
 	if err != nil || session.PendingWipe == protocol.WipeModeDeleteEverything {
-		return http.StatusNoContent, nil, err
+		return err
 	}
-	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
+	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: r.Caller.Person.Name}
+	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // logWipeConfirmation records in the sign-in log that a lost device has erased its data.
-func (h *PeopleHandler) logWipeConfirmation(r *http.Request, lost account.Session) error {
+func (h *PeopleHandler) logWipeConfirmation(r httpx.Request, lost account.Session) error {
 	if lost.PendingWipe != protocol.WipeModeDeleteEverything {
 		return nil
 	}
-	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r)}
+	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r.Request)}
 	record.Name = h.Registry.Roster().State().People[lost.Person].Name
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // listAllDevices lists all signed-in devices for administrators: connected ones first, then by last contact.
-func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices, err error) {
 	records, err := h.Devices.All(r.Context())
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	online := h.Hub.ConnectedSessionIDs()
-	out := protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
+	out = protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
 	for id := range h.Registry.Roster().State().People {
 		sessions, err := h.Accounts.Sessions(r.Context(), id)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		for _, session := range sessions {
 			if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
@@ -102,7 +109,7 @@ func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, c
 			}
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
-				SignedInDevice: toSignedInDevice(session, caller), Person: string(id), Online: online[session.ID],
+				SignedInDevice: toSignedInDevice(session, r.Caller), Person: string(id), Online: online[session.ID],
 				Seen: record.LastSeen, Program: record.ProgramVersion, System: record.OperatingSystem, Browser: record.IsBrowser, DeviceReport: record.Report,
 			})
 		}
@@ -111,7 +118,7 @@ func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, c
 	if omitted := len(out.Devices) - protocol.MaxDevices; omitted > 0 {
 		out.Devices, out.More = out.Devices[:protocol.MaxDevices], omitted
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 func compareLastSeen(a, b protocol.DeviceState) int {
@@ -133,36 +140,32 @@ func deviceLastSeenAt(d protocol.DeviceState) time.Time {
 }
 
 // signOutDevice ends a person's session on one device. The device keeps its data, as when a session expires.
-func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personFromURLPath(r, caller)
+func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
+	p, err := h.personFromURLPath(r)
 	if err == nil {
 		err = h.requirePersonBelongsToThisRoom(r, p.ID) // a session is valid in all rooms
 	}
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	session, err := h.Accounts.EndSession(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
-	return http.StatusNoContent, nil, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
+	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: r.Caller.Person.Name}
+	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
 // saveDeviceReport handles a request in which a device tells the server about the documents that it has downloaded, and
 // records this information.
-func (h *PeopleHandler) saveDeviceReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.DeviceReport](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *PeopleHandler) saveDeviceReport(r httpx.Request, body protocol.DeviceReport) error {
 	if body.Documents < 0 || body.Documents > protocol.MaxReported || body.Ready < 0 || body.Ready > body.Documents {
-		return 0, nil, httpx.NewBadRequestError("documents")
+		return httpx.NewBadRequestError("documents")
 	}
 	body.SecondsLeft = min(max(body.SecondsLeft, 0), protocol.MaxReported)
-	h.Devices.MarkSeen(caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
-	return http.StatusNoContent, nil, nil
+	h.Devices.MarkSeen(r.Caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
+	return nil
 }

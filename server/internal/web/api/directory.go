@@ -30,51 +30,56 @@ type Directory interface {
 	RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting
 }
 
+func (h *PeopleHandler) registerDirectory(r *httpx.Router) {
+	httpx.Handle(r, protocol.SearchDirectory, h.searchDirectory,
+		httpx.Route{Summary: "Search the people of other rooms", Role: roster.Administrator})
+}
+
 // searchDirectory searches the people of all rooms, for administrators.
-func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) searchDirectory(r httpx.Request) (out protocol.Directory, err error) {
 	if h.Directory == nil {
-		return 0, nil, httpx.ErrNoRoute
+		return out, httpx.ErrNoRoute
 	}
-	query, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQueryRunes)
+	query, ok := text.CleanLine(r.Query("q"), 0, text.MaxQueryRunes)
 	if !ok {
-		return 0, nil, httpx.NewBadRequestError("q")
+		return out, httpx.NewBadRequestError("q")
 	}
-	out := protocol.Directory{People: []protocol.DirectoryPerson{}}
+	out = protocol.Directory{People: []protocol.DirectoryPerson{}}
 	if words := text.Tokens(text.LowerWithoutAccents(query)); len(words) > 0 {
 		found, err := h.Directory.Find(r.Context(), words)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		out.People = append(out.People, found...)
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // addFromDirectory adds a person from the cluster's shared directory to this room's roster. The person's permissions
 // and rank (order of precedence) apply only in this room.
-func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, requested roster.Person) (int, any, error) {
+func (h *PeopleHandler) addFromDirectory(r httpx.Request, requested roster.Person) (out roster.Person, err error) {
 	if existing, ok := h.Registry.Roster().State().People[requested.ID]; ok {
-		return http.StatusCreated, existing, nil
+		return existing, nil
 	}
 	if !text.ValidID(string(requested.ID)) {
-		return 0, nil, httpx.NewBadRequestError("person.id")
+		return out, httpx.NewBadRequestError("person.id")
 	}
 	p, ok, err := h.Directory.AdmitGuest(r.Context(), requested.ID)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if !ok {
-		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person.id")
+		return out, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person.id")
 	}
 	p.Admin, p.Roles = requested.Admin, requested.Roles
 	if requested.Order != 0 {
 		p.Order = requested.Order
 	}
-	return h.savePerson(r, caller, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
+	return h.savePerson(r, roster.SetPerson{Person: p, Returning: true})
 }
 
 // reservePersonID reserves a person ID in the cluster, so that two rooms never give one ID to different people.
-func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID) error {
+func (h *PeopleHandler) reservePersonID(r httpx.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil
 	}
@@ -87,7 +92,7 @@ func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID)
 
 // requirePersonBelongsToThisRoom returns an error if the person belongs to another room of the cluster and is only a
 // guest in this room.
-func (h *PeopleHandler) requirePersonBelongsToThisRoom(r *http.Request, person roster.PersonID) error {
+func (h *PeopleHandler) requirePersonBelongsToThisRoom(r httpx.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil
 	}

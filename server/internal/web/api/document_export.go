@@ -38,11 +38,18 @@ type Annotator interface {
 // exportTimeout limits how long rewriting a document may take.
 const exportTimeout = 2 * time.Minute
 
+func (h *DocumentHandler) registerDocumentExport(r *httpx.Router) {
+	httpx.Handle(r, protocol.RotatePages, h.rotatePages,
+		httpx.Route{Summary: "Rotate pages", Allow: h.mayPrepareMeetings, Status: http.StatusCreated})
+	httpx.Handle(r, protocol.GetAnnotatedCopy, h.exportAnnotated,
+		httpx.Route{Summary: "Download a document with annotations", Produces: "pdf"})
+}
+
 // withModifiedDocumentCopy calls write to produce a modified copy of a document in a temporary file. It passes the
 // file to the function use, and then deletes the file. Only one document is rewritten at a time.
-func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *http.Request, hash string,
+func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	write func(ctx context.Context, file, out string) error, use func(ctx context.Context, result *os.File) error) error {
-	httpx.SetDeadlines(w, exportTimeout, httpx.ResponseTimeout)
+	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
 	defer cancel()
 	select {
@@ -58,7 +65,7 @@ func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *htt
 	defer func() { _ = file.Close() }() // read-only
 	folder, err := h.Documents.MkdirTemp()
 	if err != nil {
-		return fmt.Errorf("create export directory: %w", err)
+		return fmt.Errorf("create export directory: %r.Writer", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	out := filepath.Join(folder, "written.pdf")
@@ -75,45 +82,45 @@ func (h *DocumentHandler) withModifiedDocumentCopy(w http.ResponseWriter, r *htt
 
 // exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
 // (layer=shared).
-func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, err := h.authorizeDocument(r, caller, confidential.FormCopy)
+func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
+	file, err := h.authorizeDocument(r, confidential.FormCopy)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	strokes, err := h.strokesForExport(r.Context(), caller, r.PathValue("meeting"), r.PathValue("item"), file.hash, r.URL.Query().Get("layer"))
+	strokes, err := h.strokesForExport(r.Context(), r.Caller, r.PathValue("meeting"), r.PathValue("item"), file.hash, r.Query("layer"))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	return 0, nil, h.sendCopy(w, r, caller, file, exportFileName(file.name, "kèm ghi chú"), strokes)
+	return h.sendCopy(r, file, exportFileName(file.name, "kèm ghi chú"), strokes)
 }
 
 // sendCopy sends a copy of a document with annotations, and with the watermark if it is confidential.
-func (h *DocumentHandler) sendCopy(w http.ResponseWriter, r *http.Request, caller httpx.Caller, file readableFile, name string, strokes []annotate.Stroke) error {
-	return h.withModifiedDocumentCopy(w, r, file.hash, func(ctx context.Context, path, out string) error {
+func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name string, strokes []annotate.Stroke) error {
+	return h.withModifiedDocumentCopy(r, file.hash, func(ctx context.Context, path, out string) error {
 		if file.rules.IsConfidential() {
 			if path = out; len(strokes) > 0 {
 				path += ".marked"
 			}
-			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, caller.Person.Name); err != nil || path == out {
+			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, r.Caller.Person.Name); err != nil || path == out {
 				return err
 			}
 		}
 		return h.Annotator.Annotate(ctx, path, out, strokes)
 	}, func(_ context.Context, result *os.File) error {
 		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
-		caller, err := h.Auth.Authenticate(r)
-		if err != nil {
+		var err error
+		if r.Caller, err = h.Auth.Authenticate(r.Request); err != nil {
 			return err
 		}
-		if now, err := h.authorizeDocument(r, caller, confidential.FormCopy); err != nil {
+		if now, err := h.authorizeDocument(r, confidential.FormCopy); err != nil {
 			return err
 		} else if now.rules != file.rules {
 			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
 		}
-		header := w.Header()
+		header := r.Writer.Header()
 		header.Set("Content-Type", "application/pdf")
 		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
-		http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, result)
+		http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, result)
 		return nil
 	})
 }
@@ -237,24 +244,21 @@ const (
 
 // rotatePages creates a new document that is a copy with rotated pages. Annotations remain on the original document and
 // are not copied.
-func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayPrepareMeetings(caller.ID()) {
-		return 0, nil, httpx.ErrNotAllowed
-	}
-	source, err := h.authorizeDocument(r, caller, confidential.FormExact)
+func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadResponse, err error) {
+	source, err := h.authorizeDocument(r, confidential.FormExact)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	name := document.PDFName(source.name) // the result is always a PDF
-	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](w, r)
+	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if body.Degrees%90 != 0 || body.Degrees%360 == 0 || body.Degrees < -360 || body.Degrees > 360 || len(body.Pages) > meeting.MaxPages {
-		return 0, nil, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
+		return out, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
 	}
 	var d document.Document
-	err = h.withModifiedDocumentCopy(w, r, source.hash, func(ctx context.Context, file, out string) error {
+	err = h.withModifiedDocumentCopy(r, source.hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, result *os.File) error {
 		signed, err := annotate.IsSigned(result)
@@ -270,10 +274,10 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 		if d, err = h.Documents.Upload(ctx, name, result); err != nil {
 			return err
 		}
-		return h.Documents.RecordUploader(ctx, d.Hash, caller.ID())
+		return h.Documents.RecordUploader(ctx, d.Hash, r.Caller.ID())
 	})
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes}, nil
+	return protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes}, nil
 }

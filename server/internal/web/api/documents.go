@@ -20,6 +20,7 @@ import (
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -50,16 +51,48 @@ type readableFile struct {
 	request    confidential.Request
 }
 
+// Register initializes h and adds its routes.
+func (h *DocumentHandler) Register(r *httpx.Router) {
+	h.uploadSemaphore, h.exportSemaphore = make(chan struct{}, h.MaxConcurrentUploads), make(chan struct{}, 1)
+	h.registerConfidential(r)
+	h.registerDocumentExport(r)
+	h.registerNotes(r)
+	h.registerPageText(r)
+	h.registerSearch(r)
+	h.registerTrust(r)
+	h.registerUploads(r)
+	httpx.Handle(r, protocol.GetDocument, h.serveDocumentFile, httpx.Route{Summary: "Download a document", Produces: "pdf"})
+	httpx.Handle(r, protocol.GetDocumentInfo, h.serveDocumentInfo,
+		httpx.Route{Summary: "Get a document's pages, outline and signatures"})
+	httpx.Handle(r, protocol.GetRecognition, h.serveRecognition, httpx.Route{Summary: "Get the progress of text recognition"})
+	httpx.Handle(r, protocol.GetOriginal, h.serveOriginalFile,
+		httpx.Route{Summary: "Download the file before its conversion", Allow: h.mayPrepareMeetings, Produces: "binary"})
+	httpx.Handle(r, protocol.GetPositionMap, h.servePositionMap, httpx.Route{Summary: "Map positions from another version"})
+	httpx.Handle(r, protocol.GetPageImage, h.servePageImage, httpx.Route{Summary: "Get a page image", Produces: "image/*"})
+	httpx.Handle(r, protocol.GetPageTile, h.servePageTile, httpx.Route{Summary: "Get a tile of a page image", Produces: "image/*"})
+	httpx.Handle(r, protocol.GetTaskFile, h.serveDocumentFile, httpx.Route{Summary: "Download a task's file", Produces: "pdf"})
+	httpx.Handle(r, protocol.GetTaskFileInfo, h.serveDocumentInfo,
+		httpx.Route{Summary: "Get the pages, outline and signatures of a task's file"})
+	httpx.Handle(r, protocol.GetTaskRecognition, h.serveRecognition,
+		httpx.Route{Summary: "Get the progress of text recognition in a task's file"})
+	httpx.Handle(r, protocol.GetTaskOriginal, h.serveOriginalFile,
+		httpx.Route{Summary: "Download a task's file before its conversion", Allow: h.mayPrepareMeetings, Produces: "binary"})
+	httpx.Handle(r, protocol.GetTaskPageImage, h.servePageImage,
+		httpx.Route{Summary: "Get a page image of a task's file", Produces: "image/*"})
+	httpx.Handle(r, protocol.GetTaskPageTile, h.servePageTile,
+		httpx.Route{Summary: "Get a tile of a page image of a task's file", Produces: "image/*"})
+}
+
 // authorizeDocument returns the file that the URL path identifies. It returns ErrNotFound if the caller may not read it,
 // and a refusal if it is confidential and not available in this form. It records the delivery of a confidential file.
-func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller, form confidential.Form) (f readableFile, err error) {
+func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.Form) (f readableFile, err error) {
 	f.hash = r.PathValue("hash")
 	var found engine.FoundFile
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
-		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), caller.ID(), task.ID(id), f.hash)
+		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), r.Caller.ID(), task.ID(id), f.hash)
 	} else {
-		found, ok, err = h.Registry.FindFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
+		found, ok, err = h.Registry.FindFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
 	}
 	if err != nil || !ok {
 		return f, cmp.Or(err, error(httpx.ErrNotFound))
@@ -69,9 +102,9 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	}
 	f.name = found.Name
 	f.request = confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
-		HasRules: found.HasRules, LacksHandlingParam: form != confidential.FormExact && r.URL.Query().Get(protocol.HandlingParam) != "1"}
+		HasRules: found.HasRules, LacksHandlingParam: form != confidential.FormExact && r.Query(protocol.HandlingParam) != "1"}
 	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
-		err = h.Confidential.RecordDelivery(r.Context(), f.request, caller.Person, caller.Session.Device)
+		err = h.Confidential.RecordDelivery(r.Context(), f.request, r.Caller.Person, r.Caller.Session.Device)
 	}
 	return f, err
 }
@@ -79,90 +112,87 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 // setImmutableCacheHeaders lets native clients cache a response forever; the URL contains the content's hash, so the
 // response never changes. Browsers get no-store instead, because signing out does not clear a browser's HTTP cache. The
 // web client stores documents separately.
-func setImmutableCacheHeaders(w http.ResponseWriter, r *http.Request) {
+func setImmutableCacheHeaders(r httpx.Request) {
 	if r.Header.Get("Authorization") == "" {
 		return
 	}
-	h := w.Header()
+	h := r.Writer.Header()
 	h.Set("Cache-Control", "private, max-age=31536000, immutable")
 	h.Add("Vary", "Authorization")
 	h.Add("Vary", "Cookie")
 }
 
-func (h *DocumentHandler) serveDocumentFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, err := h.authorizeDocument(r, caller, confidential.FormCopy)
+func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
+	file, err := h.authorizeDocument(r, confidential.FormCopy)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if file.rules.IsConfidential() {
-		return 0, nil, h.sendCopy(w, r, caller, file, exportFileName(file.name, "có tên người nhận"), nil)
+		return h.sendCopy(r, file, exportFileName(file.name, "có tên người nhận"), nil)
 	}
 	f, err := h.Documents.Open(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendFile(w, r, f, "application/pdf", "inline", document.PDFName(file.name))
-	return 0, nil, nil
+	sendFile(r, f, "application/pdf", "inline", document.PDFName(file.name))
+	return nil
 }
 
 // serveOriginalFile sends the office file that a document was converted from. It may contain hidden content such as
 // deleted text, so only people who prepare meetings may get it.
-func (h *DocumentHandler) serveOriginalFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayPrepareMeetings(caller.ID()) {
-		return 0, nil, httpx.ErrNotAllowed
-	}
-	file, err := h.authorizeDocument(r, caller, confidential.FormExact)
+func (h *DocumentHandler) serveOriginalFile(r httpx.Request) error {
+	file, err := h.authorizeDocument(r, confidential.FormExact)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	f, name, err := h.Documents.OpenOriginal(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendFile(w, r, f, "application/octet-stream", "attachment", name)
-	return 0, nil, nil
+	sendFile(r, f, "application/octet-stream", "attachment", name)
+	return nil
 }
 
 // sendFile sends a file and closes it.
-func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, contentType, disposition, name string) {
+func sendFile(r httpx.Request, f *document.File, contentType, disposition, name string) {
 	defer func() { _ = f.Close() }() // read-only
-	setImmutableCacheHeaders(w, r)
-	h := w.Header()
+	setImmutableCacheHeaders(r)
+	h := r.Writer.Header()
 	h.Set("Content-Type", contentType)
 	h.Set("Content-Disposition", disposition+"; filename*=UTF-8''"+url.PathEscape(name))
 	h.Set("ETag", f.ETag)
-	http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, f)
+	http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, f)
 }
 
-func (h *DocumentHandler) serveDocumentInfo(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
+func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.DocumentInfo, err error) {
+	file, err := h.authorizeDocument(r, confidential.FormPages)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	record, err := h.Documents.Document(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	out := protocol.DocumentInfo{Hash: file.hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
+	out = protocol.DocumentInfo{Hash: file.hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
 		Signatures: toProtocolSignatures(signatures)}
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
 	if file.rules.IsConfidential() { // the outline is part of the text
 		out.NoCopy = true
-		return http.StatusOK, out, nil
+		return out, nil
 	}
 	for _, o := range record.Info.Outline {
 		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
 	}
 	if len(signatures) == 0 { // whether a signer is trusted can change
-		setImmutableCacheHeaders(w, r)
+		setImmutableCacheHeaders(r)
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 func toProtocolSignatures(all []document.Signature) []protocol.Signature {
@@ -174,81 +204,81 @@ func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 	return out
 }
 
-func (h *DocumentHandler) servePageImage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, page, err := h.authorizePage(r, caller, confidential.FormPages)
+func (h *DocumentHandler) servePageImage(r httpx.Request) error {
+	file, page, err := h.authorizePage(r, confidential.FormPages)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	width, err := intParam(r, "width")
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	img, err := h.Documents.Page(r.Context(), file.hash, page, width)
 	if err == nil && file.rules.IsConfidential() {
-		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, caller.Person.Name, file.request)
+		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, r.Caller.Person.Name, file.request)
 	}
-	return sendImage(w, r, img, err)
+	return sendImage(r, img, err)
 }
 
-func (h *DocumentHandler) servePageTile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, page, err := h.authorizePage(r, caller, confidential.FormPages)
+func (h *DocumentHandler) servePageTile(r httpx.Request) error {
+	file, page, err := h.authorizePage(r, confidential.FormPages)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	var params [3]int
 	for i, name := range []string{"width", "x", "y"} {
 		if params[i], err = intParam(r, name); err != nil {
-			return 0, nil, err
+			return err
 		}
 	}
 	width, x, y := params[0], params[1], params[2]
 	img, err := h.Documents.Tile(r.Context(), file.hash, page, width, x, y)
 	if err != nil || !file.rules.IsConfidential() {
-		return sendImage(w, r, img, err)
+		return sendImage(r, img, err)
 	}
 	record, err := h.Documents.Document(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	tile := confidential.Tile{PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)), Origin: image.Pt(x, y).Mul(document.TileSize)}
-	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, caller.Person.Name, file.request)
-	return sendImage(w, r, img, err)
+	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, r.Caller.Person.Name, file.request)
+	return sendImage(r, img, err)
 }
 
 // sendImage sends an image, or returns err. An image without an ETag is made for one viewer, and must not be cached.
-func sendImage(w http.ResponseWriter, r *http.Request, img document.RenderedImage, err error) (int, any, error) {
+func sendImage(r httpx.Request, img document.RenderedImage, err error) error {
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
+	httpx.SetDeadlines(r.Writer, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
 	if img.ETag != "" {
-		setImmutableCacheHeaders(w, r)
-		w.Header().Set("ETag", img.ETag)
+		setImmutableCacheHeaders(r)
+		r.Writer.Header().Set("ETag", img.ETag)
 	}
-	w.Header().Set("Content-Type", img.ContentType)
-	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(img.Data))
-	return 0, nil, nil
+	r.Writer.Header().Set("Content-Type", img.ContentType)
+	http.ServeContent(r.Writer, r.Request, "", time.Time{}, bytes.NewReader(img.Data))
+	return nil
 }
 
-func (h *DocumentHandler) serveRecognition(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
+func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recognition, err error) {
+	file, err := h.authorizeDocument(r, confidential.FormPages)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	p, err := h.Documents.RecognitionProgress(r.Context(), file.hash)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	out := protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}
+	out = protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}
 	if p.RecognizedCount > 0 {
 		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
 		out.SecrecyStamp = string(stamp)
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
-func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller, form confidential.Form) (file readableFile, page int, err error) {
-	if file, err = h.authorizeDocument(r, caller, form); err != nil {
+func (h *DocumentHandler) authorizePage(r httpx.Request, form confidential.Form) (file readableFile, page int, err error) {
+	if file, err = h.authorizeDocument(r, form); err != nil {
 		return file, 0, err
 	}
 	page, err = strconv.Atoi(r.PathValue("page"))
@@ -258,8 +288,8 @@ func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller, fo
 	return file, page, nil
 }
 
-func intParam(r *http.Request, name string) (int, error) {
-	n, err := strconv.Atoi(r.URL.Query().Get(name))
+func intParam(r httpx.Request, name string) (int, error) {
+	n, err := strconv.Atoi(r.Query(name))
 	if err != nil {
 		return 0, httpx.NewBadRequestError(name)
 	}
@@ -275,20 +305,20 @@ const positionMapTimeout = 10 * time.Second
 
 // servePositionMap returns the data that converts positions in one version of a document to positions in the version
 // that the URL path identifies.
-func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, err := h.authorizeDocument(r, caller, confidential.FormPages)
+func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, err error) {
+	file, err := h.authorizeDocument(r, confidential.FormPages)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	from := r.URL.Query().Get("from")
-	_, ok, err := h.Registry.MayReadFile(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
+	from := r.Query("from")
+	_, ok, err := h.Registry.MayReadFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	httpx.SetDeadlines(w, positionMapTimeout+httpx.ResponseTimeout, 0)
+	httpx.SetDeadlines(r.Writer, positionMapTimeout+httpx.ResponseTimeout, 0)
 	ctx, cancel := context.WithTimeout(r.Context(), positionMapTimeout)
 	defer cancel()
 	m, err := h.Documents.ReanchorMap(ctx, from, file.hash)
@@ -298,8 +328,8 @@ func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Reques
 		err = p
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0)
-	return http.StatusOK, m, nil
+	httpx.SetDeadlines(r.Writer, httpx.ResponseTimeout, 0)
+	return m, nil
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"net/http"
 
 	"phonghop/server/internal/erasure"
 	"phonghop/server/internal/store/blob"
@@ -14,40 +13,44 @@ import (
 // ErasureHandler serves the requests to erase files. The service checks all permissions.
 type ErasureHandler struct{ Service *erasure.Service }
 
-func (h *ErasureHandler) findFiles(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+// Register adds h's routes.
+func (h *ErasureHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.FindErasableFiles, h.findFiles, httpx.Route{Summary: "Find the files that the caller may erase"})
+	httpx.Handle(r, protocol.ListErasures, h.list, httpx.Route{Summary: "List erasures"})
+	httpx.Handle(r, protocol.RequestErasure, h.request, httpx.Route{Summary: "Erase a file, or ask for that"})
+	httpx.Handle(r, protocol.ApproveErasure, h.review(h.Service.Approve), httpx.Route{Summary: "Approve an erasure"})
+	httpx.Handle(r, protocol.WithdrawErasure, h.review(h.Service.Withdraw),
+		httpx.Route{Summary: "Withdraw a request to erase a file"})
+}
+
+func (h *ErasureHandler) findFiles(r httpx.Request) (out protocol.ErasableFiles, err error) {
 	const maxQueryBytes = 1000
-	query := r.URL.Query().Get("q")
+	query := r.Query("q")
 	if len(query) > maxQueryBytes {
-		return 0, nil, httpx.NewBadRequestError("q")
+		return out, httpx.NewBadRequestError("q")
 	}
-	files, err := h.Service.FindFiles(r.Context(), caller.Person, query)
-	return http.StatusOK, files, err
+	return h.Service.FindFiles(r.Context(), r.Caller.Person, query)
 }
 
-func (h *ErasureHandler) list(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	all, err := h.Service.List(r.Context(), caller.Person)
-	return http.StatusOK, all, err
+func (h *ErasureHandler) list(r httpx.Request) (protocol.Erasures, error) {
+	return h.Service.List(r.Context(), r.Caller.Person)
 }
 
-func (h *ErasureHandler) request(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.EraseFileRequest](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *ErasureHandler) request(r httpx.Request, body protocol.EraseFileRequest) (protocol.Erasures, error) {
 	return h.review(func(ctx context.Context, by roster.Person, hash string) error {
 		return h.Service.Request(ctx, by, hash, body)
-	})(w, r, caller)
+	})(r)
 }
 
 // review returns a handler that applies change to the file in the URL path, and responds with the list of erasures.
-func (h *ErasureHandler) review(change func(ctx context.Context, by roster.Person, hash string) error) httpx.SignedInHandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *ErasureHandler) review(change func(ctx context.Context, by roster.Person, hash string) error) func(httpx.Request) (protocol.Erasures, error) {
+	return func(r httpx.Request) (out protocol.Erasures, err error) {
 		if !blob.ValidHash(r.PathValue("hash")) {
-			return 0, nil, httpx.ErrNotFound
+			return out, httpx.ErrNotFound
 		}
-		if err := change(r.Context(), caller.Person, r.PathValue("hash")); err != nil {
-			return 0, nil, err
+		if err := change(r.Context(), r.Caller.Person, r.PathValue("hash")); err != nil {
+			return out, err
 		}
-		return h.list(w, r, caller)
+		return h.list(r)
 	}
 }

@@ -54,6 +54,16 @@ type exportJob struct {
 	status  protocol.ExportStatus
 }
 
+// Register initializes h and adds its routes.
+func (h *ExportHandler) Register(r *httpx.Router) {
+	h.jobsByPerson = map[string][]*exportJob{}
+	h.slots = map[bool]chan struct{}{true: make(chan struct{}, maxRunningPDFExports), false: make(chan struct{}, maxRunningZIPExports)}
+	httpx.Handle(r, protocol.CreateExport, h.createExport,
+		httpx.Route{Summary: "Request an export", Routine: true, Status: http.StatusCreated})
+	httpx.Handle(r, protocol.GetExportStatus, h.serveExportStatus, httpx.Route{Summary: "Get the progress of an export"})
+	httpx.Handle(r, protocol.DownloadExport, h.serveExportFile, httpx.Route{Summary: "Download an export", Produces: "pdf zip"})
+}
+
 func (j *exportJob) isActive() bool {
 	return j.status.State == protocol.ExportWaiting || j.status.State == protocol.ExportRunning
 }
@@ -76,33 +86,29 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 }
 
 // createExport checks a request and remembers it.
-func (h *ExportHandler) createExport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	request, err := httpx.ReadJSON[protocol.ExportRequest](w, r)
+func (h *ExportHandler) createExport(r httpx.Request, request protocol.ExportRequest) (out protocol.ExportStatus, err error) {
+	name, err := h.newJob(r.Caller, request).Check(r.Context())
 	if err != nil {
-		return 0, nil, err
-	}
-	name, err := h.newJob(caller, request).Check(r.Context())
-	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	jobs := h.jobsByPerson[caller.ID()]
+	jobs := h.jobsByPerson[r.Caller.ID()]
 	if len(jobs) >= maxExportsPerPerson {
 		oldest := slices.IndexFunc(jobs, func(j *exportJob) bool { return !j.isActive() })
 		if oldest < 0 {
-			return 0, nil, errTooManyExports
+			return out, errTooManyExports
 		}
 		jobs = slices.Delete(jobs, oldest, oldest+1)
 	}
 	job := &exportJob{request, protocol.ExportStatus{ID: rand.Text(), Name: name, State: protocol.ExportReady}}
-	h.jobsByPerson[caller.ID()] = append(jobs, job)
-	return http.StatusCreated, job.status, nil
+	h.jobsByPerson[r.Caller.ID()] = append(jobs, job)
+	return job.status, nil
 }
 
 // findExport returns the caller's export that the URL path identifies. The caller must hold h.mu.
-func (h *ExportHandler) findExport(r *http.Request, caller httpx.Caller) (*exportJob, error) {
-	for _, job := range h.jobsByPerson[caller.ID()] {
+func (h *ExportHandler) findExport(r httpx.Request) (*exportJob, error) {
+	for _, job := range h.jobsByPerson[r.Caller.ID()] {
 		if job.status.ID == r.PathValue("export") {
 			return job, nil
 		}
@@ -110,21 +116,21 @@ func (h *ExportHandler) findExport(r *http.Request, caller httpx.Caller) (*expor
 	return nil, httpx.ErrNotFound
 }
 
-func (h *ExportHandler) serveExportStatus(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *ExportHandler) serveExportStatus(r httpx.Request) (out protocol.ExportStatus, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	job, err := h.findExport(r, caller)
+	job, err := h.findExport(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, job.status, nil
+	return job.status, nil
 }
 
 // claimExport starts an export from the beginning, unless it is being downloaded.
-func (h *ExportHandler) claimExport(r *http.Request, caller httpx.Caller) (*exportJob, error) {
+func (h *ExportHandler) claimExport(r httpx.Request) (*exportJob, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	job, err := h.findExport(r, caller)
+	job, err := h.findExport(r)
 	switch {
 	case err != nil:
 		return nil, err
@@ -143,37 +149,37 @@ func (h *ExportHandler) update(job *exportJob, change func(*protocol.ExportStatu
 
 // serveExportFile produces and sends the file. If that fails after the first byte, it aborts the connection, so that the
 // client cannot take the part for the whole.
-func (h *ExportHandler) serveExportFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	job, err := h.claimExport(r, caller)
+func (h *ExportHandler) serveExportFile(r httpx.Request) error {
+	job, err := h.claimExport(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	end := protocol.ExportStatus{State: protocol.ExportFailed, Code: protocol.CodeUnavailable} // stays so after a panic
 	defer h.update(job, func(s *protocol.ExportStatus) { s.State, s.Code, s.SHA256 = end.State, end.Code, end.SHA256 })
-	out := &exportResponse{handler: h, job: job, name: job.status.Name, response: w, controller: http.NewResponseController(w), sum: sha256.New()}
+	out := &exportResponse{handler: h, job: job, name: job.status.Name, response: r.Writer, controller: http.NewResponseController(r.Writer), sum: sha256.New()}
 	_, _ = out.controller.SetReadDeadline(time.Time{}), out.controller.SetWriteDeadline(time.Time{})
-	err = h.writeExport(r, caller, out)
+	err = h.writeExport(r, out)
 	if blob.IsDiskFull(err) || errors.Is(err, &document.Refusal{Code: document.CodeNoSpace}) {
 		err = engine.ErrStorageFull
 	}
-	attributes := []any{"person", caller.ID(), "kind", job.request.Kind, "meeting", job.request.Meeting}
+	attributes := []any{"person", r.Caller.ID(), "kind", job.request.Kind, "meeting", job.request.Meeting}
 	if err == nil {
 		end = protocol.ExportStatus{State: protocol.ExportDone, SHA256: hex.EncodeToString(out.sum.Sum(nil))}
 		h.Auth.Log.Info("export finished", append(attributes, "sha256", end.SHA256)...)
-		return 0, nil, nil
+		return nil
 	}
-	problem := h.Auth.ToClientError(r, err)
+	problem := h.Auth.ToClientError(r.Request, err)
 	end.Code = problem.Code
 	h.Auth.Log.Info("export stopped", append(attributes, "err", err)...)
 	if out.started {
 		panic(http.ErrAbortHandler)
 	}
-	return 0, nil, &problem
+	return &problem
 }
 
 // writeExport waits for a free slot, and writes the file to out.
-func (h *ExportHandler) writeExport(r *http.Request, caller httpx.Caller, out *exportResponse) error {
-	job := h.newJob(caller, out.job.request)
+func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error {
+	job := h.newJob(r.Caller, out.job.request)
 	select {
 	case h.slots[job.IsPDF()] <- struct{}{}:
 		defer func() { <-h.slots[job.IsPDF()] }()
@@ -182,7 +188,7 @@ func (h *ExportHandler) writeExport(r *http.Request, caller httpx.Caller, out *e
 	}
 	job.Progress = func(share float64) error {
 		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
-		_, err := h.Auth.Authenticate(r) // the device may have been reported lost meanwhile
+		_, err := h.Auth.Authenticate(r.Request) // the device may have been reported lost meanwhile
 		return err
 	}
 	job.Warn = func(code, what string) {

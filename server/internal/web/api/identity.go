@@ -1,42 +1,43 @@
 package api
 
 import (
-	"net/http"
-
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
+func (h *PeopleHandler) registerIdentity(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetIdentityProvider, h.serveIdentityProvider,
+		httpx.Route{Summary: "Get the identity provider's settings, state and accounts", Role: roster.Administrator})
+	httpx.Handle(r, protocol.SaveIdentitySettings, h.saveIdentitySettings,
+		httpx.Route{Summary: "Replace the identity provider's settings", Role: roster.Administrator})
+	httpx.Handle(r, protocol.CheckIdentityProvider, h.checkIdentityProvider,
+		httpx.Route{Summary: "Contact the identity provider now", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ChangeIdentityLinks, h.changeIdentityLinks,
+		httpx.Route{Summary: "Import, link or unlink directory accounts", Role: roster.Administrator})
+}
+
 // serveIdentityProvider returns the provider's settings without their secrets, its state, and its accounts.
-func (h *PeopleHandler) serveIdentityProvider(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
-	status, err := h.Identity.Status(r.Context())
-	return http.StatusOK, status, err
+func (h *PeopleHandler) serveIdentityProvider(r httpx.Request) (protocol.IdentityProvider, error) {
+	return h.Identity.Status(r.Context())
 }
 
 // saveIdentitySettings stores the settings even if the check that follows fails, so that they can be corrected.
-func (h *PeopleHandler) saveIdentitySettings(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.IdentitySettings](w, r)
-	if err == nil {
-		err = h.Identity.SaveSettings(r.Context(), body, caller.Person.ID)
+func (h *PeopleHandler) saveIdentitySettings(r httpx.Request, body protocol.IdentitySettings) (out protocol.IdentityProvider, err error) {
+	if err := h.Identity.SaveSettings(r.Context(), body, r.Caller.Person.ID); err != nil {
+		return out, err
 	}
-	if err != nil {
-		return 0, nil, err
-	}
-	return h.checkIdentityProvider(w, r, caller)
+	return h.checkIdentityProvider(r)
 }
 
-func (h *PeopleHandler) checkIdentityProvider(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) checkIdentityProvider(r httpx.Request) (protocol.IdentityProvider, error) {
 	h.Identity.Check(r.Context())
-	return h.serveIdentityProvider(w, r, caller)
+	return h.serveIdentityProvider(r)
 }
 
-func (h *PeopleHandler) changeIdentityLinks(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.IdentityLinks](w, r)
-	if err == nil {
-		err = h.Identity.ChangeLinks(r.Context(), body.Links, caller.Person.ID)
+func (h *PeopleHandler) changeIdentityLinks(r httpx.Request, body protocol.IdentityLinks) (out protocol.IdentityProvider, err error) {
+	if err := h.Identity.ChangeLinks(r.Context(), body.Links, r.Caller.Person.ID); err != nil {
+		return out, err
 	}
-	if err != nil {
-		return 0, nil, err
-	}
-	return h.serveIdentityProvider(w, r, caller)
+	return h.serveIdentityProvider(r)
 }

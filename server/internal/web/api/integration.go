@@ -32,50 +32,98 @@ type IntegrationHandler struct {
 	Responder *httpx.Responder
 }
 
-// keyHandlerFunc is a handler that requires an API key.
-type keyHandlerFunc func(w http.ResponseWriter, r *http.Request, caller apikey.Caller) (status int, body any, err error)
-
 const maxLoggedRequest = 250 // bytes of a request's method and path
 
-// requireScope authenticates a request by its API key, and logs it. A request that cannot be logged is not served.
-func (h *IntegrationHandler) requireScope(scope protocol.Scope, handle keyHandlerFunc) httpx.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) (int, any, error) {
-		caller, refusal := h.authenticate(r, scope)
-		request := r.Method + " " + r.URL.EscapedPath()
-		request = request[:min(len(request), maxLoggedRequest)]
-		record := protocol.SignInRecord{What: protocol.APIReadRequested, Name: caller.Name, Device: protocol.Device{ID: caller.KeyID, Name: request}, Unencrypted: httpx.IsPlainHTTP(r)}
-		if caller.AccountID != "" {
-			record.Person = protocol.ServiceAccountLogPrefix + caller.AccountID
-		}
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
-		defer cancel()
-		if refusal != nil {
-			if refusal.Status == http.StatusUnauthorized {
-				w.Header().Set("WWW-Authenticate", "Bearer")
-			}
-			record.Code = refusal.Code
-			if err := h.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr); err != nil {
-				h.Responder.Log.Error("cannot write a refusal to the sign-in log", "err", err)
-			}
-			return 0, nil, refusal
-		}
-		if r.Method != http.MethodGet && r.Method != http.MethodHead {
-			record.What, record.By = protocol.APIWriteRequested, caller.Name // an entry with By is never aggregated
-		}
-		if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
-			return 0, nil, err
-		}
-		audit.SourceOf(ctx).SetAccount(record.Person, caller.Name, protocol.Device{ID: caller.KeyID})
-		h.Responder.Log.Info("API request", "account", caller.AccountID, "key", caller.KeyID, "request", request)
-		return handle(w, r, caller)
+// The endpoints for other systems. They are a public contract: later versions only add to them.
+const (
+	listMeetings  protocol.Endpoint[protocol.None, integration.MeetingPage]            = "GET /api/v1/meetings"
+	getMeeting    protocol.Endpoint[protocol.None, integration.MeetingDetail]          = "GET /api/v1/meetings/{meeting}"
+	createMeeting protocol.Endpoint[integration.NewMeeting, integration.MeetingDetail] = "POST /api/v1/meetings"
+	listDocuments protocol.Endpoint[protocol.None, integration.DocumentList]           = "GET /api/v1/meetings/{meeting}/documents"
+	downloadFile  protocol.Endpoint[protocol.None, protocol.File]                      = "GET /api/v1/meetings/{meeting}/files/{hash}"
+	putDocument   protocol.Endpoint[protocol.File, integration.UploadResult]           = "PUT /api/v1/meetings/{meeting}/items/{item}/documents/{document}"
+	listDecisions protocol.Endpoint[protocol.None, integration.DecisionList]           = "GET /api/v1/meetings/{meeting}/decisions"
+	listTasks     protocol.Endpoint[protocol.None, integration.TaskPage]               = "GET /api/v1/tasks"
+	listPeople    protocol.Endpoint[protocol.None, integration.PersonPage]             = "GET /api/v1/people"
+	listUnits     protocol.Endpoint[protocol.None, integration.UnitList]               = "GET /api/v1/units"
+)
+
+type createMeetingHeaders struct {
+	IdempotencyKey string `header:"Idempotency-Key" required:"true" maxLength:"255" doc:"The caller's own ID for this meeting. It never expires."`
+}
+
+// Register adds the API for other systems, and the routes that manage its service accounts and webhooks.
+func (h *IntegrationHandler) Register(r *httpx.Router) {
+	r.AuthenticateKey = h.authenticateAndLog
+	h.registerIntegrationAdmin(r)
+	httpx.Handle(r, listMeetings, serveQuery(h.Service.ListMeetings), httpx.Route{
+		Summary: "List meetings", ID: "listMeetings", Scope: protocol.ScopeMeetingsRead, Params: integration.MeetingQuery{}})
+	httpx.Handle(r, getMeeting, serveMeetingPart(h.Service.Meeting), httpx.Route{
+		Summary: "Get a meeting with its agenda", ID: "getMeeting", Scope: protocol.ScopeMeetingsRead})
+	httpx.Handle(r, createMeeting, h.createMeeting, httpx.Route{
+		Summary: "Create a meeting", ID: "createMeeting", Scope: protocol.ScopeMeetingsWrite,
+		Params: createMeetingHeaders{}, Status: http.StatusCreated,
+		Description: "The meeting is a draft until one of its secretaries publishes it in the app. Repeat a request until it gets " +
+			"an answer: one Idempotency-Key creates one meeting. Unknown fields are refused."})
+	httpx.Handle(r, listDocuments, serveMeetingPart(h.Service.Documents), httpx.Route{
+		Summary: "List a meeting's documents", ID: "listDocuments", Scope: protocol.ScopeDocumentsRead})
+	httpx.Handle(r, downloadFile, h.serveFile, httpx.Route{
+		Summary: "Download a document", ID: "downloadFile", Scope: protocol.ScopeDocumentsRead, Produces: "pdf",
+		Description: "Serves the files that the document list names. Supports Range requests."})
+	httpx.Handle(r, putDocument, h.putDocument, httpx.Route{
+		Summary: "Upload a document", ID: "uploadDocument", Scope: protocol.ScopeDocumentsWrite,
+		Params: integration.UploadQuery{}, Consumes: "binary", Status: http.StatusCreated,
+		Description: "The body is the file. Office files and images are converted to PDF. The caller chooses the document's ID: " +
+			"1 to 64 letters, digits, _ or -. A different file for an existing ID becomes a new version. " +
+			"The account's owner must be a secretary of the meeting."})
+	httpx.Handle(r, listDecisions, serveMeetingPart(h.Service.Decisions), httpx.Route{
+		Summary: "List a meeting's conclusions and vote results", ID: "listDecisions", Scope: protocol.ScopeDecisionsRead})
+	httpx.Handle(r, listTasks, serveQuery(h.Service.ListTasks), httpx.Route{
+		Summary: "List the tasks assigned at meetings", ID: "listTasks", Scope: protocol.ScopeTasksRead,
+		Params: integration.TaskQuery{}, Description: "Ordered by ID. Subtasks and progress reports are left out."})
+	httpx.Handle(r, listPeople, serveQuery(h.Service.ListPeople), httpx.Route{
+		Summary: "List people", ID: "listPeople", Scope: protocol.ScopeMeetingsRead, Params: integration.PageQuery{}})
+	httpx.Handle(r, listUnits, serveQuery(h.Service.Units), httpx.Route{
+		Summary: "List units and standing bodies", ID: "listUnits", Scope: protocol.ScopeMeetingsRead})
+}
+
+// authenticateAndLog authenticates a request by its API key, and logs it. A request that cannot be logged is not served.
+func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.Scope) (apikey.Caller, error) {
+	caller, refusal := h.authenticate(r, scope)
+	request := r.Method + " " + r.URL.EscapedPath()
+	request = request[:min(len(request), maxLoggedRequest)]
+	record := protocol.SignInRecord{What: protocol.APIReadRequested, Name: caller.Name, Device: protocol.Device{ID: caller.KeyID, Name: request}, Unencrypted: httpx.IsPlainHTTP(r.Request)}
+	if caller.AccountID != "" {
+		record.Person = protocol.ServiceAccountLogPrefix + caller.AccountID
 	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
+	defer cancel()
+	if refusal != nil {
+		if refusal.Status == http.StatusUnauthorized {
+			r.Writer.Header().Set("WWW-Authenticate", "Bearer")
+		}
+		record.Code = refusal.Code
+		if err := h.AuditLog.RecordRefusal(ctx, record, r.RemoteAddr); err != nil {
+			h.Responder.Log.Error("cannot write a refusal to the sign-in log", "err", err)
+		}
+		return caller, refusal
+	}
+	if r.Method != http.MethodGet && r.Method != http.MethodHead {
+		record.What, record.By = protocol.APIWriteRequested, caller.Name // an entry with By is never aggregated
+	}
+	if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
+		return caller, err
+	}
+	audit.SourceOf(ctx).SetAccount(record.Person, caller.Name, protocol.Device{ID: caller.KeyID})
+	h.Responder.Log.Info("API request", "account", caller.AccountID, "key", caller.KeyID, "request", request)
+	return caller, nil
 }
 
 // authenticate checks the API key of a request. With a refusal, it also returns the key's account if that is known.
-func (h *IntegrationHandler) authenticate(r *http.Request, scope protocol.Scope) (apikey.Caller, *httpx.Error) {
+func (h *IntegrationHandler) authenticate(r httpx.Request, scope protocol.Scope) (apikey.Caller, *httpx.Error) {
 	key := ""
 	if r.Header.Get("Authorization") != "" { // a cookie is never an API key
-		key = httpx.SessionToken(r)
+		key = httpx.SessionToken(r.Request)
 	}
 	caller, err := h.Keys.Authenticate(r.Context(), key)
 	switch {
@@ -87,7 +135,7 @@ func (h *IntegrationHandler) authenticate(r *http.Request, scope protocol.Scope)
 		return caller, refusal
 	case err != nil:
 		return caller, httpx.NewError(http.StatusUnauthorized, protocol.CodeAPIKeyInvalid, "")
-	case httpx.IsPlainHTTP(r):
+	case httpx.IsPlainHTTP(r.Request):
 		return caller, errTLSRequired
 	case !slices.Contains(caller.Scopes, scope):
 		return caller, httpx.NewError(http.StatusForbidden, protocol.CodeAPIScopeMissing, string(scope))
@@ -96,36 +144,32 @@ func (h *IntegrationHandler) authenticate(r *http.Request, scope protocol.Scope)
 }
 
 // serveQuery returns a handler for a list with the URL parameters Q.
-func serveQuery[Q, R any](list func(context.Context, apikey.Caller, Q) (R, error)) keyHandlerFunc {
-	return func(_ http.ResponseWriter, r *http.Request, caller apikey.Caller) (int, any, error) {
+func serveQuery[Q, R any](list func(context.Context, apikey.Caller, Q) (R, error)) func(httpx.Request) (R, error) {
+	return func(r httpx.Request) (out R, err error) {
 		q, err := integration.ParseQuery[Q](r.URL.RawQuery)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
-		out, err := list(r.Context(), caller, q)
-		return http.StatusOK, out, err
+		return list(r.Context(), r.Key, q)
 	}
 }
 
 // serveMeetingPart returns a handler for a resource of the meeting in the URL path.
-func serveMeetingPart[R any](get func(context.Context, apikey.Caller, string) (R, error)) keyHandlerFunc {
-	return func(_ http.ResponseWriter, r *http.Request, caller apikey.Caller) (int, any, error) {
-		out, err := get(r.Context(), caller, r.PathValue("meeting"))
-		return http.StatusOK, out, err
-	}
+func serveMeetingPart[R any](get func(context.Context, apikey.Caller, string) (R, error)) func(httpx.Request) (R, error) {
+	return func(r httpx.Request) (R, error) { return get(r.Context(), r.Key, r.PathValue("meeting")) }
 }
 
-func (h *IntegrationHandler) serveFile(w http.ResponseWriter, r *http.Request, caller apikey.Caller) (int, any, error) {
-	listed, err := h.Service.File(r.Context(), caller, r.PathValue("meeting"), r.PathValue("hash"))
+func (h *IntegrationHandler) serveFile(r httpx.Request) error {
+	listed, err := h.Service.File(r.Context(), r.Key, r.PathValue("meeting"), r.PathValue("hash"))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	f, err := h.Documents.Documents.Open(r.Context(), listed.SHA256)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendFile(w, r, f, "application/pdf", "attachment", document.PDFName(listed.Name))
-	return 0, nil, nil
+	sendFile(r, f, "application/pdf", "attachment", document.PDFName(listed.Name))
+	return nil
 }
 
 func statusForCreation(created bool) int {
@@ -137,8 +181,8 @@ func statusForCreation(created bool) int {
 
 // readStrictJSON is like httpx.ReadJSON, but refuses unknown fields. A caller that sends "restricted", for example,
 // must learn that the server would not honour it.
-func readStrictJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error) {
-	raw, err := httpx.ReadJSON[json.RawMessage](w, r)
+func readStrictJSON[T any](r httpx.Request) (body T, err error) {
+	raw, err := httpx.ReadJSON[json.RawMessage](r)
 	if err != nil {
 		return body, err
 	}
@@ -154,52 +198,58 @@ func readStrictJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err 
 	return body, nil
 }
 
-func (h *IntegrationHandler) createMeeting(w http.ResponseWriter, r *http.Request, caller apikey.Caller) (int, any, error) {
-	body, err := readStrictJSON[integration.NewMeeting](w, r)
+func (h *IntegrationHandler) createMeeting(r httpx.Request) error {
+	body, err := readStrictJSON[integration.NewMeeting](r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	// A disconnect must not leave a partial draft.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.ResponseTimeout)
 	defer cancel()
-	id, created, err := h.Service.CreateMeeting(ctx, caller, r.Header.Get(integration.IdempotencyKeyHeader), body)
+	id, created, err := h.Service.CreateMeeting(ctx, r.Key, r.Header.Get(integration.IdempotencyKeyHeader), body)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	w.Header().Set("Location", "/api/v1/meetings/"+id)
-	out, err := h.Service.Meeting(ctx, caller, id)
-	return statusForCreation(created), out, err
+	r.Writer.Header().Set("Location", "/api/v1/meetings/"+id)
+	out, err := h.Service.Meeting(ctx, r.Key, id)
+	if err == nil {
+		r.WriteJSON(statusForCreation(created), out)
+	}
+	return err
 }
 
-func (h *IntegrationHandler) putDocument(w http.ResponseWriter, r *http.Request, caller apikey.Caller) (int, any, error) {
+func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	ref := integration.DocumentRef{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Document: meeting.DocumentID(r.PathValue("document"))}
 	q, err := integration.ParseQuery[integration.UploadQuery](r.URL.RawQuery)
 	if err == nil {
-		err = h.Service.CheckUpload(r.Context(), caller, ref)
+		err = h.Service.CheckUpload(r.Context(), r.Key, ref)
 	}
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); mediaType == "multipart/form-data" {
 		// A PDF reader would accept the form as a file with extra bytes, which breaks the file's signatures.
-		return 0, nil, httpx.NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "send the file as the body, not as a form")
+		return httpx.NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "send the file as the body, not as a form")
 	}
 	release, err := h.Documents.acquireUploadSlot()
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	defer release()
-	d, err := h.Documents.Documents.Upload(r.Context(), q.Name, &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)})
+	d, err := h.Documents.Documents.Upload(r.Context(), q.Name, &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)})
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
-	if err := h.Documents.Documents.RecordUploader(ctx, d.Hash, string(caller.Owner)); err != nil {
-		return 0, nil, err
+	if err := h.Documents.Documents.RecordUploader(ctx, d.Hash, string(r.Key.Owner)); err != nil {
+		return err
 	}
 	h.Documents.recordUpload(ctx, d.Hash, d.Name)
 	q.Name = d.Name
-	stored, created, err := h.Service.PutDocument(ctx, caller, ref, q, d.Hash)
-	return statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs, MissingTextCount: d.Info.MissingTextCount}, err
+	stored, created, err := h.Service.PutDocument(ctx, r.Key, ref, q, d.Hash)
+	if err == nil {
+		r.WriteJSON(statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs, MissingTextCount: d.Info.MissingTextCount})
+	}
+	return err
 }

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"net/http"
@@ -29,17 +28,27 @@ type invitationWithDeliveries struct {
 	contacts map[roster.PersonID]roster.Contact
 }
 
+func (h *ReportHandler) registerInvitations(r *httpx.Router) {
+	httpx.Handle(r, protocol.ListInvitations, h.listInvitations, httpx.Route{Summary: "List the invitations"})
+	httpx.Handle(r, protocol.MailInvitations, h.sendInvitations, httpx.Route{Summary: "Send invitations by e-mail"})
+	httpx.Handle(r, protocol.AddInvitationCopy, h.recordInvitationCopy, httpx.Route{Summary: "Record that an invitation was copied"})
+	httpx.Handle(r, protocol.GetPhoneList, h.servePhoneList,
+		httpx.Route{Summary: "Get the participants' phone numbers", Produces: "xlsx"})
+	httpx.Handle(r, protocol.GetMeetingCalendar, h.serveMeetingCalendar,
+		httpx.Route{Summary: "Get the meeting as a calendar entry", Produces: "ics"})
+}
+
 // loadInvitationWithDeliveries loads the invitation state. The caller must be a secretary of the meeting.
-func (h *ReportHandler) loadInvitationWithDeliveries(r *http.Request, caller httpx.Caller) (inv invitationWithDeliveries, err error) {
+func (h *ReportHandler) loadInvitationWithDeliveries(r httpx.Request) (inv invitationWithDeliveries, err error) {
 	id := r.PathValue("meeting")
-	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
 	if err != nil {
 		return inv, err
 	}
 	if state.Purpose != meeting.ForMeeting {
 		return inv, httpx.ErrNotFound
 	}
-	if !state.People[caller.Person.ID].HasRole(meeting.Secretary) {
+	if !state.People[r.Caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}
 	return h.loadEditedInvitation(r.Context(), id, state)
@@ -81,41 +90,37 @@ func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, st
 const invitationCopiesKeyPrefix = "invitation-copies/"
 
 // saveInvitationCopy adds a copy to inv and stores it. The caller must have held h.copiesMu since it loaded inv.
-func (h *ReportHandler) saveInvitationCopy(r *http.Request, caller httpx.Caller, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
+func (h *ReportHandler) saveInvitationCopy(r httpx.Request, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
 	inv.copies = inv.copies.With(inv.Invitation, form, person)
 	data, err := json.Marshal(inv.copies)
 	if err != nil {
 		return err
 	}
-	return h.KV.Put(r.Context(), kvstore.File{Name: invitationCopiesKeyPrefix + inv.Meeting, By: caller.ID(), At: inv.At, Data: data})
+	return h.KV.Put(r.Context(), kvstore.File{Name: invitationCopiesKeyPrefix + inv.Meeting, By: r.Caller.ID(), At: inv.At, Data: data})
 }
 
 // recordInvitationCopy records that a secretary took the invitation to pass it on outside the system.
-func (h *ReportHandler) recordInvitationCopy(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.RecordInvitationCopy](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *ReportHandler) recordInvitationCopy(r httpx.Request, body protocol.RecordInvitationCopy) (out protocol.Invitations, err error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
-	inv, err := h.loadInvitationWithDeliveries(r, caller)
+	inv, err := h.loadInvitationWithDeliveries(r)
 	switch {
 	case err != nil:
-		return 0, nil, err
+		return out, err
 	case body.Form != protocol.InvitationAsText && body.Form != protocol.InvitationAsDocument:
-		return 0, nil, httpx.NewBadRequestError("form")
+		return out, httpx.NewBadRequestError("form")
 	case body.Person != "" && !slices.ContainsFunc(inv.people, func(p invite.Status) bool { return p.Person == body.Person }):
-		return 0, nil, httpx.NewBadRequestError("person")
+		return out, httpx.NewBadRequestError("person")
 	}
-	if err := h.saveInvitationCopy(r, caller, &inv, body.Form, body.Person); err != nil {
-		return 0, nil, err
+	if err := h.saveInvitationCopy(r, &inv, body.Form, body.Person); err != nil {
+		return out, err
 	}
-	return http.StatusOK, h.toProtocolInvitations(inv), nil
+	return h.toProtocolInvitations(inv), nil
 }
 
 // recordIssuedInvitation records that all invitees now have the invitation as a document.
-func (h *ReportHandler) recordIssuedInvitation(r *http.Request, caller httpx.Caller) error {
-	state, err := h.meetingStateFromMainStream(r, caller, r.PathValue("meeting"))
+func (h *ReportHandler) recordIssuedInvitation(r httpx.Request) error {
+	state, err := h.meetingStateFromMainStream(r, r.PathValue("meeting"))
 	if err != nil {
 		return err
 	}
@@ -125,22 +130,22 @@ func (h *ReportHandler) recordIssuedInvitation(r *http.Request, caller httpx.Cal
 	if err != nil {
 		return err
 	}
-	return h.saveInvitationCopy(r, caller, &inv, protocol.InvitationAsDocument, "")
+	return h.saveInvitationCopy(r, &inv, protocol.InvitationAsDocument, "")
 }
 
 // listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
 // the reason.
-func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *ReportHandler) listInvitations(r httpx.Request) (protocol.Invitations, error) {
 	h.schedules.announceChanges(r.Context()) // the desk asks right after a change, possibly before the mail queue woke up
-	return h.invitationStatus(r, caller)
+	return h.invitationStatus(r)
 }
 
-func (h *ReportHandler) invitationStatus(r *http.Request, caller httpx.Caller) (int, any, error) {
-	inv, err := h.loadInvitationWithDeliveries(r, caller)
+func (h *ReportHandler) invitationStatus(r httpx.Request) (out protocol.Invitations, err error) {
+	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, h.toProtocolInvitations(inv), nil
+	return h.toProtocolInvitations(inv), nil
 }
 
 func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
@@ -159,29 +164,25 @@ func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) prot
 
 // sendInvitations queues invitation emails. The queue is durably stored before the HTTP response is written. The emails
 // are then sent in the background.
-func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.SendInvitations](w, r)
+func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvitations) (out protocol.Invitations, err error) {
+	release, err := h.acquireRenderSlot(r.Context()) // also prevents two secretaries from sending duplicate invitations
 	if err != nil {
-		return 0, nil, err
-	}
-	release, err := h.acquireRenderSlot(r) // also prevents two secretaries from sending duplicate invitations
-	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	defer release()
-	inv, err := h.loadInvitationWithDeliveries(r, caller)
+	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	switch phase := inv.State.Phase; {
 	case !h.Mail.Enabled():
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
+		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
 	case phase == meeting.Draft, phase == meeting.Closed && !inv.State.IsCancelled():
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
+		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
-		return 0, nil, httpx.NewBadRequestError("id")
+		return out, httpx.NewBadRequestError("id")
 	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
-		return http.StatusOK, h.toProtocolInvitations(inv), nil // a retry of the same request
+		return h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
 	// An issued invitation with the old schedule must not arrive after this mailing.
 	distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
@@ -190,21 +191,21 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	}
 	recipients, err := inv.recipients(body.People)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if len(recipients) > 0 {
-		if inv.IssuedFile, err = h.issuedInvitation(r, caller); err != nil {
-			return 0, nil, err
+		if inv.IssuedFile, err = h.issuedInvitation(r); err != nil {
+			return out, err
 		}
 		mailing, err := inv.BuildMailing(body.ID, h.Mail.Sender(), recipients)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		if err := h.Mail.Send(r.Context(), mailing); err != nil {
-			return 0, nil, err
+			return out, err
 		}
 	}
-	return h.invitationStatus(r, caller)
+	return h.invitationStatus(r)
 }
 
 // recipients returns the people who should get an invitation email. These are the people whose IDs are in selected. If
@@ -224,35 +225,30 @@ func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (reci
 }
 
 // servePhoneList sends the participants' phone list to the meeting's secretaries.
-func (h *ReportHandler) servePhoneList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	inv, err := h.loadInvitationWithDeliveries(r, caller)
+func (h *ReportHandler) servePhoneList(r httpx.Request) error {
+	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	var out bytes.Buffer
-	if err := (report.ContactList{Meeting: inv.State, Contacts: inv.contacts}).XLSX(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
-	return 0, nil, nil
+	return sendGenerated(r, "Danh bạ đại biểu.xlsx", (report.ContactList{Meeting: inv.State, Contacts: inv.contacts}).XLSX)
 }
 
 // serveMeetingCalendar sends the meeting as an iCalendar file to its participants. It records the download, so that the
 // file of the next version gets a higher sequence number.
-func (h *ReportHandler) serveMeetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	state, err := h.meetingStateFromMainStream(r, caller, r.PathValue("meeting"))
+func (h *ReportHandler) serveMeetingCalendar(r httpx.Request) error {
+	state, err := h.meetingStateFromMainStream(r, r.PathValue("meeting"))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	entry, err := h.buildAndRecordCalendarFile(r, caller, state)
+	entry, err := h.buildAndRecordCalendarFile(r, state)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendDownload(w, "text/calendar; charset=utf-8", "Lịch họp.ics", entry)
-	return 0, nil, nil
+	sendDownload(r, "Lịch họp.ics", entry)
+	return nil
 }
 
-func (h *ReportHandler) buildAndRecordCalendarFile(r *http.Request, caller httpx.Caller, state meeting.State) ([]byte, error) {
+func (h *ReportHandler) buildAndRecordCalendarFile(r httpx.Request, state meeting.State) ([]byte, error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
 	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)
@@ -266,9 +262,9 @@ func (h *ReportHandler) buildAndRecordCalendarFile(r *http.Request, caller httpx
 	if entry == nil {
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "starts")
 	}
-	holder := caller.Person.ID
+	holder := r.Caller.Person.ID
 	if state.People[holder].HasRole(meeting.Secretary) {
 		holder = "" // a secretary passes the file on
 	}
-	return entry, h.saveInvitationCopy(r, caller, &inv, protocol.InvitationAsCalendar, holder)
+	return entry, h.saveInvitationCopy(r, &inv, protocol.InvitationAsCalendar, holder)
 }

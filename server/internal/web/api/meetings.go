@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
@@ -29,6 +28,16 @@ type MeetingHandler struct {
 	ballotSemaphore chan struct{} // semaphore for secret ballots in progress
 }
 
+// Register initializes h and adds its routes.
+func (h *MeetingHandler) Register(r *httpx.Router) {
+	h.ballotSemaphore = make(chan struct{}, maxConcurrentBallots)
+	h.registerUnits(r)
+	h.registerVotes(r)
+	httpx.Handle(r, protocol.ListMeetings, h.listMeetings, httpx.Route{Summary: "List the person's meetings"})
+	httpx.Handle(r, protocol.GetMeeting, h.serveMeetingView, httpx.Route{Summary: "Get the snapshots of a meeting's streams"})
+	httpx.Handle(r, protocol.ExecuteCommand, h.executeCommand, httpx.Route{Summary: "Execute a command"})
+}
+
 // addPINGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
 func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
 	targets := h.Accounts.AccountsUnderAttack()
@@ -48,67 +57,63 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 	return &out
 }
 
-func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
-	out := protocol.Meetings{Meetings: h.Registry.Meetings(caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(caller.ID()), Epoch: h.Registry.Epoch().Name()}
-	out.Bookings, out.UnitInvitations = h.Registry.Bookings(caller.ID()), h.Registry.UnansweredUnitInvitations(caller.ID())
-	out.NonMeetings = append(h.Registry.List(caller.ID(), meeting.ForOpinions), h.Registry.Shelves(caller.ID())...)
-	out.Recalled = h.Confidential.RecalledFiles(caller.ID(), caller.Session.Device.ID)
+func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
+	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
+	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
+	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
+	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 	if h.Directory != nil {
-		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
+		out.OtherRooms = h.Directory.RemoteMeetings(r.Caller.Person.ID)
 	}
-	if caller.Person.IsSecretary() {
-		out.TakeoverCandidates = h.Registry.TakeoverCandidates(caller.ID())
-		out.OthersConsultations = h.Registry.ConsultationTakeoverCandidates(caller.ID())
+	if r.Caller.Person.IsSecretary() {
+		out.TakeoverCandidates = h.Registry.TakeoverCandidates(r.Caller.ID())
+		out.OthersConsultations = h.Registry.ConsultationTakeoverCandidates(r.Caller.ID())
 	}
-	if caller.Person.Admin {
+	if r.Caller.Person.Admin {
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
 		}
 	}
-	if caller.Person.Admin || caller.Person.IsAuditor() {
+	if r.Caller.Person.Admin || r.Caller.Person.IsAuditor() {
 		out.Maintenance = h.addPINGuessingAlerts(out.Maintenance)
 	}
-	if caller.Person.IsAuditor() && h.AuditLog.HasUnreadAlert(caller.ID()) {
+	if r.Caller.Person.IsAuditor() && h.AuditLog.HasUnreadAlert(r.Caller.ID()) {
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
 		alerts.AuditAlert, out.Maintenance = true, &alerts
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
-func (h *MeetingHandler) serveMeetingView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	streams, err := h.Registry.View(r.Context(), caller.ID(), r.PathValue("meeting"))
+func (h *MeetingHandler) serveMeetingView(r httpx.Request) (out protocol.MeetingView, err error) {
+	streams, err := h.Registry.View(r.Context(), r.Caller.ID(), r.PathValue("meeting"))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if len(streams) == 0 {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
-	return http.StatusOK, protocol.MeetingView{Streams: streams}, nil
+	return protocol.MeetingView{Streams: streams}, nil
 }
 
-func (h *MeetingHandler) executeCommand(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.CommandRequest](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRequest) (out protocol.CommandResponse, err error) {
 	if !text.ValidID(body.Client) || !text.ValidID(body.Command) {
-		return 0, nil, httpx.NewBadRequestError("client, command")
+		return out, httpx.NewBadRequestError("client, command")
 	}
 	cmd, err := meeting.DecodeCommand(body.Body)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
 	res, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
-		Key:     engine.CommandKey{PersonID: caller.ID(), ClientID: body.Client, CommandID: body.Command},
-		Actor:   meeting.Actor{Person: caller.Person.ID},
+		Key:     engine.CommandKey{PersonID: r.Caller.ID(), ClientID: body.Client, CommandID: body.Command},
+		Actor:   meeting.Actor{Person: r.Caller.Person.ID},
 		Payload: cmd,
 	})
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, protocol.CommandResponse{Positions: res.Positions}, nil
+	return protocol.CommandResponse{Positions: res.Positions}, nil
 }
 
 // submit executes a command and waits until it is durable. A refusal is returned as an error.

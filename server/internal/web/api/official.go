@@ -24,10 +24,25 @@ type officialRequest struct {
 	state     meeting.State // with all streams, so it must not be sent to the caller
 }
 
+func (h *ReportHandler) registerOfficial(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetOfficialStatus, h.serveOfficialStatus, httpx.Route{Summary: "Get the state of an official document"})
+	httpx.Handle(r, protocol.SubmitForApproval, officialStep(h, meeting.Secretary, h.submitOfficial),
+		httpx.Route{Summary: "Submit a document to the chair"})
+	httpx.Handle(r, protocol.ApproveDocument, officialStep(h, meeting.Chair, h.approveOfficial),
+		httpx.Route{Summary: "Approve a document"})
+	httpx.Handle(r, protocol.NumberDocument, officialStep(h, meeting.Secretary, h.numberOfficial),
+		httpx.Route{Summary: "Number a document"})
+	httpx.Handle(r, protocol.AttachScan, officialStep(h, meeting.Secretary, h.attachOfficialScan),
+		httpx.Route{Summary: "Attach the scan of the signed paper"})
+	httpx.Handle(r, protocol.IssueDocument, officialStep(h, meeting.Secretary, h.issueOfficial),
+		httpx.Route{Summary: "Issue a document"})
+	httpx.Handle(r, protocol.GetNumberRegister, h.serveNumberRegister, httpx.Route{Summary: "Read the register of document numbers"})
+}
+
 // loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller may not see its stream.
-func (h *ReportHandler) loadOfficial(r *http.Request, caller httpx.Caller) (officialRequest, error) {
-	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("paper")), Item: meeting.ItemID(r.URL.Query().Get("item"))}
-	return h.findOfficial(r.Context(), caller, r.PathValue("meeting"), ref)
+func (h *ReportHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
+	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("paper")), Item: meeting.ItemID(r.Query("item"))}
+	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
 }
 
 func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, meetingID string, ref meeting.OfficialRef) (officialRequest, error) {
@@ -46,14 +61,14 @@ func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, m
 }
 
 // serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.
-func (h *ReportHandler) serveOfficialStatus(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	o, err := h.loadOfficial(r, caller)
+func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.OfficialStatus, err error) {
+	o, err := h.loadOfficial(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	now, latest := h.Registry.Now(), o.document.Latest()
-	out := protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(caller.Person.ID, o.ref, now),
-		Remarks: o.state.OfficialRemarks(caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
+	out = protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
+		Remarks: o.state.OfficialRemarks(r.Caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
 	if out.Document.Versions == nil {
 		out.Document.Versions = []official.Version{}
 	}
@@ -61,40 +76,40 @@ func (h *ReportHandler) serveOfficialStatus(_ http.ResponseWriter, r *http.Reque
 		out.NextSerial = h.Registry.NextSerial(o.ref.Type, now.In(workday.VietnamTimeZone).Year())
 	}
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
-		current, err := h.buildOfficialText(r, caller, o)
+		current, err := h.buildOfficialText(r, o)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		out.Outdated = current.digest != latest.TextDigest
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // officialStep returns the handler of a step whose request body is a T. If the caller has the role, the handler calls
 // do and responds with the document's status.
-func officialStep[T any](h *ReportHandler, role meeting.Role, do func(*http.Request, httpx.Caller, officialRequest, T) error) func(http.ResponseWriter, *http.Request, httpx.Caller) (int, any, error) {
-	return func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-		o, err := h.loadOfficial(r, caller)
+func officialStep[T any](h *ReportHandler, role meeting.Role, do func(httpx.Request, officialRequest, T) error) func(httpx.Request) (protocol.OfficialStatus, error) {
+	return func(r httpx.Request) (out protocol.OfficialStatus, err error) {
+		o, err := h.loadOfficial(r)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
-		if !o.state.People[caller.Person.ID].HasRole(role) {
-			return 0, nil, httpx.ErrNotAllowed // before any work is done; the meeting checks it again
+		if !o.state.People[r.Caller.Person.ID].HasRole(role) {
+			return out, httpx.ErrNotAllowed // before any work is done; the meeting checks it again
 		}
-		body, err := httpx.ReadJSON[T](w, r)
+		body, err := httpx.ReadJSON[T](r)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
-		if err := do(r, caller, o, body); err != nil {
-			return 0, nil, err
+		if err := do(r, o, body); err != nil {
+			return out, err
 		}
-		return h.serveOfficialStatus(w, r, caller)
+		return h.serveOfficialStatus(r)
 	}
 }
 
 // submitOfficial renders the current text, stores the file and sends it to the chair.
-func (h *ReportHandler) submitOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.SubmitOfficial) error {
-	text, err := h.buildOfficialText(r, caller, o)
+func (h *ReportHandler) submitOfficial(r httpx.Request, o officialRequest, body protocol.SubmitOfficial) error {
+	text, err := h.buildOfficialText(r, o)
 	if err != nil {
 		return err
 	}
@@ -109,35 +124,35 @@ func (h *ReportHandler) submitOfficial(r *http.Request, caller httpx.Caller, o o
 		// Stored files are never deleted, so do not store one for a command that will be refused.
 		trial := cmd
 		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
-		if _, err := meeting.Decide(o.state, meeting.Actor{Person: caller.Person.ID, IsServer: true}, trial, h.Registry.Now()); err != nil {
+		if _, err := meeting.Decide(o.state, meeting.Actor{Person: r.Caller.Person.ID, IsServer: true}, trial, h.Registry.Now()); err != nil {
 			return err
 		}
 		if cmd.File, cmd.Anchors, err = h.storeOfficialPDF(r, text.Document); err != nil {
 			return err
 		}
 	}
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID, cmd)
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, cmd)
 }
 
 // approveOfficial freezes the file that the chair has read, unless the text or the facts have changed since.
-func (h *ReportHandler) approveOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.OfficialFile) error {
+func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
-	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, caller.Person.ID, func() (meeting.Command, error) {
-		text, err := h.buildOfficialText(r, caller, o)
+	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
+		text, err := h.buildOfficialText(r, o)
 		return meeting.ApproveOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, TextDigest: text.digest}, err
 	})
 }
 
-func (h *ReportHandler) numberOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.NumberOfficial) error {
-	return h.Registry.NumberOfficial(r.Context(), o.meetingID, caller.Person.ID,
+func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
+	return h.Registry.NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
 		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
 }
 
 // attachOfficialScan attaches a file that the caller has uploaded. Knowing the hash of a file is not enough, because
 // attaching it makes it readable.
-func (h *ReportHandler) attachOfficialScan(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.OfficialFile) error {
-	uploaded, err := h.Documents.UploadedBy(r.Context(), body.Hash, caller.ID())
+func (h *ReportHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+	uploaded, err := h.Documents.UploadedBy(r.Context(), body.Hash, r.Caller.ID())
 	if err != nil {
 		return err
 	}
@@ -148,7 +163,7 @@ func (h *ReportHandler) attachOfficialScan(r *http.Request, caller httpx.Caller,
 	if err != nil {
 		return err
 	}
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, caller.Person.ID, meeting.AttachOfficialScan{OfficialRef: o.ref, Version: body.Version, File: file})
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, meeting.AttachOfficialScan{OfficialRef: o.ref, Version: body.Version, File: file})
 }
 
 // appendSignedRevision appends a signed file to a version. The file must be in h.Documents, and the calling code must
@@ -173,13 +188,13 @@ func (h *ReportHandler) canMail(o officialRequest) bool {
 }
 
 // issueOfficial checks the text again, because notes, conclusions and settings can change after the approval.
-func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o officialRequest, body protocol.IssueOfficial) error {
-	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, caller.Person.ID, func() (meeting.Command, error) {
+func (h *ReportHandler) issueOfficial(r httpx.Request, o officialRequest, body protocol.IssueOfficial) error {
+	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
 		cmd := meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.canMail(o) && !body.NoMail}
 		if body.AcceptOutdated {
 			return cmd, nil
 		}
-		text, err := h.buildOfficialText(r, caller, o)
+		text, err := h.buildOfficialText(r, o)
 		cmd.TextDigest = text.digest
 		return cmd, err
 	})
@@ -187,7 +202,7 @@ func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o of
 		distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
 	}
 	if err == nil && o.ref.Type == official.Invitation && !body.AcceptOutdated {
-		if err := h.recordIssuedInvitation(r, caller); err != nil { // the document is issued in any case
+		if err := h.recordIssuedInvitation(r); err != nil { // the document is issued in any case
 			slog.Error("cannot record the version of an issued invitation", "meeting", o.meetingID, "err", err)
 		}
 	}
@@ -195,22 +210,22 @@ func (h *ReportHandler) issueOfficial(r *http.Request, caller httpx.Caller, o of
 }
 
 // serveNumberRegister lists the document numbers of a year to those who prepare meetings.
-func (h *ReportHandler) serveNumberRegister(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !h.Registry.MayPrepareMeetings(caller.ID()) {
-		return 0, nil, httpx.ErrNotAllowed
+func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.NumberRegister, err error) {
+	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
+		return out, httpx.ErrNotAllowed
 	}
-	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.URL.Query().Get("paper"))
-	if param := r.URL.Query().Get("year"); param != "" {
+	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.Query("paper"))
+	if param := r.Query("year"); param != "" {
 		var err error
 		if year, err = strconv.Atoi(param); err != nil {
-			return 0, nil, httpx.NewBadRequestError("year")
+			return out, httpx.NewBadRequestError("year")
 		}
 	}
 	takesPart := map[string]bool{}
-	for _, m := range h.Registry.List(caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
+	for _, m := range h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
 	}
-	out := protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
+	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
 	for _, e := range h.Registry.NumberRegister(year) {
 		if !takesPart[e.Meeting] {
 			e.Meeting, e.Title, e.Item, e.Version = "", "", "", 0
@@ -219,5 +234,5 @@ func (h *ReportHandler) serveNumberRegister(_ http.ResponseWriter, r *http.Reque
 			out.Entries = append(out.Entries, e)
 		}
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"net/http"
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
@@ -31,8 +30,8 @@ type officialText struct {
 }
 
 // buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
-func (h *ReportHandler) buildOfficialText(r *http.Request, caller httpx.Caller, o officialRequest) (out officialText, err error) {
-	draft, err := h.buildReport(r, caller, string(o.ref.Type))
+func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (out officialText, err error) {
+	draft, err := h.buildReport(r, string(o.ref.Type))
 	if err != nil {
 		return out, err
 	}
@@ -40,7 +39,7 @@ func (h *ReportHandler) buildOfficialText(r *http.Request, caller httpx.Caller, 
 	if err != nil {
 		return out, err
 	}
-	out.hasUnreviewedEdits = h.buildReportText(draft, edits, caller).CountToReview() > 0
+	out.hasUnreviewedEdits = h.buildReportText(draft, edits, r.Caller).CountToReview() > 0
 	draft.data.OmitAbsenceReasons = true
 	generated, err := reportKinds[draft.kind].build(draft.data)
 	if err != nil {
@@ -55,8 +54,8 @@ func (h *ReportHandler) buildOfficialText(r *http.Request, caller httpx.Caller, 
 
 // storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
 // search, backups and the check by verify-log.
-func (h *ReportHandler) storeOfficialPDF(r *http.Request, doc decree30.Document) (official.File, official.Anchors, error) {
-	release, err := h.acquireRenderSlot(r)
+func (h *ReportHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document) (official.File, official.Anchors, error) {
+	release, err := h.acquireRenderSlot(r.Context())
 	if err != nil {
 		return official.File{}, official.Anchors{}, err
 	}
@@ -80,13 +79,13 @@ func (d requestedReport) isFrozen() bool {
 
 // issuedInvitation returns the issued invitation as an attachment. It returns nil if there is none, if it is too large,
 // or if the text or the facts have changed since: the attachment must not contradict the e-mail.
-func (h *ReportHandler) issuedInvitation(r *http.Request, caller httpx.Caller) (*mailqueue.Attachment, error) {
-	o, err := h.findOfficial(r.Context(), caller, r.PathValue("meeting"), meeting.OfficialRef{Type: official.Invitation})
+func (h *ReportHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment, error) {
+	o, err := h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), meeting.OfficialRef{Type: official.Invitation})
 	v := o.document.Latest()
 	if err != nil || v.State != official.Issued {
 		return nil, err
 	}
-	text, err := h.buildOfficialText(r, caller, o)
+	text, err := h.buildOfficialText(r, o)
 	if err != nil || text.digest != v.TextDigest {
 		return nil, err
 	}
@@ -95,7 +94,7 @@ func (h *ReportHandler) issuedInvitation(r *http.Request, caller httpx.Caller) (
 
 // serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It
 // contains only what every participant can read in the meeting's stream, and the secretary's edits.
-func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.Request, state meeting.State) error {
+func (h *ReportHandler) serveInvitationToInvitee(r httpx.Request, state meeting.State) error {
 	if state.IsCancelled() {
 		return errMeetingCancelled
 	}
@@ -108,15 +107,5 @@ func (h *ReportHandler) serveInvitationToInvitee(w http.ResponseWriter, r *http.
 	if err != nil {
 		return err
 	}
-	release, err := h.acquireRenderSlot(r)
-	if err != nil {
-		return err
-	}
-	defer release()
-	var out bytes.Buffer
-	if err := invitation.WithEdits(edits).PDF(&out); err != nil {
-		return err
-	}
-	sendDownload(w, "application/pdf", protocol.ReportFile{Kind: protocol.ReportInvitation, Date: state.Starts}.Name("pdf"), out.Bytes())
-	return nil
+	return h.sendLarge(r, protocol.ReportFile{Kind: protocol.ReportInvitation, Date: state.Starts}.Name("pdf"), invitation.WithEdits(edits).PDF)
 }

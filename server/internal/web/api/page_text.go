@@ -12,38 +12,45 @@ import (
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
 )
 
-func (h *DocumentHandler) servePageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	file, page, err := h.authorizePage(r, caller, confidential.FormExact)
+func (h *DocumentHandler) registerPageText(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetPageText, h.servePageText, httpx.Route{Summary: "Get a page's text"})
+	httpx.Handle(r, protocol.GetTaskPageText, h.servePageText, httpx.Route{Summary: "Get a page's text of a task's file"})
+}
+
+func (h *DocumentHandler) servePageText(r httpx.Request) error {
+	file, page, err := h.authorizePage(r, confidential.FormExact)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	w.Header().Add("Vary", "Accept-Encoding")
+	r.Writer.Header().Add("Vary", "Accept-Encoding")
 	key := pageKey{file.hash, page}
 	if body := h.compressedTexts.get(key); body != nil && acceptsGzip(r) {
-		setImmutableCacheHeaders(w, r)
-		return sendCompressedJSON(w, body)
+		setImmutableCacheHeaders(r)
+		return sendCompressedJSON(r, body)
 	}
 	found, err := h.Documents.Text(r.Context(), file.hash, page)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	isFinal := found.Scan != document.ScanPending
 	if isFinal {
-		setImmutableCacheHeaders(w, r)
+		setImmutableCacheHeaders(r)
 	}
 	if !acceptsGzip(r) {
-		return http.StatusOK, toPageText(page, found), nil
+		r.WriteJSON(http.StatusOK, toPageText(page, found))
+		return nil
 	}
 	body, err := compressJSON(toPageText(page, found))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if isFinal {
 		h.compressedTexts.put(key, body)
 	}
-	return sendCompressedJSON(w, body)
+	return sendCompressedJSON(r, body)
 }
 
 // compressJSON encodes value and compresses it with gzip. Use it only for responses that hold no data from the request,
@@ -60,13 +67,13 @@ func compressJSON(value any) ([]byte, error) {
 // gzipWriters reuses compressors, because each allocates about 1 MB.
 var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
-func sendCompressedJSON(w http.ResponseWriter, body []byte) (int, any, error) {
-	h := w.Header()
+func sendCompressedJSON(r httpx.Request, body []byte) error {
+	h := r.Writer.Header()
 	h.Set("Content-Type", "application/json")
 	h.Set("Content-Encoding", "gzip")
 	h.Set("Content-Length", strconv.Itoa(len(body)))
-	_, _ = w.Write(body) // a disconnected client will retry
-	return 0, nil, nil
+	_, _ = r.Writer.Write(body) // a disconnected client will retry
+	return nil
 }
 
 // maxCompressedTextBytes holds about 2,000 typed pages.

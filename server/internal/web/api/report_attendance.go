@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"net/http"
 	"strconv"
 
@@ -11,43 +10,41 @@ import (
 	"phonghop/shared/protocol"
 )
 
+func (h *ReportHandler) registerReportAttendance(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetAttendanceList, h.serveAttendanceList,
+		httpx.Route{Summary: "Get the attendance list", Produces: "pdf xlsx"})
+}
+
 // serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like
 // all official documents, it is in Vietnamese.
-func (h *ReportHandler) serveAttendanceList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	state, err := h.loadMeetingForSecretaryOrChair(r, caller)
+func (h *ReportHandler) serveAttendanceList(r httpx.Request) error {
+	state, err := h.loadMeetingForSecretaryOrChair(r)
 	if err == nil && state.Purpose != meeting.ForMeeting {
 		err = httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	data, err := h.loadMeetingReportData(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sitting, err := requestedSitting(data.Meeting.Sittings, r.URL.Query().Get("sitting"), state.Phase)
+	sitting, err := requestedSitting(data.Meeting.Sittings, r.Query("sitting"), state.Phase)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	list := data.Attendance(sitting)
 	file := protocol.ReportFile{Kind: protocol.ReportAttendance, Date: sitting.Started}
 	if len(data.Meeting.Sittings) > 1 {
 		file.Part = "buổi " + strconv.Itoa(sitting.Number)
 	}
-	var out bytes.Buffer
-	switch format := r.URL.Query().Get("form"); format {
+	switch r.Query("form") {
 	case "", "pdf":
-		if err = list.PDF(&out); err == nil {
-			sendDownload(w, "application/pdf", file.Name("pdf"), out.Bytes())
-		}
+		return sendGenerated(r, file.Name("pdf"), list.PDF)
 	case "xlsx":
-		if err = list.XLSX(&out); err == nil {
-			sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", file.Name("xlsx"), out.Bytes())
-		}
-	default:
-		return 0, nil, httpx.NewBadRequestError("form")
+		return sendGenerated(r, file.Name("xlsx"), list.XLSX)
 	}
-	return 0, nil, err
+	return httpx.NewBadRequestError("form")
 }
 
 // requestedSitting returns the sitting with the 1-based number in param, or the last one if param is "".

@@ -37,6 +37,11 @@ type passageEdit struct {
 // text.
 type passageEdits map[string]passageEdit
 
+func (h *ReportHandler) registerReportEdits(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetReportText, h.serveReportText, httpx.Route{Summary: "Get a report's passages"})
+	httpx.Handle(r, protocol.EditReportText, h.editReportText, httpx.Route{Summary: "Edit a report's passage"})
+}
+
 func (e passageEdits) textByPassageID() map[string]string {
 	out := make(map[string]string, len(e))
 	for id, edit := range e {
@@ -63,16 +68,16 @@ func (h *ReportHandler) loadEdits(ctx context.Context, meetingID, kind string, i
 }
 
 // serveReportText returns a generated document's passages with manual edits applied.
-func (h *ReportHandler) serveReportText(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	doc, err := h.buildReport(r, caller, r.PathValue("paper"))
+func (h *ReportHandler) serveReportText(r httpx.Request) (out protocol.ReportText, err error) {
+	doc, err := h.buildReport(r, r.PathValue("paper"))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	edits, _, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, h.buildReportText(doc, edits, caller), nil
+	return h.buildReportText(doc, edits, r.Caller), nil
 }
 
 func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
@@ -114,46 +119,42 @@ func passageETag(text, source string) string {
 
 // editReportText edits one passage and returns the whole text. It refuses the edit if the passage changed since the
 // client read it.
-func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.PassageChange](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *ReportHandler) editReportText(r httpx.Request, body protocol.PassageChange) (out protocol.ReportText, err error) {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
-	doc, err := h.buildReport(r, caller, r.PathValue("paper"))
+	doc, err := h.buildReport(r, r.PathValue("paper"))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	if !doc.canEdit(caller) {
-		return 0, nil, httpx.ErrNotAllowed
+	if !doc.canEdit(r.Caller) {
+		return out, httpx.ErrNotAllowed
 	}
 	if doc.isFrozen() {
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(official.Approved))
+		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(official.Approved))
 	}
 	edits, stored, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	next, err := h.applyEdit(doc, edits, caller, body)
+	next, err := h.applyEdit(doc, edits, r.Caller, body)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if !maps.Equal(next, edits) {
 		maps.Copy(stored, next)
 		data, err := json.Marshal(stored)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
-			return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
+			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.kind, doc.item), By: caller.ID(), At: h.Now(), Data: data})
+		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.kind, doc.item), By: r.Caller.ID(), At: h.Now(), Data: data})
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 	}
-	return http.StatusOK, h.buildReportText(doc, next, caller), nil
+	return h.buildReportText(doc, next, r.Caller), nil
 }
 
 // applyEdit returns the document's edits with change applied.
@@ -194,7 +195,7 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
 // hidden from the caller. The visible edits are keyed by the current IDs of their passages.
-func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
+func (h *ReportHandler) splitEditsByVisibility(r httpx.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
 	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.kind, doc.item)
 	visible, hidden = doc.splitEdits(edits)
 	return visible, hidden, err

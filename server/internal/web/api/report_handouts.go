@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"net/http"
 	"net/url"
 
@@ -12,6 +11,11 @@ import (
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
+
+func (h *ReportHandler) registerReportHandouts(r *httpx.Router) {
+	httpx.Handle(r, protocol.PrintPINHandouts, h.servePINHandouts, httpx.Route{Summary: "Print PIN handouts", Produces: "pdf"})
+	httpx.Handle(r, protocol.GetSeatCards, h.serveSeatCards, httpx.Route{Summary: "Get the seat cards", Produces: "pdf"})
+}
 
 // joinLink returns the URL for the room's QR codes.
 func (h *ReportHandler) joinLink(address string, extra url.Values) string {
@@ -24,21 +28,21 @@ func (h *ReportHandler) joinLink(address string, extra url.Values) string {
 
 // serveSeatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and
 // chairs.
-func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	id := r.PathValue("meeting")
-	state, err := h.meetingStateFromMainStream(r, caller, id)
+	state, err := h.meetingStateFromMainStream(r, id)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	if p := state.People[meeting.PersonID(caller.ID())]; !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
-		return 0, nil, httpx.ErrNotAllowed
+	if p := state.People[meeting.PersonID(r.Caller.ID())]; !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
+		return httpx.ErrNotAllowed
 	}
-	address := r.URL.Query().Get("address")
+	address := r.Query("address")
 	if address == "" {
 		address = r.Host
 	}
 	if !httpx.HostPortPattern.MatchString(address) {
-		return 0, nil, httpx.NewBadRequestError("address")
+		return httpx.NewBadRequestError("address")
 	}
 	printout := report.SeatCards{
 		Room: h.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: h.Code, Date: h.Now(),
@@ -52,40 +56,30 @@ func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, c
 		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
 			Link: h.joinLink(address, url.Values{httpx.CheckInMeetingParam: {id}, httpx.CheckInPersonParam: {string(person)}})})
 	}
-	release, err := h.acquireRenderSlot(r)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer release()
-	var out bytes.Buffer
-	if err := printout.PDF(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, "application/pdf", "Mã QR báo có mặt.pdf", out.Bytes())
-	return 0, nil, nil
+	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
 }
 
 // servePINHandouts generates a PDF with one printable handout per person. Each handout shows the PIN that an
 // administrator has just set for that person. The server does not store the PDF.
-func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !administersRoomOrUnit(h.Registry, caller) {
-		return 0, nil, httpx.ErrNotAllowed
+func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
+	if !administersRoomOrUnit(h.Registry, r.Caller) {
+		return httpx.ErrNotAllowed
 	}
-	if httpx.IsPlainHTTP(r) {
-		return 0, nil, httpx.ErrNotAllowed // an eavesdropper would learn every PIN
+	if httpx.IsPlainHTTP(r.Request) {
+		return httpx.ErrNotAllowed // an eavesdropper would learn every PIN
 	}
-	body, err := httpx.ReadJSON[protocol.PINHandoutRequest](w, r)
+	body, err := httpx.ReadJSON[protocol.PINHandoutRequest](r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if body.Address == "" {
 		body.Address = r.Host
 	}
 	if !httpx.HostPortPattern.MatchString(body.Address) {
-		return 0, nil, httpx.NewBadRequestError("address")
+		return httpx.NewBadRequestError("address")
 	}
 	if len(body.Handouts) == 0 || len(body.Handouts) > protocol.MaxPINHandouts {
-		return 0, nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
+		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
 	}
 	room := h.Registry.Roster().State()
 	printout := report.PINSlips{
@@ -95,22 +89,12 @@ func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request,
 	for _, slip := range body.Handouts {
 		p, ok := room.People[roster.PersonID(slip.Person)]
 		if !ok {
-			return 0, nil, httpx.ErrNotFound
+			return httpx.ErrNotFound
 		}
 		if len(slip.PIN) > protocol.MaxPINBytes {
-			return 0, nil, httpx.NewBadRequestError("pin")
+			return httpx.NewBadRequestError("pin")
 		}
 		printout.People = append(printout.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
 	}
-	release, err := h.acquireRenderSlot(r)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer release()
-	var out bytes.Buffer
-	if err := printout.PDF(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, "application/pdf", "Phiếu mã PIN.pdf", out.Bytes())
-	return 0, nil, nil
+	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
 }

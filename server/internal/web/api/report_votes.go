@@ -1,13 +1,12 @@
 package api
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
+	"io"
 	"net/http"
 	"slices"
 
-	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/web/httpx"
@@ -16,48 +15,43 @@ import (
 	"phonghop/shared/protocol"
 )
 
+func (h *ReportHandler) registerReportVotes(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetVoteReport, h.serveVoteReport,
+		httpx.Route{Summary: "Get the record of a vote", Produces: "pdf docx csv json"})
+	httpx.Handle(r, protocol.GetOpinionReport, h.serveOpinionPollReport,
+		httpx.Route{Summary: "Get the summary of written opinions", Produces: "pdf docx"})
+	httpx.Handle(r, protocol.GetOpinionForm, h.serveOpinionPollForm,
+		httpx.Route{Summary: "Get a person's written opinion", Produces: "pdf"})
+}
+
 // serveVoteReport sends the official record of a vote as PDF, DOCX, CSV or JSON. The caller must be allowed to see the
 // vote's result. The record is in Vietnamese.
-func (h *ReportHandler) serveVoteReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
+	voteReport, ok, err := h.Registry.VoteReport(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if !ok {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
 	if voteReport.Result == nil {
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
-	format := r.URL.Query().Get("form")
-	var out bytes.Buffer
 	vote, err := h.voteDocuments(r, voteReport)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	var contentType string
-	switch format {
-	case "", "pdf":
-		format, contentType, err = "pdf", "application/pdf", vote.PDF(&out)
-	case "docx":
-		contentType, err = decree30.ContentType, vote.DOCX(&out)
-	case "csv":
-		contentType, err = "text/csv; charset=utf-8", vote.CSV(&out)
-	case "json":
-		contentType, err = "application/json", vote.JSON(&out)
-	default:
-		return 0, nil, httpx.NewBadRequestError("form")
+	format := cmp.Or(r.Query("form"), "pdf")
+	write, ok := map[string]func(io.Writer) error{"pdf": vote.PDF, "docx": vote.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
+	if !ok {
+		return httpx.NewBadRequestError("form")
 	}
-	if err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, contentType, voteFile("Biểu quyết", vote.Vote).Name(format), out.Bytes())
-	return 0, nil, nil
+	return sendGenerated(r, voteFile("Biểu quyết", vote.Vote).Name(format), write)
 }
 
 // voteDocuments returns the data for the documents of the vote that the URL path identifies, as far as the caller may
 // see it.
-func (h *ReportHandler) voteDocuments(r *http.Request, view engine.VoteReport) (report.WrittenOpinionReport, error) {
+func (h *ReportHandler) voteDocuments(r httpx.Request, view engine.VoteReport) (report.WrittenOpinionReport, error) {
 	data, err := h.loadMeetingReportData(r)
 	if view.Result == nil {
 		view.Result = &poll.Result{}
@@ -77,8 +71,8 @@ func voteFile(kind string, v report.Vote) protocol.ReportFile {
 var errPollNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
 
 // loadOpinionPoll returns the data for the documents of a written opinion poll.
-func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (engine.VoteReport, error) {
-	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+func (h *ReportHandler) loadOpinionPoll(r httpx.Request) (engine.VoteReport, error) {
+	voteReport, ok, err := h.Registry.VoteReport(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
 		return voteReport, err
 	}
@@ -94,58 +88,47 @@ func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (e
 
 // serveOpinionPollReport sends one of two documents of a written opinion poll. The summary of all opinions is available
 // to everyone who may see the result. The set of all completed forms is available only to the person who runs the poll.
-func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	voteReport, err := h.loadOpinionPoll(r, caller)
+func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
+	voteReport, err := h.loadOpinionPoll(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	form := r.URL.Query().Get("form")
+	form := r.Query("form")
 	switch {
 	case form != "" && form != protocol.OpinionReportSummary && form != protocol.OpinionReportForms:
-		return 0, nil, httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("form")
 	case form == protocol.OpinionReportForms && !voteReport.CanManage:
-		return 0, nil, httpx.ErrNotAllowed
+		return httpx.ErrNotAllowed
 	case voteReport.Result == nil:
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
 	opinions, err := h.voteDocuments(r, voteReport)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	var out bytes.Buffer
-	name := "Tổng hợp ý kiến"
 	if form == protocol.OpinionReportForms {
-		release, slotErr := h.acquireRenderSlot(r)
-		if slotErr != nil {
-			return 0, nil, slotErr
-		}
-		defer release()
-		name, err = "Phiếu lấy ý kiến", opinions.Forms(&out)
+		err = h.sendLarge(r, voteFile("Phiếu lấy ý kiến", opinions.Vote).Name("pdf"), opinions.Forms)
 	} else {
-		err = opinions.Summary(&out)
+		err = sendGenerated(r, voteFile("Tổng hợp ý kiến", opinions.Vote).Name("pdf"), opinions.Summary)
 	}
 	if errors.Is(err, report.ErrNoResult) {
-		return 0, nil, httpx.ErrNotFound // nobody has answered in writing
+		return httpx.ErrNotFound // nobody has answered in writing
 	}
-	if err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, "application/pdf", voteFile(name, opinions.Vote).Name("pdf"), out.Bytes())
-	return 0, nil, nil
+	return err
 }
 
 // serveOpinionPollForm sends one respondent's form of a written opinion poll. The respondent may download the form
 // after being asked for an opinion. The person who runs the poll may download it after the answers are counted.
-func (h *ReportHandler) serveOpinionPollForm(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	voteReport, err := h.loadOpinionPoll(r, caller)
+func (h *ReportHandler) serveOpinionPollForm(r httpx.Request) error {
+	voteReport, err := h.loadOpinionPoll(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	person := meeting.PersonID(r.PathValue("person"))
-	isOwn := string(person) == caller.ID()
+	isOwn := string(person) == r.Caller.ID()
 	wasAsked := slices.Contains(voteReport.Voting.Roll.Voters, person) || slices.Contains(voteReport.Voting.Roll.Late, person) || isOwn && voteReport.MayVote
 	if !wasAsked || !isOwn && !voteReport.CanManage {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
 	if isOwn {
 		voteReport.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
@@ -153,18 +136,13 @@ func (h *ReportHandler) serveOpinionPollForm(w http.ResponseWriter, r *http.Requ
 			voteReport.Voting.Choices = voteReport.Voting.Choices.With(person, *voteReport.OwnBallot)
 		}
 	} else if voteReport.Result == nil {
-		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
 	opinions, err := h.voteDocuments(r, voteReport)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	file := voteFile("Phiếu lấy ý kiến", opinions.Vote)
 	file.Part += " " + opinions.People[person].Name
-	var out bytes.Buffer
-	if err := opinions.Form(&out, person); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, "application/pdf", file.Name("pdf"), out.Bytes())
-	return 0, nil, nil
+	return sendGenerated(r, file.Name("pdf"), func(w io.Writer) error { return opinions.Form(w, person) })
 }

@@ -6,9 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -61,11 +59,33 @@ var reportKinds = map[string]struct {
 	protocol.ReportOpinions:    {"Báo cáo tổng hợp ý kiến", report.MeetingData.OpinionSummary},
 }
 
+// Register initializes h and adds its routes.
+func (h *ReportHandler) Register(r *httpx.Router) {
+	h.renderSemaphore = make(chan struct{}, 1)
+	h.schedules = &scheduleAnnouncer{handler: h}
+	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.ScheduleChanged())
+	h.registerAnswerForm(r)
+	h.registerInvitations(r)
+	h.registerOfficial(r)
+	h.registerReportAttendance(r)
+	h.registerReportEdits(r)
+	h.registerReportHandouts(r)
+	h.registerReportVotes(r)
+	httpx.Handle(r, protocol.GetReport, h.serveMeetingReport, httpx.Route{Summary: "Generate a report", Produces: "pdf docx"})
+	httpx.Handle(r, protocol.ListTemplates, h.listTemplates, httpx.Route{Summary: "List the kinds of report and their templates"})
+	httpx.Handle(r, protocol.SaveTemplate, h.saveTemplate,
+		httpx.Route{Summary: "Save a template", Consumes: "docx application/msword"})
+	httpx.Handle(r, protocol.GetSampleTemplate, h.serveSampleTemplate,
+		httpx.Route{Summary: "Get a sample template", Produces: "docx"})
+	httpx.Handle(r, protocol.DeleteTemplate, h.deleteTemplate, httpx.Route{Summary: "Delete a template"})
+	httpx.Handle(r, protocol.ExportTasks, h.serveTaskList, httpx.Route{Summary: "Export the task list", Produces: "xlsx pdf docx"})
+}
+
 // loadMeetingForSecretaryOrChair returns the meeting that the URL path identifies. The caller must be a secretary or
 // chair of that meeting.
-func (h *ReportHandler) loadMeetingForSecretaryOrChair(r *http.Request, caller httpx.Caller) (meeting.State, error) {
-	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, r.PathValue("meeting"))
-	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
+func (h *ReportHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting.State, error) {
+	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, r.PathValue("meeting"))
+	if p := state.People[meeting.PersonID(r.Caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		err = httpx.ErrNotAllowed
 	}
 	return state, err
@@ -93,15 +113,15 @@ func (d requestedReport) file(edited decree30.Document) protocol.ReportFile {
 
 // buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
 // secretary or chair of the meeting.
-func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind string) (requestedReport, error) {
-	state, err := h.loadMeetingForSecretaryOrChair(r, caller)
+func (h *ReportHandler) buildReport(r httpx.Request, kind string) (requestedReport, error) {
+	state, err := h.loadMeetingForSecretaryOrChair(r)
 	if err != nil {
 		return requestedReport{}, err
 	}
 	generator, known := reportKinds[kind]
 	known = known && slices.Contains(state.OfficialRefs(), meeting.OfficialRef{Type: official.Kind(kind)})
-	out := requestedReport{meetingState: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
-	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(caller.ID()), out.item)) {
+	out := requestedReport{meetingState: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.Query("item"))}
+	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(r.Caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
 	}
 	data, err := h.loadMeetingReportData(r)
@@ -118,11 +138,7 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 }
 
 // acquireRenderSlot waits until no other large document is being generated. Call release when finished.
-func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err error) {
-	return h.waitForRenderSlot(r.Context())
-}
-
-func (h *ReportHandler) waitForRenderSlot(ctx context.Context) (release func(), err error) {
+func (h *ReportHandler) acquireRenderSlot(ctx context.Context) (release func(), err error) {
 	select {
 	case h.renderSemaphore <- struct{}{}:
 		return func() { <-h.renderSemaphore }, nil
@@ -136,59 +152,51 @@ var errMeetingCancelled = httpx.NewError(http.StatusConflict, string(meeting.Bad
 
 // serveMeetingReport sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
 // room's custom template.
-func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
 	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
 	if kind == protocol.ReportInvitation && format == "pdf" {
 		state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
 		if err != nil {
-			return 0, nil, err
+			return err
 		}
-		if isOrdinaryInvitee(state, caller.Person.ID) {
-			return 0, nil, h.serveInvitationToInvitee(w, r, state)
+		if isOrdinaryInvitee(state, r.Caller.Person.ID) {
+			return h.serveInvitationToInvitee(r, state)
 		}
 	}
 	if format != "pdf" && format != "docx" {
 		kind = "" // results in ErrNotFound
 	}
-	requested, err := h.buildReport(r, caller, kind)
+	requested, err := h.buildReport(r, kind)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if requested.meetingState.IsCancelled() {
-		return 0, nil, errMeetingCancelled
+		return errMeetingCancelled
 	}
 	edits, _, err := h.splitEditsByVisibility(r, requested)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	doc := requested.WithEdits(edits.textByPassageID())
-	write, contentType := doc.PDF, "application/pdf"
+	write := doc.PDF
 	if format == "docx" {
-		write, contentType = doc.DOCX, decree30.ContentType
+		write = doc.DOCX
 	}
 	if r.URL.Query().Has("own") {
 		template, ok, err := h.KV.Open(r.Context(), templateKeyPrefix+kind)
 		if err != nil {
-			return 0, nil, err
+			return err
 		}
 		if !ok || format != "docx" {
-			return 0, nil, httpx.ErrNotFound
+			return httpx.ErrNotFound
 		}
 		write = func(w io.Writer) error { return decree30.Fill(w, template.Data, doc.Fields()) }
 	}
-	release, err := h.acquireRenderSlot(r)
-	if err != nil {
-		return 0, nil, err
+	err = h.sendLarge(r, requested.file(doc).Name(format), write)
+	if errors.Is(err, decree30.ErrTemplate) {
+		return httpx.NewBadRequestError("form") // the template has no field of this document
 	}
-	defer release()
-	var out bytes.Buffer
-	if err := write(&out); errors.Is(err, decree30.ErrTemplate) {
-		return 0, nil, httpx.NewBadRequestError("form") // the template has no field of this document
-	} else if err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, contentType, requested.file(doc).Name(format), out.Bytes())
-	return 0, nil, nil
+	return err
 }
 
 // isOrdinaryInvitee reports whether person may read a meeting's invitation, but is neither its secretary nor a chair.
@@ -201,25 +209,25 @@ func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
 const templateKeyPrefix = kvstore.TemplateKeyPrefix
 
 // listTemplates lists the document kinds that have a custom template.
-func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if _, err := h.loadMeetingForSecretaryOrChair(r, caller); err != nil {
-		return 0, nil, err
+func (h *ReportHandler) listTemplates(r httpx.Request) (out protocol.ReportTemplates, err error) {
+	if _, err := h.loadMeetingForSecretaryOrChair(r); err != nil {
+		return out, err
 	}
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	out, people := protocol.ReportTemplates{Templates: []protocol.ReportTemplate{}}, h.Registry.Roster().State().People
 	for _, f := range templates {
 		out.Templates = append(out.Templates, protocol.ReportTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // templateStorageKey returns the storage key of the custom template that the URL path identifies. The caller must be
 // a room secretary.
-func templateStorageKey(r *http.Request, caller httpx.Caller) (string, error) {
-	if !caller.Person.IsSecretary() {
+func templateStorageKey(r httpx.Request) (string, error) {
+	if !r.Caller.Person.IsSecretary() {
 		return "", httpx.ErrNotAllowed
 	}
 	kind := r.PathValue("paper")
@@ -230,27 +238,27 @@ func templateStorageKey(r *http.Request, caller httpx.Caller) (string, error) {
 }
 
 // saveTemplate stores or replaces the custom template of a document kind.
-func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	name, err := templateStorageKey(r, caller)
+func (h *ReportHandler) saveTemplate(r httpx.Request) error {
+	name, err := templateStorageKey(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateNameLen)
+	title, ok := text.CleanLine(r.Query("name"), 1, protocol.MaxTemplateNameLen)
 	if !ok {
-		return 0, nil, httpx.NewBadRequestError("name")
+		return httpx.NewBadRequestError("name")
 	}
-	data, err := io.ReadAll(http.MaxBytesReader(w, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}), protocol.MaxTemplate))
+	data, err := io.ReadAll(limitBody(r, protocol.MaxTemplate))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if data, err = h.validateTemplate(r, data); err != nil {
-		return 0, nil, err
+		return err
 	}
-	return http.StatusNoContent, nil, h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: caller.ID(), At: h.Now(), Data: data})
+	return h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: r.Caller.ID(), At: h.Now(), Data: data})
 }
 
 // validateTemplate checks the fields of an uploaded template and returns it as DOCX.
-func (h *ReportHandler) validateTemplate(r *http.Request, data []byte) (docx []byte, err error) {
+func (h *ReportHandler) validateTemplate(r httpx.Request, data []byte) (docx []byte, err error) {
 	if isZIP := bytes.HasPrefix(data, []byte("PK")); !isZIP {
 		data, err = h.Documents.ConvertToDOCX(r.Context(), data)
 		var refusal *document.Refusal
@@ -271,32 +279,27 @@ func (h *ReportHandler) validateTemplate(r *http.Request, data []byte) (docx []b
 }
 
 // serveSampleTemplate sends a template in the standard layout, for the office to adapt.
-func (h *ReportHandler) serveSampleTemplate(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if _, err := templateStorageKey(r, caller); err != nil {
-		return 0, nil, err
+func (h *ReportHandler) serveSampleTemplate(r httpx.Request) error {
+	if _, err := templateStorageKey(r); err != nil {
+		return err
 	}
-	var out bytes.Buffer
 	kind := r.PathValue("paper")
-	if err := decree30.SampleTemplate(kind).DOCX(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, decree30.ContentType, protocol.ReportFile{Kind: kind, Part: "mẫu"}.Name("docx"), out.Bytes())
-	return 0, nil, nil
+	return sendGenerated(r, protocol.ReportFile{Kind: kind, Part: "mẫu"}.Name("docx"), decree30.SampleTemplate(kind).DOCX)
 }
 
 // deleteTemplate removes a custom template, leaving only the standard layout.
-func (h *ReportHandler) deleteTemplate(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	name, err := templateStorageKey(r, caller)
+func (h *ReportHandler) deleteTemplate(r httpx.Request) error {
+	name, err := templateStorageKey(r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), name)
+	return h.KV.Delete(r.Context(), name)
 }
 
 // meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if
 // the caller may not read the meeting, or if it has another purpose.
-func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
-	views, err := h.Registry.View(r.Context(), caller.ID(), id)
+func (h *ReportHandler) meetingStateFromMainStream(r httpx.Request, id string) (meeting.State, error) {
+	views, err := h.Registry.View(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return meeting.State{}, err
 	}
@@ -310,19 +313,9 @@ func (h *ReportHandler) meetingStateFromMainStream(r *http.Request, caller httpx
 	return meeting.State{}, httpx.ErrNotFound
 }
 
-// sendDownload sends data as an attachment that must not be cached.
-func sendDownload(w http.ResponseWriter, contentType, name string, data []byte) {
-	h := w.Header()
-	h.Set("Content-Type", contentType)
-	h.Set("Content-Length", strconv.Itoa(len(data)))
-	h.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
-	h.Set("Cache-Control", "no-store")
-	_, _ = w.Write(data) //nolint:gosec // the content type is explicit and nosniff is set
-}
-
 // loadMeetingReportData builds the input for a meeting's generated documents from the meeting's whole event log. The
 // result includes data that some users may not see, so the calling code must check permissions first.
-func (h *ReportHandler) loadMeetingReportData(r *http.Request) (report.MeetingData, error) {
+func (h *ReportHandler) loadMeetingReportData(r httpx.Request) (report.MeetingData, error) {
 	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
 	return h.toMeetingReportData(record.Build(events)), err
 }
@@ -339,38 +332,28 @@ func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
-func (h *ReportHandler) serveTaskList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), caller.Person.ID, parseTaskQuery(r))
+func (h *ReportHandler) serveTaskList(r httpx.Request) error {
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), r.Caller.Person.ID, parseTaskQuery(r))
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	state := h.Registry.Roster().State()
 	list := report.TaskList{Room: state.Name, All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
 	if parseTaskQuery(r).ForPublicReview {
 		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
-			return 0, nil, err
+			return err
 		}
 	}
-	format := r.URL.Query().Get("form")
-	write, contentType := list.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+	format := r.Query("form")
+	write := list.XLSX
 	switch format {
 	case "xlsx":
 	case "pdf":
-		write, contentType = list.Document().PDF, "application/pdf"
+		write = list.Document().PDF
 	case "docx":
-		write, contentType = list.Document().DOCX, decree30.ContentType
+		write = list.Document().DOCX
 	default:
-		return 0, nil, httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("form")
 	}
-	release, err := h.acquireRenderSlot(r)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer release()
-	var out bytes.Buffer
-	if err := write(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, contentType, task.TaskReviewItemTitle+"."+format, out.Bytes())
-	return 0, nil, nil
+	return h.sendLarge(r, task.TaskReviewItemTitle+"."+format, write)
 }

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"strconv"
 	"time"
 
@@ -32,126 +31,131 @@ type RoomHandler struct {
 	peopleListCache peopleCache
 }
 
+// Register adds h's routes.
+func (h *RoomHandler) Register(r *httpx.Router) {
+	h.registerMail(r)
+	h.registerRoomInfo(r)
+	h.registerUnits(r)
+	httpx.Handle(r, protocol.GetHealth, h.serveLivenessCheck, httpx.Route{Summary: "Check that the server runs", Public: true})
+	httpx.Handle(r, protocol.RenameRoom, h.setRoomName, httpx.Route{Summary: "Rename the room"})
+	httpx.Handle(r, protocol.SetSuggestionList, h.setSuggestionList, httpx.Route{Summary: "Replace a suggestion list"})
+	httpx.Handle(r, protocol.SetEmblem, h.setEmblem, httpx.Route{Summary: "Replace the emblem"})
+	httpx.Handle(r, protocol.SaveGroup, h.setGroup, httpx.Route{Summary: "Save a group of participants"})
+	httpx.Handle(r, protocol.DeleteGroup, h.removeGroup, httpx.Route{Summary: "Delete a group of participants"})
+	httpx.Handle(r, protocol.SaveVotingRule, h.setVotingRule, httpx.Route{Summary: "Save a voting rule"})
+	httpx.Handle(r, protocol.DeleteVotingRule, h.removeVotingRule, httpx.Route{Summary: "Delete a voting rule"})
+	httpx.Handle(r, protocol.SaveDaysOff, h.setDaysOff, httpx.Route{Summary: "Save a year's holiday schedule"})
+	httpx.Handle(r, protocol.DeleteDaysOff, h.removeDaysOff, httpx.Route{Summary: "Delete a year's holiday schedule"})
+	httpx.Handle(r, protocol.GetHealthReport, h.serveHealthReport,
+		httpx.Route{Summary: "Check the server and its host", OwnAuth: true})
+	httpx.Handle(r, protocol.GetServerLog, h.serveRecentLogs,
+		httpx.Route{Summary: "List recent warnings and errors", Role: roster.Administrator})
+}
+
 // serveHealthReport reports the health of the server and its host. Administrators may call it, and programs on the
 // same machine may call it without signing in.
-func (h *RoomHandler) serveHealthReport(_ http.ResponseWriter, r *http.Request) (int, any, error) {
-	if httpx.SessionToken(r) != "" || !httpx.IsLocal(r) {
-		caller, err := h.Auth.Authenticate(r)
+func (h *RoomHandler) serveHealthReport(r httpx.Request) (out protocol.HealthReport, err error) {
+	if httpx.SessionToken(r.Request) != "" || !httpx.IsLocal(r.Request) {
+		caller, err := h.Auth.Authenticate(r.Request)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		if !caller.Person.Admin {
-			return 0, nil, httpx.ErrNotAllowed
+			return out, httpx.ErrNotAllowed
 		}
 	}
 	if h.CheckHealth == nil {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
-	language := r.URL.Query().Get("lang")
+	language := r.Query("lang")
 	if language == "" {
 		language = r.Header.Get("Accept-Language")
 	}
-	report, err := h.CheckHealth(r.Context(), h.Translator.Language(language))
-	return http.StatusOK, report, err
+	return h.CheckHealth(r.Context(), h.Translator.Language(language))
 }
 
 // setVotingRule adds or changes a voting rule.
-func (h *RoomHandler) setVotingRule(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.Rule](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *RoomHandler) setVotingRule(r httpx.Request, body roster.Rule) (out roster.Rule, err error) {
 	body.ID = roster.RuleID(r.PathValue("rule"))
-	if err := h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.SetRule{Rule: body}); err != nil {
-		return 0, nil, err
+	if err := changeRoster(r, h.Registry, roster.SetRule{Rule: body}); err != nil {
+		return out, err
 	}
-	return http.StatusOK, h.Registry.Roster().State().VotingRules[body.ID], nil
+	return h.Registry.Roster().State().VotingRules[body.ID], nil
 }
 
 // removeVotingRule deletes a voting rule.
-func (h *RoomHandler) removeVotingRule(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *RoomHandler) removeVotingRule(r httpx.Request) error {
 	rule := r.PathValue("rule")
 	if !text.ValidID(rule) {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.RemoveRule{Rule: roster.RuleID(rule)})
+	return changeRoster(r, h.Registry, roster.RemoveRule{Rule: roster.RuleID(rule)})
 }
 
 // setGroup adds or replaces a saved group of participants.
-func (h *RoomHandler) setGroup(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.Group](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *RoomHandler) setGroup(r httpx.Request, body roster.Group) error {
 	body.ID = roster.GroupID(r.PathValue("group"))
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.SetGroup{Group: body})
+	return changeRoster(r, h.Registry, roster.SetGroup{Group: body})
 }
 
 // removeGroup deletes a saved group of participants.
-func (h *RoomHandler) removeGroup(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *RoomHandler) removeGroup(r httpx.Request) error {
 	c := roster.RemoveGroup{Group: roster.GroupID(r.PathValue("group"))}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
+	return changeRoster(r, h.Registry, c)
 }
 
 // setDaysOff stores a year's official holiday schedule.
-func (h *RoomHandler) setDaysOff(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *RoomHandler) setDaysOff(r httpx.Request) error {
 	year, err := strconv.Atoi(r.PathValue("year"))
 	if err != nil {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
-	body, err := httpx.ReadJSON[workday.HolidaySchedule](w, r)
+	body, err := httpx.ReadJSON[workday.HolidaySchedule](r)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.SetDaysOff{Year: year, Notice: body})
+	return changeRoster(r, h.Registry, roster.SetDaysOff{Year: year, Notice: body})
 }
 
 // removeDaysOff deletes a year's holiday schedule.
-func (h *RoomHandler) removeDaysOff(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *RoomHandler) removeDaysOff(r httpx.Request) error {
 	year, err := strconv.Atoi(r.PathValue("year"))
 	if err != nil {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.RemoveDaysOff{Year: year})
+	return changeRoster(r, h.Registry, roster.RemoveDaysOff{Year: year})
 }
 
-func (h *RoomHandler) serveLivenessCheck(http.ResponseWriter, *http.Request) (int, any, error) {
-	return http.StatusOK, protocol.Health{
+func (h *RoomHandler) serveLivenessCheck(httpx.Request) (protocol.Health, error) {
+	return protocol.Health{
 		Status: "ok", Room: h.RoomID, Name: h.Registry.Roster().State().Name, Program: h.ProgramVersion, Protocol: protocol.Version,
 	}, nil
 }
 
-func (h *RoomHandler) setRoomName(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.SetRoomName](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
+func (h *RoomHandler) setRoomName(r httpx.Request, body roster.SetRoomName) error {
+	return changeRoster(r, h.Registry, body)
 }
 
-func (h *RoomHandler) setEmblem(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.SetEmblem](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
+func (h *RoomHandler) setEmblem(r httpx.Request, body roster.SetEmblem) error {
+	return changeRoster(r, h.Registry, body)
 }
 
 // setSuggestionList replaces one of the room's suggestion lists.
-func (h *RoomHandler) setSuggestionList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.SuggestionList](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *RoomHandler) setSuggestionList(r httpx.Request, body protocol.SuggestionList) error {
 	c := roster.SetList{List: roster.ListName(r.PathValue("list")), Entries: body.Entries, Defaults: body.Defaults}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
+	return changeRoster(r, h.Registry, c)
 }
 
 // serveRecentLogs returns recent warnings and errors to administrators.
-func (h *RoomHandler) serveRecentLogs(_ http.ResponseWriter, _ *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *RoomHandler) serveRecentLogs(httpx.Request) (protocol.ServerLog, error) {
 	out := protocol.ServerLog{Since: h.StartedAt, Lines: []protocol.LogEntry{}}
 	if h.RecentLogs != nil {
 		out.Lines = append(out.Lines, h.RecentLogs()...)
 	}
-	return http.StatusOK, out, nil
+	return out, nil
+}
+
+// changeRoster executes a command of the caller. The roster checks the permissions.
+func changeRoster(r httpx.Request, registry *engine.Registry, c roster.Command) error {
+	return registry.Roster().Do(r.Context(), roster.Actor{Person: r.Caller.Person.ID}, c)
 }

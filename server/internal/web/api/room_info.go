@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -19,6 +20,10 @@ import (
 // precompressedResponseEnd holds the final part of a frequently requested response. This part is identical for all
 // clients, so it is compressed only once. The part that differs between requests is sent before it.
 type precompressedResponseEnd struct{ uncompressed, deflated []byte }
+
+func (h *RoomHandler) registerRoomInfo(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetRoom, h.serveRoomInfo, httpx.Route{Summary: "Get the room's name and people", Public: true})
+}
 
 func precompressResponseEnd(plain []byte) (precompressedResponseEnd, error) {
 	var out bytes.Buffer
@@ -57,7 +62,7 @@ func (p precompressedResponseEnd) gzipWholeResponse(head []byte) []byte {
 }
 
 // acceptsGzip reports whether the client accepts gzip encoding.
-func acceptsGzip(r *http.Request) bool {
+func acceptsGzip(r httpx.Request) bool {
 	for part := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
 		name, weight, _ := strings.Cut(part, ";")
 		if strings.EqualFold(strings.TrimSpace(name), "gzip") {
@@ -100,26 +105,27 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 }
 
 // serveRoomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
-func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
+func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 	state := h.Registry.Roster().StatePointer()
 	info := protocol.RoomInfo{
 		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
 		Profile: state.Profile, Identity: h.Identity.Method(),
 	}
-	if !h.Auth.MaySeeNames(r, r.Header.Get(protocol.DeviceKeyHeader)) {
+	if !h.Auth.MaySeeNames(r.Request, r.Header.Get(protocol.DeviceKeyHeader)) {
 		info.NamesHidden, info.People = true, []roster.Person{}
-		return http.StatusOK, info, nil
+		r.WriteJSON(http.StatusOK, info)
+		return nil
 	}
 	suffix, err := h.peopleListCache.get(state)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	head, err := json.Marshal(info)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	head = bytes.TrimSuffix(head, []byte("null}")) // the people come last
-	header := w.Header()
+	header := r.Writer.Header()
 	header.Set("Content-Type", "application/json")
 	header.Set("Vary", "Accept-Encoding")
 	var body []byte
@@ -130,7 +136,7 @@ func (h *RoomHandler) serveRoomInfo(w http.ResponseWriter, r *http.Request) (int
 		body = slices.Concat(head, suffix.uncompressed)
 	}
 	header.Set("Content-Length", strconv.Itoa(len(body)))
-	w.WriteHeader(http.StatusOK)
-	_, _ = w.Write(body) // a disconnected client will retry
-	return 0, nil, nil
+	r.Writer.WriteHeader(http.StatusOK)
+	_, _ = r.Writer.Write(body) // a disconnected client will retry
+	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 )
 
@@ -39,7 +40,7 @@ func TestAcceptsGzip(t *testing.T) {
 	} {
 		r := httptest.NewRequest("GET", "/", nil)
 		r.Header.Set("Accept-Encoding", header)
-		if got := acceptsGzip(r); got != want {
+		if got := acceptsGzip(httpx.Request{Request: r}); got != want {
 			t.Errorf("%q: %t", header, got)
 		}
 	}

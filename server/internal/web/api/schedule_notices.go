@@ -75,7 +75,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	if err != nil || string(stored.Data) == scheduleChangeID(meetingID, state) {
 		return err
 	}
-	release, err := h.waitForRenderSlot(ctx) // a secretary may be sending the same e-mails
+	release, err := h.acquireRenderSlot(ctx) // a secretary may be sending the same e-mails
 	if err != nil {
 		return err
 	}

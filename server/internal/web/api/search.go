@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -27,26 +26,31 @@ const maxSearchOffset = 1_000_000
 // offsets count the pages with exact matches.
 const firstNearMissOffset = maxSearchOffset / 2
 
+func (h *DocumentHandler) registerSearch(r *httpx.Router) {
+	httpx.Handle(r, protocol.SearchMeeting, h.search, httpx.Route{Summary: "Search a meeting"})
+	httpx.Handle(r, protocol.SearchAllMeetings, h.searchAllMeetings, httpx.Route{Summary: "Search all meetings"})
+}
+
 // search searches the documents of a meeting that the caller may read, and the caller's own texts.
-func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, err error) {
 	query := r.URL.Query()
 	q, ok := text.ParseQuery(query.Get("q"))
 	if !ok {
-		return 0, nil, httpx.NewBadRequestError("q")
+		return out, httpx.NewBadRequestError("q")
 	}
 	offset, err := parseOffset(query)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	files, ok, err := h.Registry.ReadableFiles(r.Context(), caller.ID(), r.PathValue("meeting"), query.Get("item"), query.Get("hash"))
+	files, ok, err := h.Registry.ReadableFiles(r.Context(), r.Caller.ID(), r.PathValue("meeting"), query.Get("item"), query.Get("hash"))
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	searchable := h.withoutConfidential(files)
-	out := protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
+	out = protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
 	if offset < firstNearMissOffset {
 		err = h.addHits(r.Context(), &out, searchable, q, offset)
 	}
@@ -57,15 +61,15 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 		out.Unsearched, err = h.listUnsearchableDocuments(r, files)
 	}
 	if err == nil && offset == 0 {
-		out.Own, err = h.findOwnInMeeting(r, caller, q.WithNearMisses())
+		out.Own, err = h.findOwnInMeeting(r, q.WithNearMisses())
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	for _, hit := range out.Hits {
-		h.Audit.RecordExcerpt(r, audittrail.File{Meeting: r.PathValue("meeting"), Item: hit.Item, Hash: hit.Hash})
+		h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: r.PathValue("meeting"), Item: hit.Item, Hash: hit.Hash})
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // withoutConfidential removes the files whose text must not leave the server. Even a count of hits would reveal it.
@@ -118,17 +122,17 @@ func fileWithHash(files []engine.ReadableFile, hash string) engine.ReadableFile 
 }
 
 // findOwnInMeeting searches the caller's notes, questions and opinions within the scope of the request.
-func (h *DocumentHandler) findOwnInMeeting(r *http.Request, caller httpx.Caller, q text.Query) ([]protocol.MeetingHit, error) {
+func (h *DocumentHandler) findOwnInMeeting(r httpx.Request, q text.Query) ([]protocol.MeetingHit, error) {
 	id := r.PathValue("meeting")
-	m, err := h.Registry.Searchable(r.Context(), caller.ID(), id)
+	m, err := h.Registry.Searchable(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return nil, err
 	}
-	typed, err := h.Notes.TypedNotes(r.Context(), caller.ID(), id)
+	typed, err := h.Notes.TypedNotes(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return nil, err
 	}
-	return m.FindOwn(search.Author{Notes: typed, Item: meeting.ItemID(r.URL.Query().Get("item")), Hash: r.URL.Query().Get("hash")}, q, protocol.MaxHits), nil
+	return m.FindOwn(search.Author{Notes: typed, Item: meeting.ItemID(r.Query("item")), Hash: r.Query("hash")}, q, protocol.MaxHits), nil
 }
 
 // parseOffset parses the "from" parameter of a search.
@@ -146,7 +150,7 @@ func parseOffset(query url.Values) (int, error) {
 
 // listUnsearchableDocuments lists the documents that cannot be searched completely, because they are confidential, or
 // some of their pages are scanned images or are not yet indexed.
-func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile) (out []protocol.UnsearchedDocument, err error) {
+func (h *DocumentHandler) listUnsearchableDocuments(r httpx.Request, files []engine.ReadableFile) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := h.Documents.Coverage(r.Context(), hashesOf(files))
 	if err != nil {
 		return nil, err
@@ -196,29 +200,29 @@ func toPageText(page int, pageText document.Text) protocol.PageText {
 }
 
 // searchAllMeetings searches all meetings that the caller may see.
-func (h *DocumentHandler) searchAllMeetings(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.MeetingSearchResponse, err error) {
 	q, filter, offset, err := parseSearchQuery(r.URL.Query())
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	end := offset + protocol.MaxFoundMeetings
-	found, err := h.findMeetings(r.Context(), caller.ID(), q, filter, end+1)
+	found, err := h.findMeetings(r.Context(), r.Caller.ID(), q, filter, end+1)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	out := protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
+	out = protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
 	if len(found) > end {
 		out.Next = end
 	}
 	for _, m := range found[min(offset, len(found)):min(end, len(found))] {
 		pages, err := h.firstMatchingPages(r, m, q)
 		if err != nil {
-			return 0, nil, err
+			return out, err
 		}
 		hits := slices.Concat(m.textHits, pages)
 		out.Meetings = append(out.Meetings, protocol.MeetingMatch{Meeting: m.Summary, Hits: protocol.ExactHitsFirst(hits, len(hits)), Pages: m.pages})
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // foundMeeting is a meeting that matches a search, before any page text is loaded.
@@ -299,14 +303,14 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 }
 
 // firstMatchingPages returns a hit for each of a meeting's first matching pages, those with an exact match first.
-func (h *DocumentHandler) firstMatchingPages(r *http.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
+func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
 	add := func(q text.Query, near bool) error {
 		return h.Documents.Search(r.Context(), hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
 			if best := toPageText(page, pageText).Find(q, 1); len(best) > 0 && best[0].Near == near {
 				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
 				hit.Before, hit.Match, hit.After, hit.Near = best[0].Before, best[0].Match, best[0].After, near
 				hits = append(hits, hit)
-				h.Audit.RecordExcerpt(r, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: hash})
+				h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: hash})
 			}
 			return len(hits) < protocol.MaxMeetingHits
 		})

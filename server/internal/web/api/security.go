@@ -1,9 +1,9 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"errors"
+	"io"
 	"net/http"
 
 	"phonghop/server/internal/auth/account"
@@ -21,53 +21,59 @@ type SecurityHandler struct {
 	Keys *apikey.Service
 }
 
-func (h *SecurityHandler) serveSecurity(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	out, err := h.security(r.Context(), caller)
-	return http.StatusOK, out, err
+// Register adds h's routes.
+func (h *SecurityHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetSecurity, h.serveSecurity,
+		httpx.Route{Summary: "Get the security profile and the approved devices", Role: roster.Administrator})
+	httpx.Handle(r, protocol.SetSecurityProfile, h.setProfile,
+		httpx.Route{Summary: "Choose the security profile", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ReplaceRecoveryCodes, h.replaceRecoveryCodes,
+		httpx.Route{Summary: "Replace the caller's recovery codes", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ApproveDevice, h.decideDevice, httpx.Route{Summary: "Approve a device", Role: roster.Administrator})
+	httpx.Handle(r, protocol.RejectDevice, h.decideDevice,
+		httpx.Route{Summary: "Reject a device or withdraw its approval", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ListAccounts, h.listAccounts, httpx.Route{Summary: "List all accounts", Produces: "csv"})
+	httpx.Handle(r, protocol.Unlock, h.checkPIN, httpx.Route{Summary: "Check the PIN to lift the idle lock", Routine: true})
 }
 
-func (h *SecurityHandler) security(ctx context.Context, caller httpx.Caller) (protocol.Security, error) {
-	details, err := h.Accounts.Details(ctx, caller.Person.ID)
+func (h *SecurityHandler) serveSecurity(r httpx.Request) (protocol.Security, error) {
+	details, err := h.Accounts.Details(r.Context(), r.Caller.Person.ID)
 	return protocol.Security{
-		Profile: h.Registry.Roster().State().Profile, SecondFactor: caller.Session.HasSecondFactor(),
+		Profile: h.Registry.Roster().State().Profile, SecondFactor: r.Caller.Session.HasSecondFactor(),
 		RecoveryCodesLeft: details.RecoveryCodesLeft, Devices: h.Auth.Approvals.All(),
 	}, err
 }
 
 // setProfile changes the security profile. The caller must already have signed in as the new profile requires, so the
 // change cannot lock the caller out.
-func (h *SecurityHandler) setProfile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.SetProfile](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	state, actor := h.Registry.Roster().State(), roster.Actor{Person: caller.Person.ID}
+func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (out protocol.Security, err error) {
+	state, actor := h.Registry.Roster().State(), roster.Actor{Person: r.Caller.Person.ID}
 	events, err := roster.Decide(state, actor, body)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if len(events) == 0 {
-		return h.serveSecurity(w, r, caller)
+		return h.serveSecurity(r)
 	}
 	old, next := state.Profile.Policy(), body.Profile.Policy()
 	if inSession, _ := h.Registry.SittingStatus(); inSession && next.AdminSecondFactor {
-		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeSittingInProgress, "")
+		return out, httpx.NewError(http.StatusConflict, protocol.CodeSittingInProgress, "")
 	}
-	if next.AdminSecondFactor && !caller.Session.HasSecondFactor() {
-		return 0, nil, &account.StepError{Code: protocol.CodeSecondFactorRequired}
+	if next.AdminSecondFactor && !r.Caller.Session.HasSecondFactor() {
+		return out, &account.StepError{Code: protocol.CodeSecondFactorRequired}
 	}
 	if next.HideNames && !old.HideNames {
 		if err := h.approveSignedInDevices(r.Context()); err != nil {
-			return 0, nil, err
+			return out, err
 		}
 	}
 	if err := h.Registry.Roster().Do(r.Context(), actor, body); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if next.AdminSecondFactor {
 		h.Hub.DisconnectAll() // each device reconnects, and its session is checked under the new profile
 	}
-	return h.serveSecurity(w, r, caller)
+	return h.serveSecurity(r)
 }
 
 // activeSessions returns the sessions of all people that are neither expired nor revoked.
@@ -104,18 +110,18 @@ func (h *SecurityHandler) approveSignedInDevices(ctx context.Context) error {
 }
 
 // decideDevice approves a device (PUT), or removes it from the list (DELETE).
-func (h *SecurityHandler) decideDevice(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *SecurityHandler) decideDevice(r httpx.Request) (out protocol.Security, err error) {
 	approve := r.Method == http.MethodPut
 	d, err := h.Auth.Approvals.Decide(r.Context(), r.PathValue("device"), approve)
 	if errors.Is(err, deviceapproval.ErrNotFound) {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	state := h.Registry.Roster().State()
 	record := protocol.SignInRecord{What: protocol.DeviceApproved, Person: d.Person, Name: state.People[roster.PersonID(d.Person)].Name,
-		Device: protocol.Device{ID: d.ID, Name: d.Name}, By: caller.Person.Name}
+		Device: protocol.Device{ID: d.ID, Name: d.Name}, By: r.Caller.Person.Name}
 	if !approve {
 		record.What = protocol.DeviceApprovalRemoved
 	}
@@ -123,9 +129,9 @@ func (h *SecurityHandler) decideDevice(w http.ResponseWriter, r *http.Request, c
 		err = h.disconnectDevice(context.WithoutCancel(r.Context()), d.ID)
 	}
 	if err := errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record)); err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return h.serveSecurity(w, r, caller)
+	return h.serveSecurity(r)
 }
 
 func (h *SecurityHandler) disconnectDevice(ctx context.Context, deviceID string) error {
@@ -138,45 +144,42 @@ func (h *SecurityHandler) disconnectDevice(ctx context.Context, deviceID string)
 	return err
 }
 
-func (h *SecurityHandler) replaceRecoveryCodes(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !caller.Session.HasSecondFactor() {
-		return 0, nil, &account.StepError{Code: protocol.CodeSecondFactorRequired}
+func (h *SecurityHandler) replaceRecoveryCodes(r httpx.Request) (out protocol.Security, err error) {
+	if !r.Caller.Session.HasSecondFactor() {
+		return out, &account.StepError{Code: protocol.CodeSecondFactorRequired}
 	}
-	codes, err := h.Accounts.ReplaceRecoveryCodes(r.Context(), caller.Person.ID)
+	codes, err := h.Accounts.ReplaceRecoveryCodes(r.Context(), r.Caller.Person.ID)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	out, err := h.security(r.Context(), caller)
+	out, err = h.serveSecurity(r)
 	out.RecoveryCodes = codes
-	record := protocol.SignInRecord{What: protocol.RecoveryCodesIssued, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device}
-	return http.StatusOK, out, errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record))
+	record := protocol.SignInRecord{What: protocol.RecoveryCodesIssued, Person: r.Caller.ID(), Name: r.Caller.Person.Name, Device: r.Caller.Session.Device}
+	return out, errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record))
 }
 
 // checkPIN checks the caller's PIN, so that a device can lift its idle lock.
-func (h *SecurityHandler) checkPIN(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.UnlockRequest](w, r)
+func (h *SecurityHandler) checkPIN(r httpx.Request, body protocol.UnlockRequest) error {
+	err := h.Accounts.CheckSecret(r.Context(), r.Caller.Person.ID, body, r.Caller.Token)
 	if err != nil {
-		return 0, nil, err
-	}
-	if err = h.Accounts.CheckSecret(r.Context(), caller.Person.ID, body, caller.Token); err != nil {
-		h.Auth.LogRefusedSignIn(r, caller.ID(), caller.Session.Device, err)
+		h.Auth.LogRefusedSignIn(r.Request, r.Caller.ID(), r.Caller.Session.Device, err)
 	} else if body.External {
-		h.Identity.ForgetCode(caller.Person.ID)
+		h.Identity.ForgetCode(r.Caller.Person.ID)
 	}
-	return http.StatusNoContent, nil, err
+	return err
 }
 
 // listAccounts returns all accounts to administrators and auditors, as JSON or as a CSV file.
-func (h *SecurityHandler) listAccounts(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !caller.Person.IsAdmin() && !caller.Person.IsAuditor() {
-		return 0, nil, httpx.ErrNotAllowed
+func (h *SecurityHandler) listAccounts(r httpx.Request) error {
+	if !r.Caller.Person.IsAdmin() && !r.Caller.Person.IsAuditor() {
+		return httpx.ErrNotAllowed
 	}
 	state := h.Registry.Roster().State()
 	var list protocol.AccountList
 	for _, p := range state.SortedPeople() {
 		d, err := h.Accounts.Details(r.Context(), p.ID)
 		if err != nil {
-			return 0, nil, err
+			return err
 		}
 		entry := protocol.AccountEntry{ID: string(p.ID), Kind: string(p.Kind), Name: p.Name, Department: p.Unit, Locked: state.Locked[p.ID],
 			SecondFactor: d.HasTOTP, Created: d.CreatedAt, LastUsed: d.LastUsedAt, SecretChanged: d.SecretSetAt}
@@ -188,16 +191,16 @@ func (h *SecurityHandler) listAccounts(w http.ResponseWriter, r *http.Request, c
 	for _, a := range h.Keys.Accounts() {
 		list.Accounts = append(list.Accounts, serviceAccountEntry(a))
 	}
-	record := protocol.SignInRecord{What: protocol.AccountListRead, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device}
-	if err := h.writeAuditEntryIgnoringCancel(r, record); err != nil || r.URL.Query().Get("form") != "csv" {
-		return http.StatusOK, list, err
+	record := protocol.SignInRecord{What: protocol.AccountListRead, Person: r.Caller.ID(), Name: r.Caller.Person.Name, Device: r.Caller.Session.Device}
+	if err := h.writeAuditEntryIgnoringCancel(r, record); err != nil {
+		return err
 	}
-	var out bytes.Buffer
-	if err := report.WriteAccountList(&out, list, h.Translator.FormatVietnamese); err != nil {
-		return 0, nil, err
+	if r.Query("form") != "csv" {
+		r.WriteJSON(http.StatusOK, list)
+		return nil
 	}
-	sendDownload(w, "text/csv; charset=utf-8", h.Translator.FormatVietnamese("account_list.file"), out.Bytes())
-	return 0, nil, nil
+	translate := h.Translator.FormatVietnamese
+	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error { return report.WriteAccountList(w, list, translate) })
 }
 
 // serviceAccountEntry describes a service account by the dates of its keys.

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -18,21 +17,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.SignInRequest](w, r)
+func (h *PeopleHandler) registerSessions(r *httpx.Router) {
+	httpx.Handle(r, protocol.SignIn, h.signIn,
+		httpx.Route{Summary: "Sign in", Public: true, Routine: true, Status: http.StatusCreated})
+	httpx.Handle(r, protocol.SignOut, h.signOut, httpx.Route{Summary: "Sign out", OwnAuth: true, Routine: true})
+	httpx.Handle(r, protocol.IssueCacheKey, h.issueCacheKey,
+		httpx.Route{Summary: "Get the key for a shared device's cache", Routine: true})
+	httpx.Handle(r, protocol.GetMe, h.getCurrentPerson, httpx.Route{Summary: "Get the signed-in person"})
+	httpx.Handle(r, protocol.IssueAdmissionCode, h.issueAdmissionCode,
+		httpx.Route{Summary: "Issue a code that unblocks signing in", Role: roster.Administrator, Status: http.StatusCreated})
+	httpx.Handle(r, protocol.ListSignIns, h.listSignIns,
+		httpx.Route{Summary: "Read the sign-in log", Role: roster.Administrator, Produces: "csv"})
+}
+
+func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (out protocol.Session, err error) {
+	caller, err := h.Auth.SignIn(r.Request, body)
 	if err != nil {
-		return 0, nil, err
-	}
-	caller, err := h.Auth.SignIn(r, body)
-	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if body.External {
 		h.Identity.ForgetCode(caller.Person.ID)
 	}
 	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	token, session := caller.Token, caller.Session
 	if r.Header.Get(httpx.CookieRequestHeader) != "" {
@@ -40,38 +48,38 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 		if body.Device.Shared {
 			expires = time.Time{} // expires when the browser closes
 		}
-		httpx.SetSessionCookie(w, r, token, expires)
+		httpx.SetSessionCookie(r.Writer, r.Request, token, expires)
 		token = "" // keep the token away from scripts
 	}
-	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets, RecoveryCodes: caller.RecoveryCodes}, nil
+	return protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets, RecoveryCodes: caller.RecoveryCodes}, nil
 }
 
 // signOut ends a session. A device that was ordered to erase its data also signs out afterwards, and the server treats
 // that request as confirmation of the erasure.
-func (h *PeopleHandler) signOut(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	caller, err := h.Auth.Authenticate(r)
+func (h *PeopleHandler) signOut(r httpx.Request) error {
+	caller, err := h.Auth.Authenticate(r.Request)
 	var revoked *account.SessionRevokedError
 	if errors.As(err, &revoked) {
 		err = h.logWipeConfirmation(r, revoked.Session)
 	}
 	if err == nil {
-		err = h.Accounts.SignOut(r.Context(), httpx.SessionToken(r))
+		err = h.Accounts.SignOut(r.Context(), httpx.SessionToken(r.Request))
 	}
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	h.Auth.LogSignOut(r, caller)
-	httpx.SetSessionCookie(w, r, "", time.Unix(1, 0))
-	return http.StatusNoContent, nil, nil
+	h.Auth.LogSignOut(r.Request, caller)
+	httpx.SetSessionCookie(r.Writer, r.Request, "", time.Unix(1, 0))
+	return nil
 }
 
-func (h *PeopleHandler) issueCacheKey(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	key, err := h.Accounts.CacheKey(r.Context(), caller.Session)
-	return http.StatusOK, protocol.CacheKey{Key: key}, err
+func (h *PeopleHandler) issueCacheKey(r httpx.Request) (protocol.CacheKey, error) {
+	key, err := h.Accounts.CacheKey(r.Context(), r.Caller.Session)
+	return protocol.CacheKey{Key: key}, err
 }
 
-func (h *PeopleHandler) getCurrentPerson(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
-	return http.StatusOK, caller.Person, nil
+func (h *PeopleHandler) getCurrentPerson(r httpx.Request) (roster.Person, error) {
+	return r.Caller.Person, nil
 }
 
 // Maximum number of sign-in log entries in one JSON page and in one CSV export.
@@ -81,29 +89,25 @@ const (
 )
 
 // listSignIns returns the sign-in log to administrators, as paged JSON or as one CSV file.
-func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) listSignIns(r httpx.Request) error {
 	q, err := parseSignInQuery(r.URL.Query())
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	records, chainHead, err := readAuditLog(r, h.AuditLog, q, h.AuditLog.Find)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	if r.URL.Query().Get("form") == "csv" {
-		var out bytes.Buffer
+	if r.Query("form") == "csv" {
 		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
-		if err := table.CSV(&out); err != nil {
-			return 0, nil, err
-		}
-		sendDownload(w, "text/csv; charset=utf-8", "Nhật ký đăng nhập.csv", out.Bytes())
-		return 0, nil, nil
+		return sendGenerated(r, "Nhật ký đăng nhập.csv", table.CSV)
 	}
 	page := protocol.SignInLog{SignIns: records, Head: chainHead}
 	if len(records) == q.Limit {
 		page.Next = records[len(records)-1].ID
 	}
-	return http.StatusOK, page, nil
+	r.WriteJSON(http.StatusOK, page)
+	return nil
 }
 
 // parseSignInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
@@ -154,21 +158,21 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 
 // issueAdmissionCode gives a secretary a code for a person who is blocked after too many wrong PINs. With the code,
 // that person may try the PIN again. The code is returned only after the audit log has recorded that it was issued.
-func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	p, err := h.personFromURLPath(r, caller)
+func (h *PeopleHandler) issueAdmissionCode(r httpx.Request) (out protocol.SignInUnblockCode, err error) {
+	p, err := h.personFromURLPath(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if h.Directory != nil && h.Directory.HasIDConflict(p.ID) {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	admission, err := h.Accounts.IssueAdmissionCode(r.Context(), p.ID)
 	if errors.Is(err, account.ErrNoPINOrPassword) {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	record := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: caller.Person.Name}
-	return http.StatusCreated, admission, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
+	record := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: r.Caller.Person.Name}
+	return admission, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }

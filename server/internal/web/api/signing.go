@@ -57,6 +57,16 @@ var (
 	errSigningExpired  = httpx.NewError(http.StatusNotFound, protocol.CodeSigningExpired, "")
 )
 
+// Register initializes h and adds its routes.
+func (h *SigningHandler) Register(r *httpx.Router) {
+	h.attemptByPerson = map[meeting.PersonID]*signingAttempt{}
+	h.registerSignservice(r)
+	httpx.Handle(r, protocol.UploadSignedFile, h.acceptSignedFile,
+		httpx.Route{Summary: "Upload a digitally signed file", Consumes: "pdf"})
+	httpx.Handle(r, protocol.StartSigning, h.beginSigning, httpx.Route{Summary: "Begin a digital signature"})
+	httpx.Handle(r, protocol.ContinueSigning, h.continueSigning, httpx.Route{Summary: "Continue a digital signature"})
+}
+
 // saveAttempt replaces the person's attempt, and frees its memory when it expires.
 func (h *SigningHandler) saveAttempt(person meeting.PersonID, a *signingAttempt) {
 	h.mu.Lock()
@@ -86,8 +96,8 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 
 // loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries or chairs,
 // unless it is their own answer to a consultation.
-func (h *SigningHandler) loadForSigner(r *http.Request, caller httpx.Caller) (officialRequest, error) {
-	o, err := h.Reports.loadOfficial(r, caller)
+func (h *SigningHandler) loadForSigner(r httpx.Request) (officialRequest, error) {
+	o, err := h.Reports.loadOfficial(r)
 	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
@@ -197,88 +207,88 @@ func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added
 }
 
 // limitBody limits the size of a request body, and the pause between its chunks instead of its total time.
-func limitBody(w http.ResponseWriter, r *http.Request, maxBytes int64) io.ReadCloser {
-	return http.MaxBytesReader(w, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}), maxBytes)
+func limitBody(r httpx.Request, maxBytes int64) io.ReadCloser {
+	return http.MaxBytesReader(r.Writer, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)}), maxBytes)
 }
 
 // acceptSignedFile records a file that was signed with another program.
-func (h *SigningHandler) acceptSignedFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if _, err := h.loadForSigner(r, caller); err != nil {
-		return 0, nil, err
+func (h *SigningHandler) acceptSignedFile(r httpx.Request) (out protocol.OfficialStatus, err error) {
+	if _, err := h.loadForSigner(r); err != nil {
+		return out, err
 	}
-	number, err := strconv.Atoi(r.URL.Query().Get("version"))
+	number, err := strconv.Atoi(r.Query("version"))
 	if err != nil {
-		return 0, nil, httpx.NewBadRequestError("version")
+		return out, httpx.NewBadRequestError("version")
 	}
-	signed, err := io.ReadAll(limitBody(w, r, protocol.MaxSignedFile))
+	signed, err := io.ReadAll(limitBody(r, protocol.MaxSignedFile))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	o, err := h.loadForSigner(r, caller) // again, because the upload may have taken long
+	o, err := h.loadForSigner(r) // again, because the upload may have taken long
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	version, _ := o.document.Version(number)
-	role := official.SignerRole(r.URL.Query().Get("role"))
+	role := official.SignerRole(r.Query("role"))
 	if missing := version.MissingSignatures(o.ref.Type); o.viewer.IsSecretary && len(missing) > 0 {
 		role = cmp.Or(role, missing[0])
 	}
 	target := protocol.SigningTarget{Version: number, Hash: version.LatestFile().Hash, Role: cmp.Or(role, official.ChairSigner)}
 	if _, err := h.record(r.Context(), o, &signingAttempt{SigningTarget: target, number: version.Number}, signed); err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return h.Reports.serveOfficialStatus(w, r, caller)
+	return h.Reports.serveOfficialStatus(r)
 }
 
 // beginSigning prepares a signature with a key on the caller's device, and returns the first digest.
-func (h *SigningHandler) beginSigning(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	o, err := h.loadForSigner(r, caller)
+func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProgress, err error) {
+	o, err := h.loadForSigner(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	var body protocol.BeginSigning // with its image, it is too large for httpx.ReadJSON
-	if json.NewDecoder(limitBody(w, r, 2*protocol.MaxSignatureImage)).Decode(&body) != nil {
-		return 0, nil, httpx.NewBadRequestError("body")
+	if json.NewDecoder(limitBody(r, 2*protocol.MaxSignatureImage)).Decode(&body) != nil {
+		return out, httpx.NewBadRequestError("body")
 	}
 	a, err := h.newAttempt(o, body.SigningTarget)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image, Time: h.Reports.Now()}
 	if request.File, err = h.readFile(r.Context(), a.Hash); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if a.session, err = signing.Begin(r.Context(), h.Worker, request); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	a.id = rand.Text()
-	h.saveAttempt(caller.Person.ID, a)
+	h.saveAttempt(r.Caller.Person.ID, a)
 	digest, _ := a.session.Progress()
-	return http.StatusOK, protocol.SigningProgress{ID: a.id, Digest: digest}, nil
+	return protocol.SigningProgress{ID: a.id, Digest: digest}, nil
 }
 
 // continueSigning takes the signature of a digest. It returns the next digest, or records the signed file.
-func (h *SigningHandler) continueSigning(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	o, err := h.loadForSigner(r, caller)
+func (h *SigningHandler) continueSigning(r httpx.Request) (out protocol.SigningProgress, err error) {
+	o, err := h.loadForSigner(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	body, err := httpx.ReadJSON[protocol.SignedDigest](w, r)
+	body, err := httpx.ReadJSON[protocol.SignedDigest](r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	a, err := h.findAttempt(func(person meeting.PersonID, a *signingAttempt) bool {
-		return person == caller.Person.ID && a.id == r.PathValue("signing") && a.meetingID == o.meetingID && a.ref == o.ref
+		return person == r.Caller.Person.ID && a.id == r.PathValue("signing") && a.meetingID == o.meetingID && a.ref == o.ref
 	})
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if err := a.session.Attach(r.Context(), body); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	digest, signed := a.session.Progress()
 	if signed != nil {
 		_, err = h.record(r.Context(), o, a, signed)
 	}
-	return http.StatusOK, protocol.SigningProgress{ID: a.id, Digest: digest}, err
+	return protocol.SigningProgress{ID: a.id, Digest: digest}, err
 }

@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"io"
-	"net/http"
 
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -12,37 +11,46 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const signServicePath = "/v1/sign-service/"
+func (h *SigningHandler) registerSignservice(r *httpx.Router) {
+	httpx.Handle(r, protocol.CreateSignServiceURLs, h.createSignServiceURLs, httpx.Route{Summary: "Create URLs for VGCA SignService"})
+	httpx.Handle(r, protocol.SignServiceDownload, h.serveSignServiceDownload,
+		httpx.Route{Summary: "Download the file to sign", Public: true, Produces: "pdf"})
+	httpx.Handle(r, protocol.SignServiceUpload, h.acceptSignServiceUpload,
+		httpx.Route{Summary: "Upload the signed file", Public: true, Routine: true, Consumes: "multipart/form-data"})
+}
 
 // signServiceFileName returns the name under which SignService saves a file. It is ASCII, because the program takes it
 // from the URL.
 func (a *signingAttempt) signServiceFileName() string { return string(a.ref.Type) + ".pdf" }
 
 // createSignServiceURLs returns the URLs with which VGCA SignService, which has no session, signs one file.
-func (h *SigningHandler) createSignServiceURLs(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	o, err := h.loadForSigner(r, caller)
+func (h *SigningHandler) createSignServiceURLs(r httpx.Request) (out protocol.SignServiceURLs, err error) {
+	o, err := h.loadForSigner(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	target, err := httpx.ReadJSON[protocol.SigningTarget](w, r)
+	target, err := httpx.ReadJSON[protocol.SigningTarget](r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	a, err := h.newAttempt(o, target)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	a.downloadToken, a.uploadToken, a.sessionToken = rand.Text(), rand.Text(), caller.Token
-	h.saveAttempt(caller.Person.ID, a)
-	out := protocol.SignServiceURLs{Download: signServicePath + a.downloadToken + "/" + a.signServiceFileName(), Upload: signServicePath + a.uploadToken}
+	a.downloadToken, a.uploadToken, a.sessionToken = rand.Text(), rand.Text(), r.Caller.Token
+	h.saveAttempt(r.Caller.Person.ID, a)
+	out = protocol.SignServiceURLs{
+		Download: protocol.SignServiceDownload.At(a.downloadToken, a.signServiceFileName()).Path,
+		Upload:   protocol.SignServiceUpload.At(a.uploadToken).Path,
+	}
 	if a.Role == official.Seal {
 		out.Number, out.Date = a.number.Text(""), a.number.Date
 	}
-	return http.StatusOK, out, nil
+	return out, nil
 }
 
 // authorizeToken returns the attempt whose token is in the URL, and its document as the signer sees it now.
-func (h *SigningHandler) authorizeToken(r *http.Request, tokenOf func(*signingAttempt) string) (*signingAttempt, officialRequest, error) {
+func (h *SigningHandler) authorizeToken(r httpx.Request, tokenOf func(*signingAttempt) string) (*signingAttempt, officialRequest, error) {
 	a, err := h.findAttempt(func(_ meeting.PersonID, a *signingAttempt) bool {
 		return a.sessionToken != "" && subtle.ConstantTimeCompare([]byte(tokenOf(a)), []byte(r.PathValue("token"))) == 1
 	})
@@ -57,38 +65,38 @@ func (h *SigningHandler) authorizeToken(r *http.Request, tokenOf func(*signingAt
 	return a, o, err
 }
 
-func (h *SigningHandler) serveSignServiceDownload(w http.ResponseWriter, r *http.Request) (int, any, error) {
+func (h *SigningHandler) serveSignServiceDownload(r httpx.Request) error {
 	a, o, err := h.authorizeToken(r, func(a *signingAttempt) string { return a.downloadToken })
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if err := h.checkAttempt(o, a); err != nil {
-		return 0, nil, err
+		return err
 	}
 	file, err := h.readFile(r.Context(), a.Hash)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendDownload(w, "application/pdf", a.signServiceFileName(), file)
-	return 0, nil, nil
+	sendDownload(r, a.signServiceFileName(), file)
+	return nil
 }
 
 // acceptSignServiceUpload records the file that SignService has signed. Its protocol reports a refusal in the body of a
 // successful response.
-func (h *SigningHandler) acceptSignServiceUpload(w http.ResponseWriter, r *http.Request) (int, any, error) {
-	receipt, err := h.recordSignServiceUpload(w, r)
+func (h *SigningHandler) acceptSignServiceUpload(r httpx.Request) (protocol.SignServiceReceipt, error) {
+	receipt, err := h.recordSignServiceUpload(r)
 	if err != nil {
-		receipt = protocol.SignServiceReceipt{Message: h.Auth.Message(r, h.Auth.ToClientError(r, err))}
+		receipt = protocol.SignServiceReceipt{Message: h.Auth.Message(r.Request, h.Auth.ToClientError(r.Request, err))}
 	}
-	return http.StatusOK, receipt, nil
+	return receipt, nil
 }
 
-func (h *SigningHandler) recordSignServiceUpload(w http.ResponseWriter, r *http.Request) (receipt protocol.SignServiceReceipt, err error) {
+func (h *SigningHandler) recordSignServiceUpload(r httpx.Request) (receipt protocol.SignServiceReceipt, err error) {
 	a, o, err := h.authorizeToken(r, func(a *signingAttempt) string { return a.uploadToken })
 	if err != nil {
 		return receipt, err
 	}
-	r.Body = limitBody(w, r, protocol.MaxSignedFile)
+	r.Body = limitBody(r, protocol.MaxSignedFile)
 	form, err := r.MultipartReader()
 	if err != nil {
 		return receipt, httpx.NewBadRequestError("body")

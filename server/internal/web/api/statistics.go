@@ -1,10 +1,6 @@
 package api
 
 import (
-	"bytes"
-	"net/http"
-
-	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/statistics"
@@ -19,47 +15,43 @@ type StatisticsHandler struct {
 	Reports    *ReportHandler // supplies the room's settings and limits concurrent rendering
 }
 
-func parseStatisticsQuery(r *http.Request) protocol.StatisticsQuery {
+// Register adds h's routes.
+func (h *StatisticsHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetStatistics, h.serveStatistics, httpx.Route{Summary: "Get the statistics of a period"})
+	httpx.Handle(r, protocol.ExportStatistics, h.serveReport,
+		httpx.Route{Summary: "Export the statistics of a period", Produces: "xlsx pdf docx"})
+}
+
+func parseStatisticsQuery(r httpx.Request) protocol.StatisticsQuery {
 	q := r.URL.Query()
 	return protocol.StatisticsQuery{Period: org.Period{From: org.Date(q.Get("from")), Until: org.Date(q.Get("until"))},
 		Body: org.BodyID(q.Get("body")), Unit: org.UnitID(q.Get("unit"))}
 }
 
-func (h *StatisticsHandler) serveStatistics(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	w.Header().Set("Cache-Control", "no-store")
-	out, err := h.Statistics.Compute(r.Context(), caller.ID(), parseStatisticsQuery(r))
-	return http.StatusOK, out, err
+func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistics, error) {
+	r.Writer.Header().Set("Cache-Control", "no-store")
+	return h.Statistics.Compute(r.Context(), r.Caller.ID(), parseStatisticsQuery(r))
 }
 
 // serveReport sends the statistics as a workbook, or as an official report in PDF or DOCX.
-func (h *StatisticsHandler) serveReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	format, query := r.URL.Query().Get("form"), parseStatisticsQuery(r)
+func (h *StatisticsHandler) serveReport(r httpx.Request) error {
+	format, query := r.Query("form"), parseStatisticsQuery(r)
 	if format != "xlsx" && format != "pdf" && format != "docx" {
-		return 0, nil, httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("form")
 	}
-	figures, err := h.Statistics.Compute(r.Context(), caller.ID(), query)
+	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	structure := h.Reports.Registry.Roster().State().Org
-	data := report.Statistics{Statistics: figures, Office: h.Reports.toMeetingReportData(record.Meeting{}), Requester: caller.Person.Name,
+	data := report.Statistics{Statistics: figures, Office: h.Reports.toMeetingReportData(record.Meeting{}), Requester: r.Caller.Person.Name,
 		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}
-	release, err := h.Reports.acquireRenderSlot(r)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer release()
-	write, contentType := data.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+	write := data.XLSX
 	switch format {
 	case "pdf":
-		write, contentType = data.Document().PDF, "application/pdf"
+		write = data.Document().PDF
 	case "docx":
-		write, contentType = data.Document().DOCX, decree30.ContentType
+		write = data.Document().DOCX
 	}
-	var out bytes.Buffer
-	if err := write(&out); err != nil {
-		return 0, nil, err
-	}
-	sendDownload(w, contentType, query.FileName(format), out.Bytes())
-	return 0, nil, nil
+	return h.Reports.sendLarge(r, query.FileName(format), write)
 }

@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"errors"
-	"net/http"
 	"strconv"
 	"time"
 
@@ -27,21 +26,34 @@ type TaskHandler struct {
 	Now      func() time.Time
 }
 
+// Register adds h's routes.
+func (h *TaskHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetTaskStats, h.serveTaskStats, httpx.Route{Summary: "Count tasks"})
+	httpx.Handle(r, protocol.GetTaskCalendar, h.serveCalendarAddress,
+		httpx.Route{Summary: "Get the address of the deadline calendar"})
+	httpx.Handle(r, protocol.ReplaceTaskCalendar, h.replaceCalendarAddress,
+		httpx.Route{Summary: "Replace the address of the deadline calendar"})
+	httpx.Handle(r, protocol.DeleteTaskCalendar, h.deleteCalendarAddress,
+		httpx.Route{Summary: "Delete the address of the deadline calendar"})
+	httpx.Handle(r, protocol.GetCalendarFeed, h.serveCalendarFeed,
+		httpx.Route{Summary: "Get the deadline calendar", Public: true, Produces: "ics"})
+}
+
 // parseTaskQuery reads the task query from the URL.
-func parseTaskQuery(r *http.Request) engine.TaskQuery {
+func parseTaskQuery(r httpx.Request) engine.TaskQuery {
 	q := r.URL.Query()
 	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("over"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
 }
 
 // serveTaskStats returns task counts for charts.
-func (h *TaskHandler) serveTaskStats(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *TaskHandler) serveTaskStats(r httpx.Request) (out protocol.TaskStats, err error) {
 	query := parseTaskQuery(r)
 	query.IncludeFinished = true
-	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), caller.Person.ID, query)
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), r.Caller.Person.ID, query)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
+	return protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
 }
 
 // calendarStorageKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar
@@ -49,7 +61,7 @@ func (h *TaskHandler) serveTaskStats(_ http.ResponseWriter, r *http.Request, cal
 const calendarStorageKeyPrefix = "calendar/"
 
 func calendarAddress(person, key string) protocol.TaskCalendar {
-	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
+	return protocol.TaskCalendar{Path: protocol.GetCalendarFeed.At(person, key).Path}
 }
 
 // loadCalendarSecret returns the secret part of a person's calendar address. It returns "" if there is none, or if the
@@ -70,50 +82,50 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 }
 
 // serveCalendarAddress returns the secret URL of the caller's calendar feed, if the caller has one.
-func (h *TaskHandler) serveCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	key, err := h.loadCalendarSecret(r.Context(), caller.Person.ID)
+func (h *TaskHandler) serveCalendarAddress(r httpx.Request) (protocol.TaskCalendar, error) {
+	key, err := h.loadCalendarSecret(r.Context(), r.Caller.Person.ID)
 	if key == "" {
-		return http.StatusOK, protocol.TaskCalendar{}, err
+		return protocol.TaskCalendar{}, err
 	}
-	return http.StatusOK, calendarAddress(caller.ID(), key), nil
+	return calendarAddress(r.Caller.ID(), key), nil
 }
 
 // replaceCalendarAddress gives the caller's calendar feed a new secret URL. The previous URL stops working.
-func (h *TaskHandler) replaceCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	generation, err := h.Accounts.SecretGenerationForSession(r.Context(), caller.Person.ID, caller.Token)
+func (h *TaskHandler) replaceCalendarAddress(r httpx.Request) (out protocol.TaskCalendar, err error) {
+	generation, err := h.Accounts.SecretGenerationForSession(r.Context(), r.Caller.Person.ID, r.Caller.Token)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	key := rand.Text()
 	// The title ties the token to the current PIN: the generation increases with every change of the PIN.
-	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + caller.ID(), Title: strconv.FormatInt(generation, 10), By: caller.ID(), At: h.Now(), Data: []byte(key)})
-	return http.StatusOK, calendarAddress(caller.ID(), key), err
+	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + r.Caller.ID(), Title: strconv.FormatInt(generation, 10), By: r.Caller.ID(), At: h.Now(), Data: []byte(key)})
+	return calendarAddress(r.Caller.ID(), key), err
 }
 
-func (h *TaskHandler) deleteCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), calendarStorageKeyPrefix+caller.ID())
+func (h *TaskHandler) deleteCalendarAddress(r httpx.Request) error {
+	return h.KV.Delete(r.Context(), calendarStorageKeyPrefix+r.Caller.ID())
 }
 
 // serveCalendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only
 // credential.
-func (h *TaskHandler) serveCalendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
+func (h *TaskHandler) serveCalendarFeed(r httpx.Request) error {
 	state := h.Registry.Roster().State()
 	person := roster.PersonID(r.PathValue("person"))
 	key, err := h.loadCalendarSecret(r.Context(), person)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	if _, inRoster := state.People[person]; !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), person, engine.TaskQuery{OnlyOwn: true})
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
 	data, err := invite.DeadlineCalendar(state.Name, person, tasks)
 	if err != nil {
-		return 0, nil, err
+		return err
 	}
-	sendDownload(w, "text/calendar; charset=utf-8", "Hạn việc.ics", data)
-	return 0, nil, nil
+	sendDownload(r, "Hạn việc.ics", data)
+	return nil
 }

@@ -3,46 +3,55 @@ package api
 import (
 	"errors"
 	"io"
-	"net/http"
 
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
+func (h *DocumentHandler) registerTrust(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetSignatureTrust, h.listSignatureTrust,
+		httpx.Route{Summary: "List trusted certificates and revocation lists", Role: roster.Administrator})
+	httpx.Handle(r, protocol.AddSignatureTrust, h.addSignatureTrust,
+		httpx.Route{Summary: "Add a certificate or a revocation list", Role: roster.Administrator, Consumes: "binary"})
+	httpx.Handle(r, protocol.RemoveSignatureTrust, h.removeSignatureTrust,
+		httpx.Route{Summary: "Remove a certificate or a revocation list", Role: roster.Administrator})
+}
+
 // listSignatureTrust returns the room's trusted certificates and revocation lists.
-func (h *DocumentHandler) listSignatureTrust(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) listSignatureTrust(r httpx.Request) (out protocol.SignatureTrust, err error) {
 	set, err := h.Documents.Trust().Current(r.Context())
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return http.StatusOK, protocol.SignatureTrust{Entries: set.Entries()}, nil
+	return protocol.SignatureTrust{Entries: set.Entries()}, nil
 }
 
 // addSignatureTrust stores the certificates and revocation lists in the request body, and returns the new list.
-func (h *DocumentHandler) addSignatureTrust(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	data, err := io.ReadAll(limitBody(w, r, protocol.MaxTrustFileBytes))
+func (h *DocumentHandler) addSignatureTrust(r httpx.Request) (out protocol.SignatureTrust, err error) {
+	data, err := io.ReadAll(limitBody(r, protocol.MaxTrustFileBytes))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	err = h.Documents.Trust().Add(r.Context(), data, caller.ID(), h.Now())
+	err = h.Documents.Trust().Add(r.Context(), data, r.Caller.ID(), h.Now())
 	if reason, rejected := errors.AsType[trust.RejectedError](err); rejected {
-		return 0, nil, httpx.NewBadRequestError(string(reason))
+		return out, httpx.NewBadRequestError(string(reason))
 	} else if err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return h.listSignatureTrust(w, r, caller)
+	return h.listSignatureTrust(r)
 }
 
 // removeSignatureTrust deletes a certificate or a revocation list, and returns the new list.
-func (h *DocumentHandler) removeSignatureTrust(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) removeSignatureTrust(r httpx.Request) (out protocol.SignatureTrust, err error) {
 	id := r.PathValue("entry")
 	if !blob.ValidHash(id) {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	if err := h.Documents.Trust().Remove(r.Context(), id); err != nil {
-		return 0, nil, err
+		return out, err
 	}
-	return h.listSignatureTrust(w, r, caller)
+	return h.listSignatureTrust(r)
 }

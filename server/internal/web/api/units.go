@@ -15,9 +15,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
+func (h *MeetingHandler) registerUnits(r *httpx.Router) {
+	httpx.Handle(r, protocol.ListUnitMeetings, h.listUnitMeetings, httpx.Route{Summary: "List a unit's meetings"})
+}
+
+func (h *PeopleHandler) registerUnits(r *httpx.Router) {
+	httpx.Handle(r, protocol.ChangeOrg, h.changeOrg, httpx.Route{Summary: "Change units, positions and standing bodies"})
+	httpx.Handle(r, protocol.ExportOrg, h.exportOrg,
+		httpx.Route{Summary: "Export units and people", Allow: h.administersRoomOrUnit, Produces: "xlsx"})
+	httpx.Handle(r, protocol.PreviewOrgImport, h.previewOrgImport,
+		httpx.Route{Summary: "Preview an import of units and people", Allow: h.administersRoomOrUnit, Routine: true, Consumes: "xlsx"})
+	httpx.Handle(r, protocol.LockAccount, h.lockPerson, httpx.Route{Summary: "Lock or unlock an account"})
+}
+
+func (h *RoomHandler) registerUnits(r *httpx.Router) {
+	httpx.Handle(r, protocol.SaveHall, h.setHall, httpx.Route{Summary: "Save a hall's seat map"})
+}
+
 // administersRoomOrUnit reports whether the caller is an administrator of the room or of any unit.
 func administersRoomOrUnit(registry *engine.Registry, caller httpx.Caller) bool {
 	return caller.Person.Admin || registry.Roster().State().Org.AdministersAny(caller.Person.ID)
+}
+
+func (h *PeopleHandler) administersRoomOrUnit(caller httpx.Caller) bool {
+	return administersRoomOrUnit(h.Registry, caller)
 }
 
 func (h *PeopleHandler) rosterActor(caller httpx.Caller) roster.Actor {
@@ -26,8 +47,8 @@ func (h *PeopleHandler) rosterActor(caller httpx.Caller) roster.Actor {
 
 // checkAccountProtection refuses a unit's administrator an account that has rights in meetings. With its PIN or its
 // e-mail address, they could vote, approve or read in that person's name. The roster checks all other permissions.
-func (h *PeopleHandler) checkAccountProtection(r *http.Request, caller httpx.Caller, person roster.PersonID) error {
-	room, actor := h.Registry.Roster().State(), h.rosterActor(caller)
+func (h *PeopleHandler) checkAccountProtection(r httpx.Request, person roster.PersonID) error {
+	room, actor := h.Registry.Roster().State(), h.rosterActor(r.Caller)
 	if room.ScopeOf(actor).Everything || !room.MayManageAccount(actor, person) {
 		return nil
 	}
@@ -39,58 +60,47 @@ func (h *PeopleHandler) checkAccountProtection(r *http.Request, caller httpx.Cal
 }
 
 // checkPINReset checks that the caller may set another person's PIN.
-func (h *PeopleHandler) checkPINReset(r *http.Request, caller httpx.Caller, person roster.PersonID) error {
-	room, actor := h.Registry.Roster().State(), h.rosterActor(caller)
+func (h *PeopleHandler) checkPINReset(r httpx.Request, person roster.PersonID) error {
+	room, actor := h.Registry.Roster().State(), h.rosterActor(r.Caller)
 	switch {
 	case !room.MayManageAccount(actor, person):
 		return httpx.ErrNotAllowed
 	case h.Directory != nil && !room.ScopeOf(actor).Everything: // the account may have rights in the cluster's other rooms
 		return roster.ErrAccountProtected
 	}
-	return h.checkAccountProtection(r, caller, person)
+	return h.checkAccountProtection(r, person)
 }
 
 // changeOrg edits the units, positions and standing bodies.
-func (h *PeopleHandler) changeOrg(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	change, err := httpx.ReadJSON[org.Change](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), h.rosterActor(caller), h.Registry.NewOrgChange(change))
+func (h *PeopleHandler) changeOrg(r httpx.Request, change org.Change) error {
+	return h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), h.Registry.NewOrgChange(change))
 }
 
 // lockPerson locks or unlocks an account. Locking closes the person's connections.
-func (h *PeopleHandler) lockPerson(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[protocol.AccountLock](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
+func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) error {
 	person, before := roster.PersonID(r.PathValue("person")), h.Registry.Roster().State()
 	if body.On {
-		if err := h.checkAccountProtection(r, caller, person); err != nil {
-			return 0, nil, err
+		if err := h.checkAccountProtection(r, person); err != nil {
+			return err
 		}
 	}
-	if err := h.Registry.Roster().Do(r.Context(), h.rosterActor(caller), roster.LockPerson{Person: person, On: body.On}); err != nil {
-		return 0, nil, err
+	if err := h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), roster.LockPerson{Person: person, On: body.On}); err != nil {
+		return err
 	}
-	record := protocol.SignInRecord{What: protocol.AccountUnlocked, Person: string(person), Name: before.People[person].Name, By: caller.Person.Name}
+	record := protocol.SignInRecord{What: protocol.AccountUnlocked, Person: string(person), Name: before.People[person].Name, By: r.Caller.Person.Name}
 	if body.On {
 		record.What = protocol.AccountLocked
 		h.Hub.DisconnectPerson(string(person))
 	}
 	if before.Locked[person] != body.On {
-		err = h.writeAuditEntryIgnoringCancel(r, record)
+		return h.writeAuditEntryIgnoringCancel(r, record)
 	}
-	return http.StatusNoContent, nil, err
+	return nil
 }
 
 // withOffice calls use with the data that the caller may export or import. Workbooks take much memory, so only one
 // call runs at a time.
-func (h *PeopleHandler) withOffice(r *http.Request, caller httpx.Caller, use func(orgsheet.Office) error) (err error) {
-	if !administersRoomOrUnit(h.Registry, caller) {
-		return httpx.ErrNotAllowed
-	}
+func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) error) (err error) {
 	select {
 	case h.workbookSemaphore <- struct{}{}:
 		defer func() { <-h.workbookSemaphore }()
@@ -98,7 +108,7 @@ func (h *PeopleHandler) withOffice(r *http.Request, caller httpx.Caller, use fun
 		return r.Context().Err()
 	}
 	office := orgsheet.Office{Roster: h.Registry.Roster().State()}
-	if office.Scope = office.Roster.ScopeOf(h.rosterActor(caller)); caller.Person.Admin {
+	if office.Scope = office.Roster.ScopeOf(h.rosterActor(r.Caller)); r.Caller.Person.Admin {
 		if office.Contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
 			return err
 		}
@@ -107,26 +117,23 @@ func (h *PeopleHandler) withOffice(r *http.Request, caller httpx.Caller, use fun
 }
 
 // exportOrg sends the workbook of the caller's units and their people.
-func (h *PeopleHandler) exportOrg(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *PeopleHandler) exportOrg(r httpx.Request) error {
 	var out bytes.Buffer
-	if err := h.withOffice(r, caller, func(o orgsheet.Office) error { return o.Export(&out) }); err != nil {
-		return 0, nil, err
+	if err := h.withOffice(r, func(o orgsheet.Office) error { return o.Export(&out) }); err != nil {
+		return err
 	}
-	sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Đơn vị và nhân sự.xlsx", out.Bytes())
-	return 0, nil, nil
+	sendDownload(r, "Đơn vị và nhân sự.xlsx", out.Bytes())
+	return nil
 }
 
 // previewOrgImport reports what importing the workbook in the request would change.
-func (h *PeopleHandler) previewOrgImport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	if !administersRoomOrUnit(h.Registry, caller) {
-		return 0, nil, httpx.ErrNotAllowed
-	}
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, protocol.MaxImportBytes))
+func (h *PeopleHandler) previewOrgImport(r httpx.Request) (out protocol.ImportPreview, err error) {
+	data, err := io.ReadAll(http.MaxBytesReader(r.Writer, r.Body, protocol.MaxImportBytes))
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	var preview protocol.ImportPreview
-	err = h.withOffice(r, caller, func(o orgsheet.Office) error {
+	err = h.withOffice(r, func(o orgsheet.Office) error {
 		sheet, err := orgsheet.ReadInWorker(r.Context(), h.Workbooks, data)
 		preview = o.Preview(sheet)
 		return err
@@ -139,36 +146,32 @@ func (h *PeopleHandler) previewOrgImport(w http.ResponseWriter, r *http.Request,
 	case errors.Is(err, orgsheet.ErrTooManyRows):
 		err = httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "workbook.rows")
 	}
-	return http.StatusOK, preview, err
+	return preview, err
 }
 
 // listUnitMeetings lists the meetings in which a unit takes part.
-func (h *MeetingHandler) listUnitMeetings(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (_ int, _ any, err error) {
+func (h *MeetingHandler) listUnitMeetings(r httpx.Request) (out protocol.UnitMeetings, err error) {
 	query := r.URL.Query()
 	filter := engine.MeetingFilter{UnitID: org.UnitID(r.PathValue("unit")), UnitRole: protocol.UnitRole(query.Get("role")), Body: org.BodyID(query.Get("body"))}
 	if _, ok := h.Registry.Roster().State().Org.Units[filter.UnitID]; !ok {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
 	if !slices.Contains([]protocol.UnitRole{"", protocol.UnitHosts, protocol.UnitAttends, protocol.UnitPrepares}, filter.UnitRole) {
-		return 0, nil, httpx.NewBadRequestError("role")
+		return out, httpx.NewBadRequestError("role")
 	}
 	if filter.After, err = parseDayParam(query, "from"); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if filter.Before, err = parseDayParam(query, "to"); err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	if !filter.Before.IsZero() {
 		filter.Before = filter.Before.AddDate(0, 0, 1)
 	}
-	return http.StatusOK, protocol.UnitMeetings{Meetings: h.Registry.UnitMeetings(caller.ID(), filter)}, nil
+	return protocol.UnitMeetings{Meetings: h.Registry.UnitMeetings(r.Caller.ID(), filter)}, nil
 }
 
 // setHall saves or deletes the seat map of a hall.
-func (h *RoomHandler) setHall(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	body, err := httpx.ReadJSON[roster.SetHall](w, r)
-	if err != nil {
-		return 0, nil, err
-	}
-	return http.StatusNoContent, nil, h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, body)
+func (h *RoomHandler) setHall(r httpx.Request, body roster.SetHall) error {
+	return changeRoster(r, h.Registry, body)
 }

@@ -57,15 +57,15 @@ func (h *DocumentHandler) mayUpload(caller httpx.Caller) bool {
 
 // uploadBody returns the body of an upload, or an error if the caller may not upload now. A body of unknown length may
 // exceed the daily allowance, but then it is the day's last.
-func (h *DocumentHandler) uploadBody(r *http.Request, caller httpx.Caller) (io.Reader, error) {
-	if h.Registry.MayUpload(caller.ID()) {
+func (h *DocumentHandler) uploadBody(r httpx.Request) (io.Reader, error) {
+	if h.Registry.MayUpload(r.Caller.ID()) {
 		return r.Body, nil
 	}
-	if !h.mayUpload(caller) {
+	if !h.mayUpload(r.Caller) {
 		return nil, httpx.ErrNotAllowed
 	}
-	if max(r.ContentLength, 1) > dailyUploadBytes-h.allowance.add(caller.ID(), 0, h.Now()) {
+	if max(r.ContentLength, 1) > dailyUploadBytes-h.allowance.add(r.Caller.ID(), 0, h.Now()) {
 		return nil, errUploadLimit
 	}
-	return countingReader{r.Body, func(n int64) { h.allowance.add(caller.ID(), n, h.Now()) }}, nil
+	return countingReader{r.Body, func(n int64) { h.allowance.add(r.Caller.ID(), n, h.Now()) }}, nil
 }

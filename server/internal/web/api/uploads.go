@@ -13,32 +13,40 @@ import (
 	"phonghop/shared/text"
 )
 
+func (h *DocumentHandler) registerUploads(r *httpx.Router) {
+	httpx.Handle(r, protocol.Upload, h.upload, httpx.Route{Summary: "Upload a file", Status: http.StatusCreated, Consumes: "binary"})
+	httpx.Handle(r, protocol.GetUploadProgress, h.serveUploadProgress,
+		httpx.Route{Summary: "Get the progress of an upload", Allow: h.mayUpload})
+	httpx.Handle(r, protocol.CancelUpload, h.cancelUpload,
+		httpx.Route{Summary: "Discard a partial upload", Allow: h.mayUpload, Routine: true})
+}
+
 // upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it
 // keeps sending.
-func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
-	source, err := h.uploadBody(r, caller)
+func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, err error) {
+	source, err := h.uploadBody(r)
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	release, err := h.acquireUploadSlot()
 	if err != nil {
-		return 0, nil, err
+		return out, err
 	}
 	defer release()
-	body := &idleTimeoutReader{body: source, controller: http.NewResponseController(w)}
-	d, err := h.receiveUpload(r, caller, body)
+	body := &idleTimeoutReader{body: source, controller: http.NewResponseController(r.Writer)}
+	d, err := h.receiveUpload(r, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
-		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
+		return out, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
 	}
 	if err != nil {
 		var refused *document.Refusal
 		if !errors.As(err, &refused) && !errors.Is(err, document.ErrClosed) {
 			h.Log.Warn("upload ended", "err", err)
 		}
-		return 0, nil, err
+		return out, err
 	}
-	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
-		return 0, nil, err
+	if err := h.Documents.RecordUploader(r.Context(), d.Hash, r.Caller.ID()); err != nil {
+		return out, err
 	}
 	h.recordUpload(r.Context(), d.Hash, d.Name)
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
@@ -51,7 +59,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	for _, loss := range d.Info.MissingText {
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
 	}
-	return http.StatusCreated, response, nil
+	return response, nil
 }
 
 func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {
@@ -72,7 +80,7 @@ func (h *DocumentHandler) acquireUploadSlot() (release func(), err error) {
 
 // receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an
 // upload ID can continue an interrupted upload at a byte offset.
-func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, body *idleTimeoutReader) (document.Document, error) {
+func (h *DocumentHandler) receiveUpload(r httpx.Request, body *idleTimeoutReader) (document.Document, error) {
 	q := r.URL.Query()
 	id := q.Get("upload")
 	if id == "" {
@@ -86,33 +94,27 @@ func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, bo
 	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || size >= 0 && offset > size {
 		return document.Document{}, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
-	return h.Documents.ResumeUpload(r.Context(), uploadKey(caller, id), q.Get("name"), offset, size, body, body.interrupt)
+	return h.Documents.ResumeUpload(r.Context(), uploadKey(r.Caller, id), q.Get("name"), offset, size, body, body.interrupt)
 }
 
 // uploadKey combines the caller's person ID with an upload ID, so that nobody can access another person's upload.
 func uploadKey(caller httpx.Caller, id string) string { return caller.ID() + "/" + id }
 
 // serveUploadProgress reports how much of a resumable upload has arrived.
-func (h *DocumentHandler) serveUploadProgress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) serveUploadProgress(r httpx.Request) (out protocol.UploadProgress, err error) {
 	id := r.PathValue("upload")
-	if !h.mayUpload(caller) {
-		return 0, nil, httpx.ErrNotAllowed
-	}
 	if !text.ValidID(id) {
-		return 0, nil, httpx.ErrNotFound
+		return out, httpx.ErrNotFound
 	}
-	progress, err := h.Documents.UploadProgress(r.Context(), uploadKey(caller, id))
-	return http.StatusOK, protocol.UploadProgress{Bytes: progress.ReceivedBytes, Hash: progress.Hash}, err
+	progress, err := h.Documents.UploadProgress(r.Context(), uploadKey(r.Caller, id))
+	return protocol.UploadProgress{Bytes: progress.ReceivedBytes, Hash: progress.Hash}, err
 }
 
 // cancelUpload discards a partial upload.
-func (h *DocumentHandler) cancelUpload(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+func (h *DocumentHandler) cancelUpload(r httpx.Request) error {
 	id := r.PathValue("upload")
-	if !h.mayUpload(caller) {
-		return 0, nil, httpx.ErrNotAllowed
-	}
 	if !text.ValidID(id) {
-		return 0, nil, httpx.ErrNotFound
+		return httpx.ErrNotFound
 	}
-	return http.StatusNoContent, nil, h.Documents.AbortUpload(r.Context(), uploadKey(caller, id))
+	return h.Documents.AbortUpload(r.Context(), uploadKey(r.Caller, id))
 }

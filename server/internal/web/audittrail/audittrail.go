@@ -9,7 +9,6 @@ import (
 	"encoding/hex"
 	"mime"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
@@ -31,18 +30,13 @@ const (
 // downloadWriteWait is how long a download waits for its record to be stored. After that the record stays queued.
 const downloadWriteWait = 2 * time.Second
 
-// routinePaths are the prefixes of routes whose requests are not changes of settings. The list includes everything
-// that a voter sends: the time of such a request could link a secret ballot to a person. Package changes records the
-// meeting commands that matter.
-var routinePaths = []string{
-	"/v1/meetings/", "/v1/ballots", "/v1/tasks/", "/v1/sessions", "/v1/socket", "/v1/devices/current", "/v1/uploads/", "/v1/exports",
-	"/v1/audit/", "/v1/recalls/", "/v1/sign-service/", "/v1/organization/import",
-}
-
 // Trail turns requests into audit entries. It is safe for concurrent use.
 type Trail struct {
 	Log      *audit.Log
 	Registry *engine.Registry
+	// IsRoutine reports whether the requests to a route are not changes of settings; see httpx.Route.Routine. Package
+	// changes records the meeting commands that matter.
+	IsRoutine func(pattern string) bool
 }
 
 // File locates a stored file, in an agenda item or in a task.
@@ -152,13 +146,9 @@ func (t *Trail) observe(r *http.Request, status int, header http.Header) {
 		t.enqueueUnlessRepeated(r, protocol.AuditDelivered, file, deliveryRepeatWindow)
 	case disposition != "" && (file.Hash != "" || !source.WasRecorded()):
 		t.recordFileResponse(r, file, disposition)
-	case !isRead && !source.WasRecorded() && !isRoutine(r.URL.Path):
+	case !isRead && !source.WasRecorded() && !t.IsRoutine(r.Pattern):
 		t.record(r, audit.Entry{Action: protocol.AuditSettingChanged, Object: r.Method + " " + publicPath(r)})
 	}
-}
-
-func isRoutine(path string) bool {
-	return slices.ContainsFunc(routinePaths, func(prefix string) bool { return strings.HasPrefix(path, prefix) })
 }
 
 // recordFileResponse records the download of a stored file, or the export of a generated one.

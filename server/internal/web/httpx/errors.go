@@ -63,19 +63,6 @@ func NewBadRequestError(detail string) *Error {
 	return NewError(http.StatusBadRequest, protocol.CodeInvalid, detail)
 }
 
-// respond writes a handler's result.
-func (rs *Responder) respond(w http.ResponseWriter, r *http.Request, status int, body any, err error) {
-	switch {
-	case err != nil:
-		rs.WriteError(w, r, err)
-	case status == 0:
-	case body == nil:
-		w.WriteHeader(status)
-	default:
-		rs.writeJSON(w, r, status, body)
-	}
-}
-
 func (rs *Responder) writeJSON(w http.ResponseWriter, r *http.Request, status int, body any) {
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -149,14 +136,10 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 	return *p
 }
 
-// anonymousBallotRoute is the route that receives secret ballots. Nothing is logged for this route, not even a failure,
-// because the time of a log line could link a ballot to its voter. Failures appear only as a counter in the metrics.
-const anonymousBallotRoute = "POST /v1/ballots"
-
-// LogFailure logs a failed request, with cause as the value of the log attribute named key. It logs nothing for a
-// secret ballot.
+// LogFailure logs a failed request, with cause as the value of the log attribute named key. It logs nothing for a secret
+// ballot, because the time of a log line could link a ballot to its voter. Those failures appear only in the metrics.
 func (rs *Responder) LogFailure(r *http.Request, key string, cause any) {
-	if r.Pattern != anonymousBallotRoute {
+	if r.Pattern != protocol.CastSecretBallot.Pattern() {
 		rs.Log.Error("request failed", "route", r.Pattern, key, cause)
 	}
 }
@@ -232,12 +215,12 @@ var errMalformedBody = errors.New("malformed request body")
 
 // ReadJSON decodes a JSON request body of at most MaxBodyBytes bytes. It ignores unknown fields, so that newer clients
 // can send fields that this server does not know.
-func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error) {
+func ReadJSON[T any](r Request) (body T, err error) {
 	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if mediaType != "application/json" {
 		return body, NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "Content-Type: application/json is needed")
 	}
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, MaxBodyBytes))
+	data, err := io.ReadAll(http.MaxBytesReader(r.Writer, r.Body, MaxBodyBytes))
 	if err != nil {
 		var tooLarge *http.MaxBytesError
 		if errors.As(err, &tooLarge) {

@@ -294,7 +294,6 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 	return httpx.ErrNotFound
 }
 
-// presentedPageRoute must equal the pattern in Register.
 const presentedPageRoute = "GET /read/{meeting}/now"
 
 // presentedPageRefreshSeconds is how often the page that follows the presenter reloads.

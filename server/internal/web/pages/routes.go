@@ -34,32 +34,54 @@ type Handler struct {
 }
 
 // Register registers the browser client and the HTML pages.
-func (h *Handler) Register(m *http.ServeMux) {
+func (h *Handler) Register(r *httpx.Router) {
 	if h.Recovery == nil {
 		h.Recovery = noRecoveryKeyStore{}
 	}
-	m.HandleFunc("GET /{$}", h.serveFrontPage)
-	m.HandleFunc("GET /client/{file}", h.serveClientFile)
-	m.HandleFunc("GET /join", h.showJoin)
-	m.HandleFunc("GET /help", h.showHelp)
-	m.HandleFunc("GET /help.png", h.serveHelpQRCode)
-	m.HandleFunc("GET /authority.pem", h.serveCACertificate)
-	m.HandleFunc("GET /phonghop.mobileconfig", h.serveAppleProfile)
-	m.HandleFunc("GET /certificate", h.requireAdminForPage(h.showCertificate))
-	m.HandleFunc("POST /certificate", h.requireAdminForPage(h.installCertificate))
-	m.HandleFunc("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate))
-	m.HandleFunc("GET /app/{installer}", h.serveInstaller)
-	m.HandleFunc("GET /installers", h.requireAdminForPage(h.showInstallers))
-	m.HandleFunc("POST /installers", h.requireAdminForPage(h.uploadInstallers))
-	m.HandleFunc("POST /installers/drop", h.requireAdminForPage(h.removeInstaller))
-	m.HandleFunc("GET /recovery", h.requireAdminForPage(h.showRecovery))
-	m.HandleFunc("POST /recovery", h.requireAdminForPage(h.confirmRecovery))
-	m.HandleFunc("GET /sign-in/office", h.beginOIDC)
-	m.HandleFunc("GET /sign-in/office/callback", h.finishOIDC)
-	m.HandleFunc("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList))
-	m.HandleFunc("POST /read/sign-in", h.noScriptSignIn)
-	m.HandleFunc("POST /read/sign-out", h.noScriptSignOut)
-	m.HandleFunc("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda))
-	m.HandleFunc("GET /read/{meeting}/now", h.requireSignInForPage(h.showNoScriptPresentedPage))
-	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", h.requireSignInForPage(h.showNoScriptDocument))
+	r.HandleHTTP("GET /{$}", h.serveFrontPage, httpx.Route{Summary: "Open the browser client", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /client/{file}", h.serveClientFile,
+		httpx.Route{Summary: "Get a file of the browser client", Public: true, Produces: "*/*"})
+	r.HandleHTTP("GET /join", h.showJoin, httpx.Route{Summary: "Show how to join the room", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /help", h.showHelp,
+		httpx.Route{Summary: "Show how to trust the room's certificate", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /help.png", h.serveHelpQRCode,
+		httpx.Route{Summary: "Get a QR code of the help page", Public: true, Produces: "image/*"})
+	r.HandleHTTP("GET /authority.pem", h.serveCACertificate,
+		httpx.Route{Summary: "Get the room's CA certificate", Public: true, Produces: "application/x-x509-ca-cert"})
+	r.HandleHTTP("GET /phonghop.mobileconfig", h.serveAppleProfile,
+		httpx.Route{Summary: "Get the CA certificate as an Apple profile", Public: true, Produces: "application/x-apple-aspen-config"})
+	r.HandleHTTP("GET /certificate", h.requireAdminForPage(h.showCertificate),
+		httpx.Route{Summary: "Show the institution's certificate", Produces: "html"})
+	r.HandleHTTP("POST /certificate", h.requireAdminForPage(h.installCertificate),
+		httpx.Route{Summary: "Install the institution's certificate", Consumes: "multipart/form-data", Produces: "html"})
+	r.HandleHTTP("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate),
+		httpx.Route{Summary: "Remove the institution's certificate", Status: http.StatusSeeOther})
+	r.HandleHTTP("GET /app/{installer}", h.serveInstaller,
+		httpx.Route{Summary: "Download an installer of the client", Public: true, Produces: "*/*"})
+	r.HandleHTTP("GET /installers", h.requireAdminForPage(h.showInstallers),
+		httpx.Route{Summary: "Show the client's installers", Produces: "html"})
+	r.HandleHTTP("POST /installers", h.requireAdminForPage(h.uploadInstallers),
+		httpx.Route{Summary: "Upload installers of the client", Consumes: "multipart/form-data", Produces: "html"})
+	r.HandleHTTP("POST /installers/drop", h.requireAdminForPage(h.removeInstaller),
+		httpx.Route{Summary: "Remove an installer", Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
+	r.HandleHTTP("GET /recovery", h.requireAdminForPage(h.showRecovery),
+		httpx.Route{Summary: "Show the recovery sheet for backups", Produces: "html"})
+	r.HandleHTTP("POST /recovery", h.requireAdminForPage(h.confirmRecovery),
+		httpx.Route{Summary: "Confirm that the recovery sheet was printed", Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
+	r.HandleHTTP("GET /sign-in/office", h.beginOIDC,
+		httpx.Route{Summary: "Start an OpenID Connect sign-in", Public: true, Status: http.StatusSeeOther})
+	r.HandleHTTP("GET /sign-in/office/callback", h.finishOIDC,
+		httpx.Route{Summary: "Finish an OpenID Connect sign-in and show its code", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList),
+		httpx.Route{Summary: "List meetings without scripts", Public: true, Produces: "html"})
+	r.HandleHTTP("POST /read/sign-in", h.noScriptSignIn,
+		httpx.Route{Summary: "Sign in without scripts", Public: true, Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
+	r.HandleHTTP("POST /read/sign-out", h.noScriptSignOut,
+		httpx.Route{Summary: "Sign out without scripts", Public: true, Status: http.StatusSeeOther})
+	r.HandleHTTP("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda),
+		httpx.Route{Summary: "Show an agenda without scripts", Produces: "html"})
+	r.HandleHTTP(presentedPageRoute, h.requireSignInForPage(h.showNoScriptPresentedPage),
+		httpx.Route{Summary: "Show the presented page without scripts", Produces: "html"})
+	r.HandleHTTP("GET /read/{meeting}/{item}/{hash}{?page}", h.requireSignInForPage(h.showNoScriptDocument),
+		httpx.Route{Summary: "Show a page without scripts", Produces: "html"})
 }

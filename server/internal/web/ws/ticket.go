@@ -2,11 +2,11 @@ package ws
 
 import (
 	"crypto/rand"
-	"net/http"
 	"sync"
 	"time"
 
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
 )
 
 const (
@@ -65,12 +65,12 @@ func (s *ticketStore) redeem(id string) (token string, ok bool) {
 }
 
 // IssueTicket responds with a single-use ticket. The caller uses the ticket to authenticate a WebSocket connection.
-func (h *Handler) IssueTicket(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
-	id, ok := h.tickets.issue(caller.Token)
+func (h *Handler) IssueTicket(r httpx.Request) (protocol.SocketTicket, error) {
+	id, ok := h.tickets.issue(r.Caller.Token)
 	if !ok {
 		p := *httpx.ErrInternal
 		p.RetryAfter = httpx.RoundUpToSeconds(ticketTTL)
-		return 0, nil, &p
+		return protocol.SocketTicket{}, &p
 	}
-	return http.StatusCreated, map[string]string{"ticket": id}, nil
+	return protocol.SocketTicket{Ticket: id}, nil
 }

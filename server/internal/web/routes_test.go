@@ -1,0 +1,321 @@
+package web_test
+
+import (
+	"bytes"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// routeCase is a row of the access table: a route, its SPEC.md rules and a sample request. Requests that could change
+// data are written so that they change nothing, even when the server allows them.
+type routeCase struct {
+	route, specRuleIDs string
+	access             accessRule
+	query, body        string
+	content            contentStatuses // zero unless the route serves the content of a document
+}
+
+// route returns the row of a protocol.Endpoint, or of a page's pattern.
+func route[E ~string](endpoint E, specRuleIDs string, access accessRule) routeCase {
+	return routeCase{route: protocol.Template(endpoint).Pattern(), specRuleIDs: specRuleIDs, access: access}
+}
+
+func (c routeCase) withBody(body string) routeCase {
+	c.body = body
+	return c
+}
+
+func (c routeCase) withQuery(query string) routeCase {
+	c.query = "?" + query
+	return c
+}
+
+// servesContent adds the route to TestDocumentAccess.
+func (c routeCase) servesContent(want contentStatuses) routeCase {
+	c.content = want
+	return c
+}
+
+var routeCases = []routeCase{
+	route("GET /{$}", "H6", allowEveryone),
+	route("GET /client/{file}", "H6", denyAsNotFound),
+	route(protocol.GetHealth, "H6", allowEveryone),
+	route("GET /metrics", "H6", denyAsFeatureDisabled),
+	route("GET /join", "H6", allowEveryone),
+	route("GET /help", "H6", allowEveryone),
+	route("GET /read", "H6", allowEveryone),
+	route("POST /read/sign-in", "G4", denyAsUnknownName).withBody("no form"),
+	route("POST /read/sign-out", "H6", allowEveryone),
+	route("GET /read/{meeting}", "H6 A1 A2", htmlPageAccessRule(allowParticipants)),
+	route("GET /read/{meeting}/now", "H6 A1 A2", htmlPageAccessRule(allowParticipants)),
+	route("GET /read/{meeting}/{item}/{hash}", "H6 H18", htmlPageAccessRule(allowItemViewers)).servesContent(onPageForReaders),
+	route("GET /help.png", "H6", allowEveryone),
+	route("GET /authority.pem", "H6", allowEveryone),
+	route("GET /phonghop.mobileconfig", "H6", allowEveryone),
+	route("GET /certificate", "P6", htmlPageAccessRule(allowAdminsOnly)),
+	route("POST /certificate", "P6", htmlPageAccessRule(allowAdminsOnly)).withBody("no form"),
+	route("POST /certificate/drop", "P6", htmlPageAccessRule(allowAdminsOnly)),
+	route("GET /app/{installer}", "J6", denyAsNotFound),
+	route("GET /installers", "J6", htmlPageAccessRule(allowAdminsOnly)),
+	route("POST /installers", "J6", htmlPageAccessRule(allowAdminsOnly)).withBody("no form"),
+	route("POST /installers/drop", "J6", htmlPageAccessRule(allowAdminsOnly)),
+	route("GET /recovery", "P7", htmlPageAccessRule(allowAdminsOnly)),
+	route("POST /recovery", "P7", htmlPageAccessRule(allowAdminsOnly)),
+	route(protocol.GetRoom, "H6", allowEveryone),
+	route(protocol.SignIn, "H6", allowEveryone).withBody("{}"),
+	route(protocol.SignOut, "G5", allowAnySignedIn),
+	route(protocol.IssueCacheKey, "G5", allowAnySignedIn),
+	route(protocol.Unlock, "G35", allowAnySignedIn).withBody(`{"pin":"` + servertest.PIN + `"}`),
+	route(protocol.GetSecurity, "G30", allowAdminsOnly),
+	route(protocol.SetSecurityProfile, "G30", allowAdminsOnly).withBody("{}"),
+	route(protocol.ReplaceRecoveryCodes, "G32", allowOnly(protocol.CodeNotAllowed)), // also refused without a second factor
+	route(protocol.ApproveDevice, "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.RejectDevice, "G33", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.ListAccounts, "G36", allowAdminsOnly),
+	route(protocol.GetMe, "H1", allowAnySignedIn),
+	route(protocol.RenameRoom, "H12", allowAdminsOnly).withBody("{}"),
+	route(protocol.SetSuggestionList, "H25", allowAdminsOnly).withBody("{}"),
+	route(protocol.SetEmblem, "T7", allowAdminsOnly).withBody("{}"),
+	route(protocol.AddPerson, "H9", allowAdminsOnly).withBody("{}"),
+	route(protocol.SavePerson, "H10", allowAdminsOnly).withBody("{}"),
+	route(protocol.RemovePerson, "H6", allowAdminsOnly),
+	route(protocol.SetPIN, "H11", allowAdminsOnly).withBody("{}"),
+	route(protocol.IssueAdmissionCode, "G4a", allowAdminsOnly),
+	route(protocol.ListPersonDevices, "H28", allowAdminsOnly),
+	route(protocol.ReportDeviceLost, "H28", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.SignOutDevice, "H37", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.ListDevices, "H37", allowAdminsOnly),
+	route(protocol.SendDeviceReport, "H38", allowAnySignedIn).withBody("{}"),
+	route(protocol.ListDeliveries, "A25", allowChairOrSecretary),
+	route(protocol.ConfirmRecall, "A25", allowAnySignedIn).withBody("{}"),
+	route(protocol.GetSecretRegister, "A27", allowUploaders),
+	route(protocol.GetIndependentLAN, "A26", allowUploaders),
+	route(protocol.DeclareIndependentLAN, "A26", allowAdminsOnly).withBody("{}"),
+	route(protocol.GetServerLog, "H39", allowAdminsOnly),
+	route(protocol.GetIdentityProvider, "G22", allowAdminsOnly),
+	route(protocol.SaveIdentitySettings, "G22", allowAdminsOnly).withBody("{}"),
+	route(protocol.CheckIdentityProvider, "G24", allowAdminsOnly),
+	route(protocol.ChangeIdentityLinks, "G23", allowAdminsOnly).withBody("{}"),
+	route("GET /sign-in/office", "G21", denyAsFeatureDisabled),
+	route("GET /sign-in/office/callback", "G21", denyAsFeatureDisabled),
+	route(protocol.GetMailSettings, "H34b", allowAdminsOnly),
+	route(protocol.SaveMailSettings, "H34b", allowAdminsOnly).withBody("{}"),
+	route(protocol.SendTestMail, "H34b", allowAdminsOnly).withBody("{}"),
+	route(protocol.ListIntegrations, "I2", allowAdminsOnly),
+	route(protocol.SaveServiceAccount, "I2", allowAdminsOnly).withBody("{}"),
+	route(protocol.DeleteServiceAccount, "I2", allowAdminsOnly),
+	route(protocol.IssueAPIKey, "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.RevokeAPIKey, "I2", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.SaveWebhook, "I10", allowAdminsOnly).withBody("{}"),
+	route(protocol.DeleteWebhook, "I10", allowAdminsOnly),
+	route(protocol.ReplaceWebhookSecret, "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.TestWebhook, "I10", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route("GET /api/docs", "I12", allowEveryone),
+	route("GET /api/openapi.json", "I12", allowEveryone),
+	route("GET /api/v1/openapi.json", "I12", allowEveryone),
+	route("GET /api/v1/meetings", "I3", denySessions),
+	route("POST /api/v1/meetings", "I3", denySessions).withBody("{}"),
+	route("GET /api/v1/meetings/{meeting}", "I3", denySessions),
+	route("GET /api/v1/meetings/{meeting}/documents", "I3", denySessions),
+	route("GET /api/v1/meetings/{meeting}/files/{hash}", "I3", denySessions).servesContent(forAPIKeys),
+	route("PUT /api/v1/meetings/{meeting}/items/{item}/documents/{document}", "I3", denySessions),
+	route("GET /api/v1/meetings/{meeting}/decisions", "I3", denySessions),
+	route("GET /api/v1/tasks", "I3", denySessions),
+	route("GET /api/v1/units", "I3", denySessions),
+	route("GET /api/v1/people", "I3", denySessions),
+	route(protocol.GetSignatureTrust, "H19a", allowAdminsOnly),
+	route(protocol.AddSignatureTrust, "H19a", allowAdminsOnly).withBody("no certificate"),
+	route(protocol.RemoveSignatureTrust, "H19a", allowAdminsOnly),
+	route(protocol.ListContacts, "H33", allowAdminsOnly),
+	route(protocol.SearchDirectory, "H40", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.SaveContact, "H33", allowAdminsOnly).withBody("{}"),
+	route(protocol.PrintPINHandouts, "H26", allowAdminsOnly).withBody("{}"),
+	route(protocol.ReadAuditLog, "H71", allowAdminsOnly),
+	route(protocol.ReportActivities, "H73", allowAnySignedIn).withBody(`{"activities":[]}`),
+	route(protocol.ListSignIns, "H27", allowAdminsOnly),
+	route(protocol.GetHealthReport, "H27a", allowAdminsOnly),
+	route(protocol.SaveDaysOff, "T6", allowAdminsOnly).withBody("{}"),
+	route(protocol.DeleteDaysOff, "T6", allowAdminsOnly),
+	route(protocol.SaveGroup, "T8", allowAdminsOnly).withBody("{}"),
+	route(protocol.DeleteGroup, "T8", allowAdminsOnly),
+	route(protocol.ChangeOrg, "U1 U3", allowAdminsOnly).withBody("{}"),
+	route(protocol.ExportOrg, "U8", allowAdminsOnly),
+	route(protocol.PreviewOrgImport, "U9", allowAdminsOnly).withBody("no workbook"),
+	route(protocol.LockAccount, "U4", allowAdminsOnly).withBody("{}"),
+	route(protocol.ListUnitMeetings, "U10", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // no unit exists
+	route(protocol.SaveHall, "U7", allowAdminsOnly).withBody("{}"),
+	route(protocol.SaveVotingRule, "T5", allowAdminsOnly).withBody("{}"),
+	route(protocol.DeleteVotingRule, "T5", allowAdminsOnly),
+	route(protocol.ListMeetings, "H14", allowAnySignedIn),
+	route(protocol.GetMeeting, "H15 A1 A2", allowParticipants),
+	route(protocol.ExecuteCommand, "H16 C8 C12", allowOwnRequest).withBody(`{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`),
+	route(protocol.Upload, "H17", allowUploaders).withQuery("name=a.pdf"),
+	route(protocol.GetUploadProgress, "H17a", allowUploaders),
+	route(protocol.CancelUpload, "H17a", allowUploaders),
+	route(protocol.RotatePages, "H17b", allowIfBoth(allowUploaders, allowItemViewers)).withBody("{}").servesContent(forPreparers),
+	route(protocol.GetDocument, "H18", allowItemViewers).servesContent(forReaders),
+	route(protocol.GetDocumentInfo, "H19", allowItemViewers).servesContent(forReaders),
+	route(protocol.GetRecognition, "H22a", allowItemViewers).servesContent(forReaders),
+	route(protocol.GetOriginal, "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound)).servesContent(forPreparers),
+	route(protocol.GetAnnotatedCopy, "W8", allowItemViewers).withQuery("layer=shared").servesContent(forReaders),
+	route(protocol.GetPositionMap, "W10", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
+	route(protocol.GetPageImage, "H20", allowItemViewers).withQuery("width=200").servesContent(forReaders),
+	route(protocol.GetPageTile, "H21", allowItemViewers).withQuery("width=3200&x=0&y=0").servesContent(forReaders),
+	route(protocol.GetPageText, "H22", allowItemViewers).servesContent(forReaders),
+	route(protocol.GetTaskFile, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders), // no task exists
+	route(protocol.GetTaskFileInfo, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
+	route(protocol.GetTaskRecognition, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
+	route(protocol.GetTaskOriginal, "Z7", allowIfBoth(allowUploaders, denyAsNotFound)).servesContent(forPreparers),
+	route(protocol.GetTaskPageImage, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).withQuery("width=200").servesContent(forReaders),
+	route(protocol.GetTaskPageTile, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).withQuery("width=3200&x=0&y=0").servesContent(forReaders),
+	route(protocol.GetTaskPageText, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
+	route(protocol.ExportTasks, "Z8", allowAnySignedIn),
+	route(protocol.GetTaskStats, "Z8", allowAnySignedIn),
+	route(protocol.FindErasableFiles, "H60", allowAdminsOnly),
+	route(protocol.ListErasures, "H63", allowAdminsOnly),
+	route(protocol.RequestErasure, "H61", allowAdminsOnly).withBody("{}"),
+	route(protocol.ApproveErasure, "H61", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.WithdrawErasure, "H61", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.GetStatistics, "H41", allowAnySignedIn),
+	route(protocol.ExportStatistics, "H42", allowAnySignedIn),
+	route(protocol.GetTaskCalendar, "Z9", allowAnySignedIn),
+	route(protocol.ReplaceTaskCalendar, "Z9", allowAnySignedIn),
+	route(protocol.DeleteTaskCalendar, "Z9", allowAnySignedIn),
+	route(protocol.GetCalendarFeed, "Z9", denyAsNotFound), // nobody has the key
+	route(protocol.SearchMeeting, "H23", allowParticipants).withQuery("q=open"),
+	route(protocol.SearchAllMeetings, "H24a", allowAnySignedIn).withQuery("q=open"),
+	route(protocol.ListNotes, "H24b", allowAnySignedIn),
+	route(protocol.GetAttendanceList, "H29", allowChairOrSecretary),
+	route(protocol.GetSeatCards, "H30", allowChairOrSecretary),
+	route(protocol.GetReport, "H31", allowChairOrSecretary),
+	route(protocol.ListTemplates, "H32", allowChairOrSecretary),
+	route(protocol.GetReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)),
+	route(protocol.EditReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)).withBody("{}"),
+	route(protocol.GetOfficialStatus, "O4", allowParticipants),
+	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).withBody("no JSON"),
+	route(protocol.NumberDocument, "O6", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.AttachScan, "O7", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.UploadSignedFile, "O11", allowChairOrSecretary).withBody("no PDF"),
+	route(protocol.StartSigning, "O12", allowChairOrSecretary).withBody("no JSON"),
+	route(protocol.ContinueSigning, "O12", allowChairOrSecretary).withBody("no JSON"),
+	route(protocol.CreateSignServiceURLs, "O13", allowChairOrSecretary).withBody("no JSON"),
+	route(protocol.SignServiceDownload, "O13", denyAsNotFound), // nobody has the token
+	route(protocol.SignServiceUpload, "O13", allowEveryone),    // the refusal is in the body
+	route(protocol.IssueDocument, "O8", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.CreateAnswerForm, "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // a meeting has no answers
+	route(protocol.GetNumberRegister, "O6", allowUploaders),
+	route(protocol.SaveTemplate, "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound)).withBody("no DOCX"),
+	route(protocol.GetSampleTemplate, "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.DeleteTemplate, "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.ListInvitations, "H34", allowSecretaryOnly),
+	route(protocol.MailInvitations, "H34", allowSecretaryOnly).withBody("{}"),
+	route(protocol.AddInvitationCopy, "H34a", allowSecretaryOnly).withBody("{}"),
+	route(protocol.GetPhoneList, "H35", allowSecretaryOnly),
+	route(protocol.GetMeetingCalendar, "H35", allowParticipants),
+	route(protocol.GetVote, "Q7", allowItemViewers),
+	route(protocol.IssueBallotCredential, "Q8", allowItemViewers).withBody("{}"),
+	route(protocol.ListBallots, "Q11", allowOnly(protocol.CodeNotFound)), // nothing is announced
+	route(protocol.GetVoteReport, "Q13", allowItemViewers),
+	route(protocol.GetOpinionReport, "Q14", allowItemViewers),
+	route(protocol.GetOpinionForm, "Q14", allowItemViewers).withQuery("form=forms"),
+	route(protocol.CastSecretBallot, "Q9", allowEveryone).withBody("{}"),
+	route(protocol.CreateExport, "X1", allowIfBoth(allowAnyPerson, allowParticipants)).withBody(`{"kind":"pack","meeting":"m1"}`),
+	route(protocol.GetExportStatus, "X2", allowOnly(protocol.CodeNotFound)), // nobody has that export
+	route(protocol.DownloadExport, "X2", allowOnly(protocol.CodeNotFound)),
+	route(protocol.IssueSocketTicket, "M2", allowAnySignedIn),
+	route(protocol.OpenSocket, "M2", allowEveryone),
+}
+
+// serverRoutes returns what a room's router has registered.
+func serverRoutes(r *servertest.Room) []httpx.Route { return r.Handler().(*web.Server).Routes() }
+
+// declaredEndpoints returns the patterns of the Endpoint constants of package protocol.
+func declaredEndpoints(t *testing.T) (patterns []string) {
+	files, _ := filepath.Glob("../../../shared/protocol/*.go") // the pattern is valid
+	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for node := range ast.Preorder(file) {
+			if c, ok := node.(*ast.ValueSpec); ok && c.Type != nil && strings.HasPrefix(types.ExprString(c.Type), "Endpoint[") {
+				patterns = append(patterns, protocol.Template(strings.Trim(types.ExprString(c.Values[0]), `"`)).Pattern())
+			}
+		}
+	}
+	return patterns
+}
+
+// The Endpoint constants, the router, the access table and SPEC.md must have the same routes.
+func TestEveryRouteIsDeclaredServedTestedAndSpecified(t *testing.T) { // [H6] [I12]
+	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var served, servedToApps, tested []string
+	for _, r := range serverRoutes(servertest.New(t)) {
+		pattern := r.Template.Pattern()
+		if served = append(served, pattern); strings.Contains(pattern, " /v1/") || pattern == protocol.GetHealth.Pattern() {
+			servedToApps = append(servedToApps, pattern)
+		}
+		if r.Summary == "" {
+			t.Errorf("%s has no summary", pattern)
+		}
+	}
+	for _, row := range routeCases {
+		tested = append(tested, row.route)
+		for rule := range strings.FieldsSeq(row.specRuleIDs) {
+			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {
+				t.Errorf("%s: SPEC.md has no rule %s", row.route, rule)
+			}
+		}
+		// The routes for erasures serve no content. TestOnlyManagedFilesCanBeErased tests who may use them.
+		if strings.Contains(row.route, "{hash}") && !strings.Contains(row.route, " /v1/erasures/") && row.content == (contentStatuses{}) {
+			t.Errorf("%s names a document, so its row needs servesContent", row.route)
+		}
+	}
+	specified := []string{"GET /{$}", "GET /client/{file}"} // only for browsers, so SPEC.md does not list them
+	for _, m := range regexp.MustCompile("(?m)^\\| `((?:GET|POST|PUT|DELETE) /[^`]*)` \\|").FindAllSubmatch(spec, -1) {
+		specified = append(specified, string(m[1]))
+	}
+	for name, lists := range map[string][2][]string{
+		"the Endpoint constants": {servedToApps, declaredEndpoints(t)}, "routeCases": {served, tested}, "SPEC.md": {served, specified},
+	} {
+		if diff := cmp.Diff(slices.Sorted(slices.Values(lists[0])), slices.Sorted(slices.Values(lists[1]))); diff != "" {
+			t.Errorf("the router (-) differs from %s (+):\n%s", name, diff)
+		}
+	}
+}
+
+// The time of a recorded request could link a secret ballot to its voter.
+func TestVoterRoutesAreRoutine(t *testing.T) {
+	router := &httpx.Router{Mux: http.NewServeMux()}
+	for _, r := range serverRoutes(servertest.New(t)) {
+		router.HandleHTTP(r.Template, http.NotFound, r)
+	}
+	for pattern, want := range map[string]bool{
+		protocol.CastSecretBallot.Pattern(): true, protocol.IssueBallotCredential.Pattern(): true, protocol.ExecuteCommand.Pattern(): true,
+		protocol.SaveMailSettings.Pattern(): false,
+	} {
+		if router.IsRoutine(pattern) != want {
+			t.Errorf("%s: routine = %t", pattern, !want)
+		}
+	}
+}

@@ -1,0 +1,161 @@
+package protocol
+
+import (
+	"encoding/json"
+	"time"
+
+	"phonghop/shared/domain/org"
+)
+
+// Endpoints for meetings. See [H14] to [H16].
+const (
+	ListMeetings   Endpoint[None, Meetings]                  = "GET /v1/meetings"
+	GetMeeting     Endpoint[None, MeetingView]               = "GET /v1/meetings/{meeting}"
+	ExecuteCommand Endpoint[CommandRequest, CommandResponse] = "POST /v1/meetings/{meeting}/commands"
+)
+
+type (
+	// Meetings is the response of GET /v1/meetings.
+	Meetings struct {
+		Meetings           []MeetingSummary    `json:"meetings"`
+		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
+		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
+		// OthersConsultations is like TakeoverCandidates, for consultations.
+		OthersConsultations []TakeoverCandidate `json:"others_consultations,omitempty"`
+		// NonMeetings lists the entries that have a Purpose.
+		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
+		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
+		UnitInvitations int `json:"unit_invitations,omitempty"`
+		// Bookings is sent only to people who prepare meetings.
+		Bookings []Booking `json:"bookings,omitempty"`
+		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
+		// at most MaxOtherRoomMeetings entries.
+		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
+		Epoch       string             `json:"epoch,omitempty"`
+		Maintenance *MaintenanceAlerts `json:"upkeep,omitempty"`
+		// Recalled lists the hashes of the files that this device must delete, and then confirm.
+		Recalled []string `json:"recalled,omitempty"`
+	}
+
+	// OtherRoomMeeting describes a meeting that takes place in another room of the installation. The data comes from
+	// that room's meeting list.
+	OtherRoomMeeting struct {
+		Room    OtherRoom      `json:"room"`
+		Meeting MeetingSummary `json:"meeting"`
+	}
+
+	// OtherRoom is the address of another room of this installation. Unless Host is set, the client reaches that room
+	// at Port on the host to which it is already connected.
+	OtherRoom struct {
+		ID          string `json:"id"`
+		Name        string `json:"name"`
+		Port        uint16 `json:"port"`        // 0 if the room has no dedicated port
+		Fingerprint string `json:"fingerprint"` // fingerprint of the key that clients pin
+		// Host and HostPort are the other room's host and port. They are set only if the client cannot reach that room
+		// at Port on the host to which it is already connected.
+		Host     string `json:"host,omitempty"`
+		HostPort uint16 `json:"host_port,omitempty"`
+	}
+
+	// TakeoverCandidate is a meeting that an administrator of the room may take over, that is, become a secretary of.
+	TakeoverCandidate struct {
+		ID          string    `json:"id"`
+		Title       string    `json:"title"`
+		Phase       string    `json:"phase"`
+		Starts      time.Time `json:"starts,omitzero"`
+		Secretaries []string  `json:"secretaries"` // person IDs
+		// Purpose is a meeting.Purpose.
+		Purpose string `json:"purpose,omitempty"`
+	}
+
+	// MaintenanceAlerts lists the problems that the room's administrators must attend to. It is omitted if there are
+	// none.
+	MaintenanceAlerts struct {
+		Backup     string    `json:"backup,omitempty"`     // why there is no backup from the last day, such as BackupLate
+		LastBackup time.Time `json:"last_backup,omitzero"` // last successful backup, if any
+		Damaged    []string  `json:"damaged,omitempty"`    // hashes of corrupt documents that must be uploaded again
+		Ballots    bool      `json:"ballots,omitempty"`    // an interrupted secret vote must be repeated
+		// Certificate is the expiry time of the institution's TLS certificate. It is set only if the certificate
+		// expires soon. After that time, browsers cannot open the room.
+		Certificate time.Time `json:"certificate,omitzero"`
+		// Guessing is true if someone tried to guess PINs in the last hour. Guessed lists the sorted IDs of the
+		// attacked accounts; it is empty if the guesses were spread over many accounts.
+		Guessing bool     `json:"guessing,omitempty"`
+		Guessed  []string `json:"guessed,omitempty"`
+		// AuditAlert is true for an auditor who has not read the audit log since its latest alert.
+		AuditAlert bool `json:"audit_alert,omitempty"`
+		// RecoverySheet is true until somebody confirms on the web page /recovery that a copy of the backup encryption
+		// key is kept away from the server.
+		RecoverySheet bool `json:"recovery_sheet,omitempty"`
+	}
+
+	// MeetingSummary is one entry in the list of meetings that the caller takes part in.
+	MeetingSummary struct {
+		ID    string `json:"id"`
+		Title string `json:"title"`
+		Kind  string `json:"kind,omitempty"`
+		Place string `json:"place,omitempty"`
+		Phase string `json:"phase"`
+		// Purpose is a meeting.Purpose. It is empty for a meeting.
+		Purpose string `json:"purpose,omitempty"`
+		// Body is the standing body that meets, and HostUnit the unit that hosts the meeting. Both may be empty.
+		Body     org.BodyID `json:"body,omitempty"`
+		HostUnit org.UnitID `json:"host_unit,omitempty"`
+		// Discarded is the reason why the draft was deleted, or empty.
+		Discarded string `json:"discarded,omitempty"`
+		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".
+		Cancelled string    `json:"cancelled,omitempty"`
+		Starts    time.Time `json:"starts,omitzero"`
+		Ends      time.Time `json:"ends,omitzero"`
+		Items     int       `json:"items"`
+		Changed   time.Time `json:"changed"`
+		// Since is the start time of the meeting's current sitting (session). If no sitting is in progress, it is the
+		// end time of the last sitting. It is zero before the first sitting.
+		Since time.Time `json:"since,omitzero"`
+		Roles []string  `json:"functions,omitempty"` // the caller's roles
+		// RSVP is the caller's reply to the invitation, as a meeting.RSVPReply value. It is RSVPPending if the caller
+		// has not replied yet, and empty if no reply is expected.
+		RSVP string `json:"answer,omitempty"`
+		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to
+		// the meeting's secretaries.
+		TakenOver TakenOver `json:"taken_over,omitzero"`
+		// OfficialAt is when an official document that the caller may read was last submitted, approved or issued.
+		OfficialAt time.Time `json:"official_at,omitzero"`
+		// Consultation is set if the purpose is "opinion".
+		Consultation ConsultationStatus `json:"consultation,omitzero"`
+		// Official lists the meeting's official documents that wait for the caller or were issued recently.
+		Official []OfficialNotice `json:"official,omitempty"`
+	}
+
+	// TakenOver records which administrator made themselves a secretary of a meeting, and when.
+	TakenOver struct {
+		By string    `json:"by"`
+		At time.Time `json:"at"`
+	}
+
+	// CommandRequest is the body of POST /v1/meetings/{meeting}/commands.
+	CommandRequest struct {
+		Client  string          `json:"client"`
+		Command string          `json:"command"`
+		Body    json.RawMessage `json:"body"`
+	}
+
+	// CommandResponse is the response to a CommandRequest. It holds the positions that the event streams reached after
+	// the command was executed.
+	CommandResponse struct {
+		Positions []Position `json:"positions"`
+	}
+
+	// MeetingView is the response of GET /v1/meetings/{meeting}: a snapshot of each stream that the caller may read.
+	MeetingView struct {
+		Streams []StreamView `json:"streams"`
+	}
+
+	// StreamView is one stream's snapshot.
+	StreamView struct {
+		Stream   string          `json:"stream"`
+		Epoch    string          `json:"epoch"`
+		Seq      uint64          `json:"seq"`
+		Snapshot json.RawMessage `json:"snapshot"`
+	}
+)
