@@ -78,9 +78,6 @@ func (a *Area) CreateRecord(name string, data []byte) error {
 	return a.store.create(a.recordPath(name), a.encodeRecord(name, data))
 }
 
-// IsPersistent reports whether the store's data survives a restart.
-func (a *Area) IsPersistent() bool { return a.store.IsPersistent() }
-
 // ReloadRecords picks up the records that other browser tabs saved or deleted. See [Store.ReloadRecords].
 func (a *Area) ReloadRecords() { a.store.ReloadRecords() }
 

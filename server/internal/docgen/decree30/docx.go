@@ -9,9 +9,6 @@ import (
 	"time"
 )
 
-// ContentType is the MIME type of DOCX files.
-const ContentType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
-
 const (
 	xmlDeclaration = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
 	wordNamespaces = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"`

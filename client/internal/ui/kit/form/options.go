@@ -94,9 +94,3 @@ func (o *OptionGroup) Object(label string) fyne.CanvasObject {
 func NewControlLabel(label string) fyne.CanvasObject {
 	return widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true})
 }
-
-// SetLabel changes the label of option i.
-func (o *OptionGroup) SetLabel(i int, label string) {
-	o.labels[i] = label
-	o.redraw()
-}

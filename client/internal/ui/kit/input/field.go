@@ -198,15 +198,6 @@ func (f *TextField) SetError(text string) {
 	f.Refresh()
 }
 
-// SetEnabled enables or disables editing.
-func (f *TextField) SetEnabled(enabled bool) {
-	if enabled {
-		f.entry.Enable()
-	} else {
-		f.entry.Disable()
-	}
-}
-
 // SetTextAndMoveToEnd replaces the content and moves the cursor to the end.
 func (f *TextField) SetTextAndMoveToEnd(text string) {
 	f.entry.SetText(text)
