@@ -202,7 +202,7 @@ bench-cluster: load-program ## load test of 20 rooms on three nodes
 	$(BIN)/phonghop-load -cluster -programs $(BIN) -out $(BIN)/bench-cluster $(LOAD)
 
 .PHONY: bench-tablet
-bench-tablet: dev-browser-client client-program ## what reading costs a tablet, compared with pdf.js and an earlier version
+bench-tablet: dev-browser-client client-program ## what reading costs a tablet, compared with pdf.js
 	@$(DEBIAN) browser demo
 	$(MAKE) server-program
 	$(PATCHED) test -vet=off -run '^$$' -bench '^BenchmarkTablet$$' -benchtime 1x -timeout 0 ./test/browser -args -programs '$(abspath $(BIN))' $(TABLET)

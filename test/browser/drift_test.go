@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 
 	"phonghop/test/harness"
@@ -84,8 +85,9 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	loads := b.countPageLoads()
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
-	field := textBox("desk.place")
+	field := textBox("desk.kind")
 	b.tapAndExpect(button("desk.edit_details"), field)
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 440, DeviceScaleFactor: b.scale, Mobile: true})
 	eval[int](b, `(document.activeElement.blur(), 0)`)
 	b.dragUp(field)
 	if b.hasKeyboard() {

@@ -18,7 +18,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	for name, mobile := range map[string]bool{"desktop": false, "mobile": true} {
 		t.Run(name, func(t *testing.T) {
 			c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
-			spec := harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 900, Height: 700, Mobile: mobile}
+			spec := harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 900, Height: 520, Mobile: mobile}
 			w, err := c.OpenWindow(c.ctx, spec)
 			if err == nil && mobile {
 				err = w.Resize(c.ctx, spec.Width, spec.Height)
@@ -30,10 +30,10 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			place := c.label("desk.place")
 			c.run(
 				step{"a drag on a button scrolls", func() error {
-					return runAll(c.tap(w, c.label("desk.title")), c.dragUp(w, c.label("desk.edit_details"), "widget.Button"))
+					return runAll(c.tap(w, c.label("desk.title")), c.dragUp(w, c.label("schedule.move"), "widget.Button"))
 				}},
 				step{"a drag on a text field scrolls", func() error {
-					return runAll(c.tap(w, c.label("desk.edit_details")), c.dragUp(w, place, "input.TextField"))
+					return runAll(c.tap(w, c.label("schedule.move")), c.dragUp(w, place, "input.TextField"))
 				}},
 				step{"a tap focuses the field", func() error {
 					return runAll(func() error { return w.Tap(c.ctx, place, "input.TextField") }, c.waitForFocus(w, place))
