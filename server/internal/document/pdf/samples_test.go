@@ -34,7 +34,7 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		}
 		times, all := 0, ""
 		for page := 1; page <= c.pages; page++ {
-			read := readText(t, p, filepath.Join("..", "..", "..", "compare", "samples", c.file+".pdf"), page)
+			read := readText(t, p, filepath.Join("..", "..", "..", "tools", "compare", "samples", c.file+".pdf"), page)
 			times += len(q.Find(read.WordTexts(), 100))
 			all += read.String()
 		}
