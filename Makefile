@@ -179,7 +179,7 @@ window-test: build-packages ## end-to-end tests in real windows, with keyboard a
 
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
-	GOFLAGS="$$($(PATCHED) env GOFLAGS)" $(GOLANGCI) run ./...
+	GOFLAGS="$$($(PATCHED) env GOFLAGS)" GOWORK="$$($(PATCHED) env GOWORK)" $(GOLANGCI) run ./...
 
 .PHONY: lint-workflows
 lint-workflows: $(ACTIONLINT) ## check the GitHub Actions workflow

@@ -108,7 +108,7 @@ var domainPackages = []string{
 // pureStdlib lists the standard packages that the domain may import: those that only compute, without I/O or
 // randomness.
 var pureStdlib = []string{
-	"bytes", "cmp", "container", "encoding", "errors", "fmt", "hash", "iter", "maps", "math", "reflect", "regexp", "slices",
+	"bytes", "cmp", "container", "encoding", "errors", "fmt", "hash", "iter", "maps", "math", "net/url", "reflect", "regexp", "slices",
 	"sort", "strconv", "strings", "time", "unicode", "crypto/sha256", "crypto/subtle",
 }
 

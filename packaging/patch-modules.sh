@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the folder with the patched copies of Fyne and its dependencies, and creates it first if necessary.
-# The folder's go.mod is the project's, with replace directives for the copies. See docs/dev/patches.md.
+# The folder's go.work uses the project's module, and replaces the dependencies with the copies. See docs/dev/patches.md.
 #
 # The folder is named after a checksum of its inputs and appears at once, so concurrent builds are safe.
 # A patch that no longer applies stops the build.
@@ -15,13 +15,13 @@ if [ -d "$folder" ]; then
     exit
 fi
 
-export GOFLAGS=-mod=readonly # not the go.mod of an earlier folder
+export GOFLAGS=-mod=readonly GOWORK=off # not the workspace of an earlier folder
 mkdir -p .cache
 new=$(mktemp -d .cache/new.XXXXXX)
 trap 'rm -rf "$new"' EXIT
 work=$new/${folder#.cache/}
 mkdir "$work"
-cp go.mod go.sum "$work"
+{ grep '^go ' go.mod && echo 'use ../..'; } >"$work/go.work"
 
 # copy MODULE NAME PATH...: copies parts of a module, without its tests, and replaces the module with the copy.
 copy() {
@@ -31,7 +31,7 @@ copy() {
     mkdir "$work/$name"
     tar -c -f - -C "$($go list -m -f '{{.Dir}}' "$module")" --exclude testdata --exclude '*_test.go' "$@" | tar -x -f - -C "$work/$name"
     chmod -R u+w "$work/$name"
-    $go mod edit -replace "$module=./$folder/$name" "$work/go.mod"
+    echo "replace $module => ./$name" >>"$work/go.work"
 }
 
 # apply NAME PATCH...: applies patches to a copy.

@@ -88,7 +88,7 @@ func buildServerWithEmptyClient(b *testing.B) (program string) {
 	b.Helper()
 	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
 	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
-	build.Env = append(os.Environ(), "GOFLAGS=", "GOOS=js", "GOARCH=wasm")
+	build.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GOOS=js", "GOARCH=wasm")
 	pack := exec.Command("go", "run", "../../packaging/browser", "-quality", "5", wasm, filepath.Join(webClientDir, "wasm_exec.js"), folder) //nolint:gosec // likewise
 	for _, cmd := range []*exec.Cmd{build, pack} {
 		if out, err := cmd.CombinedOutput(); err != nil {
