@@ -64,7 +64,7 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	}
 
 	reader.Device.Close() // the device misses the recall
-	secretary.mustSucceed(secretary.Device.Submit(m.id, "", meeting.SetItemState{Item: m.item, To: meeting.Done}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetItemState{Item: m.item, To: meeting.Done}))
 	secretary.waitFor("the recall", func() bool {
 		_, err := secretary.Reader.Document(m.id, m.item, m.documentHash)
 		return device.ErrorCode(err) == protocol.CodeRecalled && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0

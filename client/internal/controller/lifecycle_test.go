@@ -74,7 +74,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		meeting.SetItemState{Item: m.item, To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"},
 		meeting.ArrangeSeats{Shape: seating.UShape, Seats: 9}, meeting.AssignSeat{Person: servertest.Delegate, Seat: 7},
 	} {
-		d.mustSucceed(d.Device.Submit(m.id, "", c))
+		d.mustSucceed(d.Device.Submit(m.id, c))
 	}
 	assign := task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Rà soát", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: m.id, Item: m.item}}
 	d.waitFor("the commands", func() bool { return desk.MeetingEditorView(m.id).Status.PendingCommands == 0 })

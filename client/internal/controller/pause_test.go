@@ -63,7 +63,7 @@ func TestMeetingCanBeEditedIfItsCreationIsConfirmedBeforeItIsOpened(t *testing.T
 	d := startDevice(t, t.TempDir())
 	d.signIn(servertest.New(t), servertest.Secretary, false)
 	const id = "new"
-	d.mustSucceed(d.Device.Submit(id, "", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}}))
+	d.mustSucceed(d.Device.Submit(id, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}}))
 	d.waitFor("the confirmation", func() bool { return d.Agenda.Meeting(id).Status.PendingCommands == 0 })
 	_, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"sync"
 	"time"
 
@@ -106,13 +105,10 @@ func (d *device) generateLoad(ctx context.Context, nextPause func() time.Duratio
 			panic(fmt.Sprintf("%s: %v", a.body, err)) // a bug in actions.go
 		}
 		// The client may reject a command that is invalid in its local state, so errors are ignored.
-		switch {
-		case a.documentID != "":
+		if a.documentID != "" {
 			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItemID, Document: meeting.DocumentID(a.documentID)}, a.isPrivate, c)
-		case strings.HasPrefix(a.streamName, "item/"):
-			_ = d.session.Submit(meetingID, meeting.ItemID(a.streamName[strings.LastIndexByte(a.streamName, '/')+1:]), c)
-		default:
-			_ = d.session.Submit(meetingID, "", c)
+		} else {
+			_ = d.session.Submit(meetingID, c)
 		}
 	}
 }

@@ -13,12 +13,12 @@ import (
 var ErrSignedOut = NewError(protocol.CodeSignInRequired)
 
 // Submit validates a command locally and queues it. It returns a *meeting.Refusal or a *session.Error.
-func (d *Device) Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error {
+func (d *Device) Submit(meetingID string, cmd meeting.Command) error {
 	login := d.CurrentLogin()
 	if login == nil {
 		return ErrSignedOut
 	}
-	return login.Session.Submit(meetingID, item, cmd)
+	return login.Session.Submit(meetingID, cmd)
 }
 
 // SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,

@@ -10,6 +10,15 @@ import (
 	"phonghop/shared/domain/task"
 )
 
+// Submitter is the interface through which screens and features submit commands. *Device implements it.
+type Submitter interface {
+	// Submit validates a command, applies it optimistically and queues it. It does not wait for the network. If the
+	// server refuses the command later, the device posts a UserNotice and the views roll back.
+	Submit(meetingID string, cmd meeting.Command) error
+	// SubmitTask is like Submit for a task command.
+	SubmitTask(cmd task.Command) error
+}
+
 // Host is the interface through which features use the device. *Device implements it; package devicetest has a fake
 // for tests without a server.
 type Host interface {
@@ -26,13 +35,10 @@ type Host interface {
 	// JoinInfo returns the details for joining the current room.
 	JoinInfo() RoomJoinDetails
 
-	// Submit validates a command, applies it optimistically and queues it.
-	Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error
+	Submitter
 	// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer
 	// or, if private is set, to the user's private notes.
 	SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error
-	// SubmitTask is like Submit for a task command.
-	SubmitTask(cmd task.Command) error
 	// RunRequest runs the request callback in a goroutine. If the request cannot be started, RunRequest calls onError
 	// instead.
 	RunRequest(request func(context.Context, *session.Server), onError func(error))

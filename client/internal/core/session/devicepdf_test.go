@@ -238,7 +238,7 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 			f.execute(chair, c)
 		}
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), newFakeEngine(pdfrender.Ready))
-		if err := s.Submit(testMeetingID, pdfRef.Item, meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 1}}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 1}}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)

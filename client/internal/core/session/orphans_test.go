@@ -97,7 +97,7 @@ func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 		f.dropConnections(0)
 		synctest.Wait()
 		for _, s := range []*Session{dead, alive} {
-			if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
@@ -282,12 +282,12 @@ func openFirstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session)
 // submitAckedAndUnacked submits one command that the server executes and one that it ignores.
 func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 	t.Helper()
-	if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+	if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
 	f.configure(func() { f.ignoreCommands = true })
-	if err := s.Submit(testMeetingID, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+	if err := s.Submit(testMeetingID, meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
@@ -297,7 +297,7 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 	for _, after := range []time.Duration{0, stateSaveDelay / 2, 2 * stateSaveDelay} {
 		synctest.Test(t, func(t *testing.T) {
 			f, area, l, s := openFirstTab(t)
-			if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
@@ -377,7 +377,7 @@ func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := openFirstTab(t)
 		f.configure(func() { f.errorCodeForAllCommands = "bad_state" })
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()

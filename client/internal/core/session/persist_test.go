@@ -41,7 +41,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		if err := os.MkdirAll(filepath.Join(state, "in the way"), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(2 * stateSaveDelay)
@@ -52,7 +52,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		if err := os.RemoveAll(state); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(testMeetingID, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(2 * stateSaveDelay)

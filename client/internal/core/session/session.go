@@ -245,20 +245,16 @@ func (s *Session) CachedNotes(meetingID string) notes.State {
 	return cached
 }
 
-// Submit validates a command locally and queues it for sending. The command applies to the given agenda item, or to the
-// whole meeting if item is "". A meeting.Create also subscribes to the meeting. The error is a *meeting.Refusal or an *Error.
-func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Command) error {
-	stream := protocol.MeetingStream(meetingID)
-	if item != "" {
-		stream = protocol.ItemStream(meetingID, string(item))
-	}
+// Submit validates a command locally and queues it for sending. A meeting.Create also subscribes to the meeting. The
+// error is a *meeting.Refusal or an *Error.
+func (s *Session) Submit(meetingID string, c meeting.Command) error {
 	var failure error
 	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
 		if failure = s.replica.CheckCommand(now, meetingID, c); failure != nil {
 			return
 		}
-		failure = s.enqueueCommand(e, meetingID, stream, c)
+		failure = s.enqueueCommand(e, meetingID, protocol.MeetingStream(meetingID), c)
 		// The replica drops the prediction of a confirmed command unless it is waiting for the stream. Without a
 		// subscription from this moment on, a quick confirmation would make the new meeting vanish from the device.
 		if _, creates := c.(meeting.Create); creates && failure == nil {

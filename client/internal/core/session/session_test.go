@@ -65,7 +65,7 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() { f.ignoreCommands, f.unreachable = true, true })
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
@@ -191,7 +191,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		if v := s.View(); v.PendingCommandCount != 1 || v.Meetings[testMeetingID].Phase != meeting.Open {
@@ -233,7 +233,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.RefusedCommand) { reported <- r })
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		if r := <-reported; r.Code != "bad_state" {
@@ -243,7 +243,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 			t.Errorf("still shown: %s", v.Meetings[testMeetingID].Phase)
 		}
 		var refused *meeting.Refusal
-		if err := s.Submit(testMeetingID, "", meeting.PauseSitting{}); !errors.As(err, &refused) {
+		if err := s.Submit(testMeetingID, meeting.PauseSitting{}); !errors.As(err, &refused) {
 			t.Errorf("an invalid command was sent: %v", err)
 		}
 	})
@@ -260,7 +260,7 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.PauseSitting{}} {
-			if err := s.Submit(testMeetingID, "", c); err != nil {
+			if err := s.Submit(testMeetingID, c); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -290,7 +290,7 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(2 * time.Second)
-		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()

@@ -138,7 +138,7 @@ func (svc *MeetingService) copyParticipants(meetingID string, v session.View, s 
 		if p.Person == v.Me.ID && !p.HasRole(meeting.Secretary) {
 			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
 		}
-		if err := svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p}); err != nil {
+		if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil {
 			return nil, err
 		}
 		included[p.Person] = true
@@ -150,10 +150,10 @@ func (svc *MeetingService) copySeats(meetingID string, plan seating.Plan, includ
 	if plan.Shape == seating.NoSeatingPlan {
 		return nil
 	}
-	err := svc.device.Submit(meetingID, "", meeting.ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats})
+	err := svc.device.Submit(meetingID, meeting.ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats})
 	for i, who := range plan.People {
 		if err == nil && included[who] {
-			err = svc.device.Submit(meetingID, "", meeting.AssignSeat{Person: who, Seat: i + 1})
+			err = svc.device.Submit(meetingID, meeting.AssignSeat{Person: who, Seat: i + 1})
 		}
 	}
 	return err
@@ -182,10 +182,10 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		}
 	}
 	item := meeting.ItemID(uuid.NewString())
-	err := svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
+	err := svc.device.Submit(meetingID, meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
 		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
 	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
-		err = svc.device.Submit(meetingID, item, meeting.SetScript{Item: item, Text: script})
+		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
 	}
 	if err != nil || !withDocuments {
 		return item, err
@@ -195,7 +195,7 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		if rules.Recall == meeting.RecallNow {
 			rules.Recall = meeting.RecallAfterMeeting
 		}
-		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
+		err := svc.device.Submit(meetingID, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
 			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes, Handling: rules})
 		if err != nil {
 			return item, err

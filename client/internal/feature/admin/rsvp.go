@@ -39,7 +39,7 @@ func (v InvitationResponsesView) InviteeCount() int {
 
 // RemindUnansweredInvitees sends a reminder to the invitees who have not responded.
 func (svc *MeetingService) RemindUnansweredInvitees(meetingID string) error {
-	return svc.device.Submit(meetingID, "", meeting.RemindInvited{})
+	return svc.device.Submit(meetingID, meeting.RemindInvited{})
 }
 
 func (c meetingContext) invitationResponses() InvitationResponsesView {

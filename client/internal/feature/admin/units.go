@@ -168,12 +168,12 @@ func (svc *RoomService) AnswerUnitInvitation(meetingID string, c meeting.NameAtt
 
 // InviteUnit invites a unit to a meeting, or withdraws the invitation.
 func (svc *MeetingService) InviteUnit(meetingID string, c meeting.InviteUnit) error {
-	return svc.device.Submit(meetingID, "", c)
+	return svc.device.Submit(meetingID, c)
 }
 
 // NameAttendees names who attends for an invited unit, on the unit's behalf.
 func (svc *MeetingService) NameAttendees(meetingID string, c meeting.NameAttendees) error {
-	return svc.device.Submit(meetingID, "", c)
+	return svc.device.Submit(meetingID, c)
 }
 
 // memberUpdates returns the participants to set so that a meeting's members are those of its body on the day of the

@@ -288,14 +288,14 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 		return registerSubmission(login, u, response)
 	}
 	if u.isNewVersion {
-		return svc.device.Submit(u.meetingID, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: response.Hash, Name: response.Name,
+		return svc.device.Submit(u.meetingID, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: response.Hash, Name: response.Name,
 			Pages: response.Pages, Bytes: response.Bytes})
 	}
 	title := u.file.Title
 	if title == "" {
 		title = titleFromFileName(response.Name)
 	}
-	return svc.device.Submit(u.meetingID, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Handling: u.file.Handling, Hash: response.Hash,
+	return svc.device.Submit(u.meetingID, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Handling: u.file.Handling, Hash: response.Hash,
 		Name: response.Name, Pages: response.Pages, Bytes: response.Bytes})
 }
 

@@ -13,7 +13,7 @@ func SubmitToCurrentItem(d device.Host, meetingID string, newCommand func(meetin
 	if item == "" {
 		return device.NewError(meeting.BadState)
 	}
-	return d.Submit(meetingID, item, newCommand(item))
+	return d.Submit(meetingID, newCommand(item))
 }
 
 // MoveReporterFirst moves the item's designated reporter to the front of people.

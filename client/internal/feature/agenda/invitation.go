@@ -21,7 +21,7 @@ type InvitationStatus struct {
 // user. Only secretaries may answer for another person.
 func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) error {
 	answer.ExpectedStart = svc.device.SessionView().Meetings[meetingID].Starts
-	return svc.device.Submit(meetingID, "", answer)
+	return svc.device.Submit(meetingID, answer)
 }
 
 func (c MeetingContext) invitation() InvitationStatus {

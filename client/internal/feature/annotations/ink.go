@@ -225,7 +225,7 @@ func newOpenToAllCommand(item meeting.ItemID, enabled bool) meeting.Command {
 // SetInkOpenToAll sets whether everyone who may see the item may write on the shared layer. Only the chair may call it.
 func (svc *Service) SetInkOpenToAll(meetingID string, enabled bool) error {
 	item := svc.Ink(meetingID).Target.Layer.Item
-	return svc.device.Submit(meetingID, item, newOpenToAllCommand(item, enabled))
+	return svc.device.Submit(meetingID, newOpenToAllCommand(item, enabled))
 }
 
 // LockInk sets whether only the chair may write on the document's shared layer.

@@ -21,24 +21,24 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 	if step.Kind == StepOpenVote {
 		return svc.votes.OpenVote(agenda.VoteRef{Meeting: meetingID, Item: step.Item, Vote: step.Vote})
 	}
-	return svc.submitWithUndo(meetingID, step.Item, step.command)
+	return svc.submitWithUndo(meetingID, step.command)
 }
 
 // submitSittingCommand submits a command that is valid only for the sitting (one session of the meeting) that the user
 // currently sees.
 func (svc *Service) submitSittingCommand(meetingID string, cmd meeting.Command) error {
-	return svc.device.Submit(meetingID, "", addPreconditionsToCommand(svc.device.SessionView().Meetings[meetingID], cmd))
+	return svc.device.Submit(meetingID, addPreconditionsToCommand(svc.device.SessionView().Meetings[meetingID], cmd))
 }
 
 // Publish makes a draft visible to its participants.
 func (svc *Service) Publish(meetingID string) error {
-	return svc.device.Submit(meetingID, "", meeting.Publish{})
+	return svc.device.Submit(meetingID, meeting.Publish{})
 }
 
 // OpenSitting starts a sitting (one session of the meeting). The presiding argument is the person who chairs the
 // sitting; if it is "", the meeting's first chair does.
 func (svc *Service) OpenSitting(meetingID string, presiding meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.OpenSitting{Presiding: presiding})
+	return svc.device.Submit(meetingID, meeting.OpenSitting{Presiding: presiding})
 }
 
 // StartBreak starts a break that ends at resumeAt, in server time. A zero resumeAt means that the end is unknown.
@@ -48,12 +48,12 @@ func (svc *Service) StartBreak(meetingID string, resumeAt time.Time) error {
 
 // SetProjectorMode selects what the projectors show.
 func (svc *Service) SetProjectorMode(meetingID string, mode meeting.ProjectorView) error {
-	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: mode})
+	return svc.device.Submit(meetingID, meeting.SetProjectorView{Show: mode})
 }
 
 // EndBreak ends the break.
 func (svc *Service) EndBreak(meetingID string) error {
-	return svc.device.Submit(meetingID, "", meeting.ResumeSitting{})
+	return svc.device.Submit(meetingID, meeting.ResumeSitting{})
 }
 
 // EndSitting ends the sitting. The meeting continues another time.
@@ -73,12 +73,12 @@ func (svc *Service) CloseMeeting(meetingID string) error {
 
 // HandOverChair makes another person the presiding chair.
 func (svc *Service) HandOverChair(meetingID string, newChair meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.PassChair{To: newChair, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
+	return svc.device.Submit(meetingID, meeting.PassChair{To: newChair, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
 }
 
 // AllowActingForChair grants or revokes a secretary's right to give the chair's commands.
 func (svc *Service) AllowActingForChair(meetingID string, person meeting.PersonID, allowed bool) error {
-	return svc.device.Submit(meetingID, "", meeting.AllowActing{Person: person, On: allowed})
+	return svc.device.Submit(meetingID, meeting.AllowActing{Person: person, On: allowed})
 }
 
 // StartItem starts an item and ends the running one.
@@ -112,5 +112,5 @@ func (svc *Service) WithdrawItem(meetingID string, item meeting.ItemID, reason s
 }
 
 func (svc *Service) setItemState(meetingID string, item meeting.ItemID, state meeting.ItemState, reason string) error {
-	return svc.submitWithUndo(meetingID, item, meeting.SetItemState{Item: item, To: state, Reason: reason})
+	return svc.submitWithUndo(meetingID, meeting.SetItemState{Item: item, To: state, Reason: reason})
 }

@@ -14,5 +14,5 @@ func (svc *Service) Script(meetingID string, item meeting.ItemID) (text string, 
 
 // SetScript replaces the chair's script for an item. An empty text removes it.
 func (svc *Service) SetScript(meetingID string, item meeting.ItemID, text string) error {
-	return svc.device.Submit(meetingID, item, meeting.SetScript{Item: item, Text: text})
+	return svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: text})
 }

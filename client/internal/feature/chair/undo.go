@@ -30,11 +30,11 @@ type itemUndoState struct {
 
 // submitWithUndo submits a command. If the command moves on from the running agenda item, submitWithUndo also saves
 // that item's state, so that the user can return to the item.
-func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd meeting.Command) (err error) {
+func (svc *Service) submitWithUndo(meetingID string, cmd meeting.Command) (err error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	was := s.Current
-	if err = svc.device.Submit(meetingID, item, addPreconditionsToCommand(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
+	if err = svc.device.Submit(meetingID, addPreconditionsToCommand(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
 		return err
 	}
 	undo := captureUndoState(s, was)
@@ -110,7 +110,7 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	if item == "" {
 		return device.NewError(meeting.BadState)
 	}
-	if err = svc.device.Submit(meetingID, item, addPreconditionsToCommand(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
+	if err = svc.device.Submit(meetingID, addPreconditionsToCommand(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
 		return err
 	}
 	svc.mu.Lock()
@@ -118,7 +118,7 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	svc.undoState = itemUndoState{}
 	svc.mu.Unlock()
 	for _, again := range undo.commandsToRestoreItem(svc.device.SessionView().Meetings[meetingID]) {
-		_ = svc.device.Submit(meetingID, item, again) // expected to fail for people who have left
+		_ = svc.device.Submit(meetingID, again) // expected to fail for people who have left
 	}
 	return nil
 }

@@ -76,12 +76,12 @@ func listSpeakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.Pe
 
 // RecordConclusion saves a new revision of an item's conclusion. Earlier ones stay in the history.
 func (svc *Service) RecordConclusion(meetingID string, item meeting.ItemID, text string) error {
-	return svc.device.Submit(meetingID, item, meeting.RecordConclusion{Item: item, Text: text})
+	return svc.device.Submit(meetingID, meeting.RecordConclusion{Item: item, Text: text})
 }
 
 // ApproveConclusion records the chair's approval of the revision with the given number.
 func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, number int) error {
-	return svc.device.Submit(meetingID, item, meeting.ApproveConclusion{Item: item, Number: number})
+	return svc.device.Submit(meetingID, meeting.ApproveConclusion{Item: item, Number: number})
 }
 
 // ShowConclusion shows or hides the running item's conclusion on the projectors.
@@ -90,5 +90,5 @@ func (svc *Service) ShowConclusion(meetingID string, visible bool) error {
 	if visible {
 		show = meeting.ProjectorConclusion
 	}
-	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: show})
+	return svc.device.Submit(meetingID, meeting.SetProjectorView{Show: show})
 }

@@ -17,7 +17,7 @@ type Service struct{ Device device.Host }
 
 // SetHandling replaces the rules of a document.
 func (svc Service) SetHandling(meetingID string, item meeting.ItemID, doc meeting.DocumentID, rules meeting.Handling) error {
-	return svc.Device.Submit(meetingID, item, meeting.SetDocumentHandling{Item: item, Document: doc, Handling: rules})
+	return svc.Device.Submit(meetingID, meeting.SetDocumentHandling{Item: item, Document: doc, Handling: rules})
 }
 
 // Deliveries fetches the devices that received a document.

@@ -52,11 +52,11 @@ func (svc *Service) Consultation(id string) View {
 // Answer gives or replaces the user's answer. If it reaches the server after the end, it is not counted but passed to
 // the secretaries, and appears as View.LateAnswer.
 func (svc *Service) Answer(id string, ballots []poll.Ballot, file secretariat.AnswerFile) error {
-	return svc.device.Submit(id, meeting.ConsultationItem, meeting.AnswerConsultation{Ballots: ballots, File: file, Late: true})
+	return svc.device.Submit(id, meeting.AnswerConsultation{Ballots: ballots, File: file, Late: true})
 }
 
 // Send queues a leader's or a secretary's command, such as meeting.SendConsultation.
-func (svc *Service) Send(id string, cmd meeting.Command) error { return svc.device.Submit(id, "", cmd) }
+func (svc *Service) Send(id string, cmd meeting.Command) error { return svc.device.Submit(id, cmd) }
 
 // Extend moves the deadline to the given number of working days after the current one.
 func (svc *Service) Extend(id string, workdays int) error {

@@ -146,7 +146,7 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 
 // RemoveDocument removes a document from a draft.
 func (d Desk) RemoveDocument(id string, document meeting.DocumentID) error {
-	return d.device.Submit(id, meeting.ConsultationItem, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: document})
+	return d.device.Submit(id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: document})
 }
 
 // Offers lists the user's finished consultations whose result has yet to be announced at a meeting, for the agenda of

@@ -115,10 +115,10 @@ func (svc *Service) PossibleSpeakers(meetingID string, item meeting.ItemID) (out
 
 // CorrectAttendance replaces a person's attendance at a sitting.
 func (svc *Service) CorrectAttendance(meetingID string, c meeting.CorrectAttendance) error {
-	return svc.device.Submit(meetingID, "", c)
+	return svc.device.Submit(meetingID, c)
 }
 
 // CorrectSpeaker changes the speaker of a note.
 func (svc *Service) CorrectSpeaker(meetingID string, c meeting.CorrectSpeaker) error {
-	return svc.device.Submit(meetingID, c.Item, c)
+	return svc.device.Submit(meetingID, c)
 }

@@ -200,7 +200,7 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
-	err = svc.device.Submit(meetingID, draft.item, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.startedAt, Text: text})
+	err = svc.device.Submit(meetingID, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.startedAt, Text: text})
 	if err == nil {
 		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}
@@ -209,15 +209,15 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 
 // EditNote changes the text of a note.
 func (svc *Service) EditNote(meetingID string, r NoteRow, text string) error {
-	return svc.device.Submit(meetingID, r.Item, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
+	return svc.device.Submit(meetingID, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
 }
 
 // RemoveNote deletes a note. RestoreNote undoes this.
 func (svc *Service) RemoveNote(meetingID string, r NoteRow) error {
-	return svc.device.Submit(meetingID, r.Item, meeting.RemoveNote{Item: r.Item, Note: r.ID})
+	return svc.device.Submit(meetingID, meeting.RemoveNote{Item: r.Item, Note: r.ID})
 }
 
 // RestoreNote restores a deleted note with its time and speaker.
 func (svc *Service) RestoreNote(meetingID string, r NoteRow) error {
-	return svc.device.Submit(meetingID, r.Item, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
+	return svc.device.Submit(meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
 }

@@ -132,7 +132,7 @@ func (svc *Service) Return(t Target, reason string) error {
 
 // ApproveConclusion approves one revision of an item's conclusion.
 func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error {
-	return svc.device.Submit(meetingID, item, meeting.ApproveConclusion{Item: item, Number: revision})
+	return svc.device.Submit(meetingID, meeting.ApproveConclusion{Item: item, Number: revision})
 }
 
 // Register fetches the document numbers of a year.
@@ -148,7 +148,7 @@ func (svc *Service) StartCorrection(t Target, reason string) error {
 }
 
 func (svc *Service) submitCommand(t Target, cmd meeting.Command) error {
-	return specificError(svc.device.Submit(t.Meeting, t.Ref.Item, cmd))
+	return specificError(svc.device.Submit(t.Meeting, cmd))
 }
 
 // Submit has the server render the current text and send it to the chair. If commentsUntil is not zero, it also asks

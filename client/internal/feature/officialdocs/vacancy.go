@@ -44,5 +44,5 @@ func (svc *Service) Vacancies(meetingID string) []Vacancy {
 
 // FillVacancy gives the role of a vacancy to one of its candidates.
 func (svc *Service) FillVacancy(meetingID string, candidate meeting.Participant, role meeting.Role) error {
-	return svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: candidate.WithRole(role)})
+	return svc.device.Submit(meetingID, meeting.SetParticipant{Participant: candidate.WithRole(role)})
 }

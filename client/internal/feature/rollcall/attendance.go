@@ -148,12 +148,12 @@ func (svc *Service) AttendanceReport(meetingID, format string, done func(session
 
 // CheckIn records the user as present.
 func (svc *Service) CheckIn(meetingID string) error {
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).SittingNumber})
+	return svc.device.Submit(meetingID, meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
 // RecordPresence records one attendance status for the given people. There must be at least one.
 func (svc *Service) RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error {
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: people, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
+	return svc.device.Submit(meetingID, meeting.RecordPresence{People: people, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
 // MarkAllPresent records as present everyone who has no attendance entry yet, except the people who declined the
@@ -169,5 +169,5 @@ func (svc *Service) MarkAllPresent(meetingID string) error {
 	if len(who) == 0 {
 		return nil
 	}
-	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.SittingNumber, OnlyUnrecorded: true})
+	return svc.device.Submit(meetingID, meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.SittingNumber, OnlyUnrecorded: true})
 }

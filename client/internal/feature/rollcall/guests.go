@@ -48,7 +48,7 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 
 // SetGuestPresence calls in, admits or dismisses an item's guests. If people is empty, it applies to all of them.
 func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
-	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: people, As: presence})
+	return svc.device.Submit(meetingID, meeting.SetGuestPresence{Item: item, People: people, As: presence})
 }
 
 // RequestForGuestToEnter is a request that the user, a guest, enter the meeting room for an agenda item. It has the

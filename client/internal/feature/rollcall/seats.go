@@ -96,10 +96,10 @@ func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error
 
 // ArrangeSeats sets the seat layout and seats everyone by precedence.
 func (svc *Service) ArrangeSeats(meetingID string, cmd meeting.ArrangeSeats) error {
-	return svc.device.Submit(meetingID, "", cmd)
+	return svc.device.Submit(meetingID, cmd)
 }
 
 // AssignSeat assigns or clears a person's seat.
 func (svc *Service) AssignSeat(meetingID string, cmd meeting.AssignSeat) error {
-	return svc.device.Submit(meetingID, "", cmd)
+	return svc.device.Submit(meetingID, cmd)
 }

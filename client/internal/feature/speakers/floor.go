@@ -181,7 +181,7 @@ func (svc *Service) WithdrawRequestToSpeak(meetingID string, person meeting.Pers
 
 // ShowSpeakerClock sets whether the projectors show the speaker's time. Only the chair may call it.
 func (svc *Service) ShowSpeakerClock(meetingID string, on bool) error {
-	return svc.device.Submit(meetingID, "", meeting.SetSpeakerClock{On: on})
+	return svc.device.Submit(meetingID, meeting.SetSpeakerClock{On: on})
 }
 
 // GiveFloor lets a person speak, with the current time limit. If makePresenter is set, the person also becomes the

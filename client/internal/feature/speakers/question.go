@@ -106,5 +106,5 @@ func (svc *Service) MarkQuestionAnswered(meetingID string, q floor.QuestionID) e
 
 // SetQuestionsEnabled sets whether a meeting accepts questions.
 func (svc *Service) SetQuestionsEnabled(meetingID string, enabled bool) error {
-	return svc.device.Submit(meetingID, "", meeting.EnableQuestions{On: enabled})
+	return svc.device.Submit(meetingID, meeting.EnableQuestions{On: enabled})
 }

@@ -126,7 +126,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 		return device.ErrSignedOut
 	}
 	if vote.Plan.Poll.Mode != poll.Secret {
-		if err := svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Ballot: b}); err != nil {
+		if err := svc.device.Submit(ref.Meeting, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Ballot: b}); err != nil {
 			return err
 		}
 		r := ballotRecord{VoteRef: ref, Ballot: b, Previous: old.Previous, Stage: ballotStageSubmitted}

@@ -139,10 +139,10 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally)
 	}
 	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
-	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
+	return svc.device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
 }
 
 // CorrectManualTally replaces an announced manual tally, with a reason.
 func (svc *Service) CorrectManualTally(ref agenda.VoteRef, tally poll.ManualTally, reason string) error {
-	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: tally, Reason: reason})
+	return svc.device.Submit(ref.Meeting, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: tally, Reason: reason})
 }

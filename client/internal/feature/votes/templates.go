@@ -95,7 +95,7 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 	if d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
 		plan.About.Version = d.LatestVersion().Number // page numbers are specific to a version
 	}
-	return svc.device.Submit(meetingID, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
+	return svc.device.Submit(meetingID, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
 }
 
 // VoteForm returns the form of an existing vote.

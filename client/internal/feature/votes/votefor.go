@@ -31,5 +31,5 @@ func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b po
 	if v.Voted.Has(who) {
 		return device.NewError(codeAlreadyVoted)
 	}
-	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
+	return svc.device.Submit(ref.Meeting, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
 }

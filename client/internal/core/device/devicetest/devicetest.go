@@ -92,7 +92,7 @@ func (d *Device) DeviceCache() *cache.Area { return d.deviceCache }
 func (d *Device) JoinInfo() device.RoomJoinDetails { return device.RoomJoinDetails{} }
 
 // Submit records the command.
-func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) error {
+func (d *Device) Submit(_ string, cmd meeting.Command) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.commands = append(d.commands, cmd)
@@ -101,11 +101,11 @@ func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) error {
 
 // SubmitInk records the command.
 func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Command) error {
-	return d.Submit("", "", cmd)
+	return d.Submit("", cmd)
 }
 
 // SubmitTask records the command.
-func (d *Device) SubmitTask(cmd task.Command) error { return d.Submit("", "", cmd) }
+func (d *Device) SubmitTask(cmd task.Command) error { return d.Submit("", cmd) }
 
 // RunRequest always fails with a network error.
 func (d *Device) RunRequest(_ func(context.Context, *session.Server), onError func(error)) {

@@ -66,7 +66,7 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 }
 
 // Submit implements device.Host.
-func (h *Host) Submit(id string, _ meeting.ItemID, cmd meeting.Command) error {
+func (h *Host) Submit(id string, cmd meeting.Command) error {
 	err := h.Execute(h.User, cmd)
 	if h.ID = id; err == nil && h.Offline {
 		h.outbox = append(h.outbox, replica.OutboxCommand{Stream: protocol.MeetingStream(id), Command: cmd})
