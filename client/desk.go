@@ -11,8 +11,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/confidential"
 	"phonghop/client/internal/feature/consultations"
-	"phonghop/client/internal/feature/erasures"
-	"phonghop/client/internal/feature/statistics"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/consultation"
@@ -49,20 +47,19 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			}
 			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
 				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
-				OpenErasures: erasefiles.Opener(erasures.New(ctrl.Device))})
+				OpenErasures: erasefiles.Opener(ctrl.RoomAdmin)})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
 		AuditLog: func(nav shell.NavigationCallbacks) shell.Console {
-			return auditscreen.New(ctrl.RoomAdmin, nav.Leave, files.Save)
+			return auditscreen.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
-			return statsscreen.New(statistics.New(ctrl.Device), nav.Leave, files.Save)
+			return statsscreen.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			screen := serverstatus.New(ctrl.RoomAdmin, nav.Leave, files.Save)
-			screen.Handling = confidential.Service{Device: ctrl.Device}
+			screen := serverstatus.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
 			return screen
 		},
@@ -75,11 +72,11 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
-		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
+		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
 			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library, Handling: confidential.Service{Device: c.Device}},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
-			Invitations:  invitations.Services{Agenda: agenda, Reports: c.Reports, RoomAdmin: room}}}
+			Invitations:  invitations.Services{Agenda: agenda}}}
 }
 
 // fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does

@@ -3,6 +3,7 @@ package protocol
 import (
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -56,6 +57,25 @@ type Request[Reply any] struct{ Call }
 func (r Request[Reply]) Query(name, value string) Request[Reply] {
 	return Request[Reply]{r.WithQuery(name, value)}
 }
+
+// Flag returns the request with a query parameter of "1" if isSet, and unchanged otherwise.
+func (r Request[Reply]) Flag(name string, isSet bool) Request[Reply] {
+	if isSet {
+		return r.Query(name, "1")
+	}
+	return r.Query(name, "")
+}
+
+// Number returns the request with a decimal query parameter, or unchanged if value is 0.
+func (r Request[Reply]) Number(name string, value int64) Request[Reply] {
+	if value == 0 {
+		return r.Query(name, "")
+	}
+	return r.Query(name, strconv.FormatInt(value, 10))
+}
+
+// AsCSV returns the request for the same list as a CSV file. The endpoint must have the parameter "form".
+func (r Request[Reply]) AsCSV() Request[File] { return Request[File]{r.WithQuery("form", "csv")} }
 
 // Call is a request that is ready to be sent. It is not generic, so that the code that sends it is compiled only once
 // into the browser client.

@@ -11,12 +11,12 @@ const (
 	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"
 	GetCalendarFeed     Endpoint[None, File]         = "GET /v1/calendars/{person}/{key}"
 	GetTaskFile         Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}{?prefetch}"
-	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info"
+	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info{?edition}"
 	GetTaskRecognition  Endpoint[None, Recognition]  = "GET /v1/tasks/{task}/documents/{hash}/recognition"
 	GetTaskOriginal     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/original"
-	GetTaskPageImage    Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}{?width}"
-	GetTaskPageTile     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile{?width,x,y}"
-	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text"
+	GetTaskPageImage    Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}{?width,edition}"
+	GetTaskPageTile     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile{?width,x,y,edition}"
+	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text{?edition}"
 )
 
 type (

@@ -8,7 +8,6 @@ import (
 
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -17,7 +16,7 @@ import (
 func (d *testDevice) auditRecords(t *testing.T, person, categories string) []protocol.AuditRecord {
 	t.Helper()
 	pages := make(chan protocol.AuditLog, 1)
-	d.RoomAdmin.AuditLog(admin.AuditQuery{Person: person, Categories: categories}, func(page protocol.AuditLog, _ error) { pages <- page })
+	fetch(d, protocol.ReadAuditLog.At().Query("person", person).Query("category", categories), func(page protocol.AuditLog, _ error) { pages <- page })
 	return (<-pages).Records
 }
 

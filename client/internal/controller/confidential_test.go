@@ -29,7 +29,7 @@ func cachedParts(t *testing.T, dir string) int {
 func (d *testDevice) waitForConfirmation(m testMeeting, person string) {
 	d.t.Helper()
 	d.waitFor("the confirmation of "+person, func() bool {
-		got, _ := d.Device.CurrentLogin().Session.Server().Deliveries(d.t.Context(), m.id, m.item, m.doc)
+		got, _ := device.Fetch(d.Device.CurrentLogin(), protocol.ListDeliveries.At(m.id, string(m.item), string(m.doc)))
 		for _, delivery := range got.Devices {
 			if delivery.Person == person {
 				return !delivery.Deleted.IsZero()

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/officialdocs"
@@ -39,7 +40,9 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
 	member.signIn(r, servertest.Delegate, false)
-	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.RoomAdmin.SetRoomName("Ủy ban nhân dân xã Tân Minh", done) }))
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Device.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: "Ủy ban nhân dân xã Tân Minh"}).Call, nil, done)
+	}))
 	desk := consultations.Desk{Service: secretary.Consultations}
 	id, err := desk.Save("", consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
 		Title: "Kế hoạch phòng, chống thiên tai", Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng"}, Workdays: 2}})
@@ -75,7 +78,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
 	member.mustSucceed(member.Consultations.Answer(id, []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, <-uploaded))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
-	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: awaitResult(t, func(done func(protocol.SigningTarget, error)) { member.Consultations.PrepareSigning(id, done) })}
+	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: mustFetch(member, protocol.CreateAnswerForm.At(id))}
 	expectErrorCode(t, member.signWithKey(form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
 	member.mustSucceed(member.signWithKey(form, "Lưu Thị Hoài Ngân"))
 
@@ -182,6 +185,6 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 	if list := other.MeetingAdmin.TakeoverCandidates(); len(list) != 1 || !list[0].IsConsultation {
 		t.Fatalf("%+v", list)
 	}
-	other.mustSucceed(await(func(done func(error)) { other.MeetingAdmin.TakeOverMeeting(id, done) }))
+	other.mustSucceed(await(func(done func(error)) { other.Device.Send(session.Command(id, meeting.TakeOver{}), nil, done) }))
 	secretary.waitForConsultation(id, "the notice", func(v consultations.View) bool { return v.TakenOverBy == person.Name })
 }

@@ -28,7 +28,6 @@ import (
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/feature/reports"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/signing"
@@ -44,7 +43,6 @@ type Controller struct {
 	Reader       *reader.Service
 	Annotations  *annotations.Service
 	Drafts       *drafts.Service
-	Reports      *reports.Service
 	Votes        *votes.Service
 	Chair        *chair.Service
 	RollCall     *rollcall.Service
@@ -74,7 +72,6 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Reader = reader.New(c.Device, c.Agenda)
 	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
 	c.Drafts = drafts.New(c.Device)
-	c.Reports = reports.New(c.Device)
 	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
 	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
 	c.RollCall = rollcall.New(c.Device)

@@ -19,7 +19,6 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -417,7 +416,7 @@ func TestManageRoster(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	id := secretary.RoomAdmin.AddPerson(newPerson("Hồ Minh"), "735905", roster.Contact{}, done)
+	id := secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: newPerson("Hồ Minh"), PIN: "735905"}, done)
 	if err := <-errs; err != nil {
 		t.Fatalf("add: %s", err)
 	}
@@ -426,11 +425,13 @@ func TestManageRoster(t *testing.T) {
 	if err := <-errs; device.ErrorCode(err) != "weak_pin" {
 		t.Errorf("weak PIN: %q", err)
 	}
-	secretary.RoomAdmin.RemovePerson(id, done)
+	secretary.Device.Send(protocol.RemovePerson.At(string(id)).Call, nil, done)
 	if err := <-errs; err != nil {
 		t.Errorf("remove: %s", err)
 	}
 	secretary.waitFor("off the roster", func() bool { return len(secretary.RoomAdmin.People().People) == len(servertest.People()) })
-	secretary.RoomAdmin.RemovePerson(servertest.Secretary, nil)
-	secretary.waitFor("the last secretary stays", func() bool { return secretary.gotNotice("last_secretary") })
+	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Secretary)).Call, nil, done)
+	if err := <-errs; device.ErrorCode(err) != "last_secretary" {
+		t.Errorf("removing the last secretary: %v", err)
+	}
 }

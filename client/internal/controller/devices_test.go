@@ -27,7 +27,7 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 		err   error
 	}
 	answers := make(chan answer, 1)
-	secretary.RoomAdmin.AllDevices(func(found protocol.AllDevices, err error) { answers <- answer{found, err} })
+	fetch(secretary, protocol.ListDevices.At(), func(found protocol.AllDevices, err error) { answers <- answer{found, err} })
 	all := <-answers
 	secretary.mustSucceed(all.err)
 	var his protocol.DeviceState
@@ -40,7 +40,7 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 		t.Fatalf("%+v", all.found)
 	}
 	errs := make(chan error, 1)
-	secretary.RoomAdmin.SignOutDevice(servertest.Delegate, his.ID, func(err error) { errs <- err })
+	secretary.Device.Send(protocol.SignOutDevice.At(string(servertest.Delegate), his.ID).Call, nil, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
 	if countCachedPages(t, dir) == 0 {

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
@@ -24,7 +25,7 @@ func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	told := make(chan error, 1)
-	secretary.MeetingAdmin.DiscardMeeting(id, "Lập trùng", func(err error) { told <- err })
+	secretary.Device.Send(session.Command(id, meeting.Discard{Reason: "Lập trùng"}), nil, func(err error) { told <- err })
 	if err := <-told; device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("refused with %q", err)
 	}

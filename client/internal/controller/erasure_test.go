@@ -5,7 +5,6 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/erasures"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -27,10 +26,8 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	}
 	offline.Device.Close()
 
-	service := erasures.New(secretary.Device)
-	found := awaitResult(t, func(done func(protocol.ErasableFiles, error)) { service.FindFiles("", done) })
-	awaitResult(t, func(done func(protocol.Erasures, error)) { service.Request(found.Files[0], "Tải nhầm", done) })
-
+	file := mustFetch(secretary, protocol.FindErasableFiles.At()).Files[0]
+	mustFetch(secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: file.Places}, file.Hash))
 	online.waitFor("an empty cache", func() bool {
 		return online.Agenda.Meeting(m.id).Items[0].Documents[0].IsErased && countCachedPages(t, onlineDir) == 0
 	})

@@ -68,7 +68,7 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 
 	export := create()
 	svc.WatchExport(export, func(string) {
-		b.reader.Device.CurrentLogin().Session.Server().DownloadExport(t.Context(), export.ID, io.Discard) //nolint:errcheck,gosec // the view shows the outcome
+		b.reader.Device.CurrentLogin().Session.Server().Download(t.Context(), protocol.DownloadExport.At(export.ID), io.Discard) //nolint:errcheck,gosec // the view shows the outcome
 	})
 	b.reader.waitFor("the browser's download", func() bool { return svc.CurrentExport().State == protocol.ExportDone })
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
@@ -42,14 +41,12 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	var text protocol.ReportText
 	secretary.waitFor("the server has the meeting", func() bool {
 		came := make(chan error, 1)
-		secretary.Reports.GeneratedText(id, paper, "", func(now protocol.ReportText, err error) { text = now; came <- err })
+		fetch(secretary, protocol.GetReportText.At(id, paper), func(now protocol.ReportText, err error) { text = now; came <- err })
 		return <-came == nil
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
-			text = awaitResult(t, func(done func(protocol.ReportText, error)) {
-				secretary.Reports.EditGeneratedText(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
-			})
+			text = mustFetch(secretary, protocol.EditReportText.With(protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, id, paper))
 		}
 	}
 	var form bytes.Buffer
@@ -63,21 +60,19 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(form.Bytes())), nil }
 	awaitResult(t, func(done func(bool, error)) {
-		secretary.Reports.SaveTemplate(paper, "Mẫu.docx", open, func(err error) { done(true, err) })
+		secretary.RoomAdmin.SaveTemplate(paper, admin.File{Name: "Mẫu.docx", Open: open}, func(err error) { done(true, err) })
 	})
-	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, error)) { secretary.Reports.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
+	if forms := mustFetch(secretary, protocol.ListTemplates.At(id)).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
-	file := awaitResult(t, func(done func(session.File, error)) {
-		secretary.Reports.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
-	})
+	file := mustFetch(secretary, protocol.GetReport.At(id, paper+".docx").Flag("own", true))
 	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
 		t.Errorf("%s contains %s", file.Name, text)
 	}
-	if sample := awaitResult(t, func(done func(session.File, error)) { secretary.Reports.SampleTemplate(paper, done) }); sample.Name != "giay-moi-mau.docx" {
+	if sample := mustFetch(secretary, protocol.GetSampleTemplate.At(paper)); sample.Name != "giay-moi-mau.docx" {
 		t.Errorf("the sample template is named %q", sample.Name)
 	}
 	awaitResult(t, func(done func(bool, error)) {
-		secretary.Reports.DeleteTemplate(paper, func(err error) { done(true, err) })
+		secretary.Device.Send(protocol.DeleteTemplate.At(paper).Call, nil, func(err error) { done(true, err) })
 	})
 }

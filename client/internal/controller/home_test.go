@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
 )
 
 // startWebDevice starts a device like the web client, with one fixed room.
@@ -137,7 +138,7 @@ func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
 		t.Fatal(err)
 	}
 	errs := make(chan error, 1)
-	secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, listSignedInDevices(t, secretary)[0].ID, func(err error) { errs <- err })
+	secretary.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), listSignedInDevices(t, secretary)[0].ID).Call, nil, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
 		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })

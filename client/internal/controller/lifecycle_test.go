@@ -7,12 +7,14 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14b]
@@ -22,7 +24,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	chair.signIn(r, servertest.Chair, false)
 	desk, results := secretary.MeetingAdmin, make(chan error, 1)
 	done := func(err error) { results <- err }
-	secretary.RoomAdmin.SetContact(servertest.Chair, roster.Contact{Mail: "tuong@hailam.gov.vn"}, done)
+	secretary.Device.Send(protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, string(servertest.Chair)).Call, nil, done)
 	secretary.mustSucceed(<-results)
 	form := admin.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Date(2099, 11, 24, 1, 0, 0, 0, time.UTC)}
 	var ids [2]string
@@ -44,7 +46,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	secretary.waitFor("the reply", func() bool { return desk.MeetingEditorView(id).InvitationResponses.AbsentCount == 1 })
 
 	form.Starts = form.Starts.AddDate(0, 0, 7)
-	desk.RescheduleMeeting(id, form, "Chủ tọa đi công tác", done)
+	secretary.Device.Send(session.Command(id, meeting.Reschedule{Place: form.Place, Starts: form.Starts, Ends: form.Ends, Reason: "Chủ tọa đi công tác"}), nil, done)
 	secretary.mustSucceed(<-results)
 	chair.waitFor("the new invitation", func() bool {
 		v := chair.Agenda.Meeting(id)
@@ -54,7 +56,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 		return len(r.SMTPServer.Messages()) == 1 && len(desk.MeetingEditorView(id).Conflicts) == 0
 	})
 
-	desk.CancelMeeting(id, "Bão", done)
+	secretary.Device.Send(session.Command(id, meeting.Cancel{Reason: "Bão"}), nil, done)
 	secretary.mustSucceed(<-results)
 	chair.waitFor("the cancellation", func() bool {
 		coming := chair.Agenda.Meetings().Upcoming

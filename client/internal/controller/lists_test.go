@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // Suggestion lists survive a server restart, and delegates cannot change them.
@@ -19,17 +20,17 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	secretary.RoomAdmin.SetSuggestionList(roster.ListOfPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
+	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: []string{"Hội trường Thống Nhất", "Phòng họp số 1"}}, string(roster.ListOfPlaces)).Call, nil, done)
 	secretary.mustSucceed(<-errs)
 	has := func() bool {
 		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
 	}
 	reader.waitFor("the list", has)
-	reader.RoomAdmin.SetSuggestionList(roster.ListOfPlaces, nil, done)
+	reader.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, string(roster.ListOfPlaces)).Call, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate changes a list: %q", err)
 	}
-	secretary.RoomAdmin.SetSuggestionList("no such list", nil, done)
+	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, "no such list").Call, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "invalid" {
 		t.Errorf("unknown list: %q", err)
 	}
@@ -39,7 +40,7 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	again.signIn(r, servertest.Delegate, false)
 	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces]) == 2 })
 	secretary.waitFor("back", func() bool { return secretary.Agenda.Meetings().Status.ConnState == "live" })
-	secretary.RoomAdmin.ResetSuggestionList(roster.ListOfPlaces, done)
+	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Defaults: true}, string(roster.ListOfPlaces)).Call, nil, done)
 	secretary.mustSucceed(<-errs)
 	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces]; return !own })
 }

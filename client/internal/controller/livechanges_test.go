@@ -12,7 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // vietnameseNames contains every Vietnamese letter with every tone, split into names of valid length.
@@ -31,7 +31,7 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	for _, name := range vietnameseNames {
 		errs := make(chan error, 1)
 		p := newPerson(norm.NFD.String(name))
-		p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
+		p.ID = secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN}, func(err error) { errs <- err })
 		secretary.mustSucceed(<-errs)
 		other := startDevice(t, t.TempDir())
 		other.signIn(r, p.ID, false)
@@ -63,7 +63,7 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 		t.Errorf("at stage %s", reader.Device.Stage())
 	}
 	errs := make(chan error, 1)
-	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { errs <- err })
+	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Delegate)).Call, nil, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	reader.waitFor("signed out", func() bool { return reader.Device.Stage() == device.StageSignIn })
 	reader.Device.SignInAs(servertest.Delegate, servertest.PIN, false)

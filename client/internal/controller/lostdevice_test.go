@@ -38,7 +38,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			found := listSignedInDevices(t, secretary)
 			errs, pin := make(chan error, 1), servertest.PIN
 			if lost {
-				secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, found[0].ID, func(err error) { errs <- err })
+				secretary.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), found[0].ID).Call, nil, func(err error) { errs <- err })
 			} else {
 				pin = newPIN
 				secretary.RoomAdmin.SetPIN(servertest.Delegate, "", pin, func(err error) { errs <- err })
@@ -74,7 +74,7 @@ func listSignedInDevices(t *testing.T, secretary *testDevice) []protocol.SignedI
 		err   error
 	}
 	answers := make(chan answer, 1)
-	secretary.RoomAdmin.Devices(servertest.Delegate, func(found []protocol.SignedInDevice, err error) { answers <- answer{found, err} })
+	fetch(secretary, protocol.ListPersonDevices.At(string(servertest.Delegate)), func(found protocol.Devices, err error) { answers <- answer{found.Devices, err} })
 	a := <-answers
 	secretary.mustSucceed(a.err)
 	return a.found

@@ -148,7 +148,7 @@ func TestRemovedPersonIsSignedOut(t *testing.T) {
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
-	secretary.RoomAdmin.RemovePerson(servertest.Delegate, nil)
+	mustFetch(secretary, protocol.RemovePerson.At(string(servertest.Delegate)))
 	d.waitFor("back at the sign-in", func() bool {
 		return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().ErrorCode == "signed_out"
 	})

@@ -68,7 +68,7 @@ func (d *testDevice) readOfficial(t *testing.T, target officialdocs.Target) []by
 	if d.Device.SessionView().CacheFailing {
 		t.Error("the page cannot be cached")
 	}
-	data := awaitResult(t, func(done func([]byte, error)) { d.Official.Download(target, done) })
+	data := mustFetch(d, session.DocumentRef{Meeting: target.Meeting, Item: target.Ref.RouteItem(), Hash: target.Hash}.Download(session.OriginalDocument)).Data
 	if got := fmt.Sprintf("%x", sha256.Sum256(data)); got != target.Hash {
 		t.Errorf("downloaded %s, want %s", got, target.Hash)
 	}

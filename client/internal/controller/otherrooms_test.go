@@ -76,7 +76,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	d.waitFor("the other room", func() bool { return d.isInRoom(ward) && d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	ward.AccountStore().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
 	told := make(chan error, 1)
-	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { told <- err })
+	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Delegate)).Call, nil, func(err error) { told <- err })
 	<-told
 	d.waitFor("he is out", func() bool { return d.Device.Stage() != device.StageSignedIn })
 	for _, r := range d.Device.Rooms().Rooms {
@@ -102,7 +102,7 @@ func TestDeviceReportedLostErasesDataOfAllRooms(t *testing.T) {
 	office.signIn(province, servertest.Secretary, false)
 	for _, lost := range listSignedInDevices(t, office) {
 		told := make(chan error, 1)
-		office.RoomAdmin.ReportDeviceLost(servertest.Delegate, lost.ID, func(err error) { told <- err })
+		office.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), lost.ID).Call, nil, func(err error) { told <- err })
 		office.mustSucceed(<-told)
 	}
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn })
@@ -147,7 +147,7 @@ func TestSingleRoomHasNoDirectory(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(servertest.New(t), servertest.Secretary, false)
 	told := make(chan error, 1)
-	d.RoomAdmin.FindPeople("Lâm", func(found []protocol.DirectoryPerson, err error) { told <- err })
+	fetch(d, protocol.SearchDirectory.At().Query("q", "Lâm"), func(_ protocol.Directory, err error) { told <- err })
 	if err := <-told; device.ErrorCode(err) != protocol.CodeNotFound {
 		t.Errorf("it says %q", err)
 	}

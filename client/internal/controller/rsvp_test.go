@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func findUpcomingMeetingRow(d *testDevice, meetingID string) (row agenda.MeetingRow) {
@@ -66,7 +66,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	// Create the stand-in's account, add it to the meeting and sign in.
 	errs := make(chan error, 1)
 	p := newPerson("Phạm Thị Chi")
-	p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
+	p.ID = secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN}, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	secretary.mustSucceed(secretary.MeetingAdmin.AddStandIn(id, servertest.Delegate, p))
 	secretary.waitFor("the stand-in", func() bool {

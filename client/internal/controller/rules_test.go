@@ -9,14 +9,15 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func TestCustomRuleAppliesToVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
-	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
+	rule := roster.Rule{ID: "working-rules", Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
 		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
 	answered := make(chan error, 1)
-	h.secretary.RoomAdmin.SetRule(rule, func(err error) { answered <- err })
+	h.secretary.Device.Send(protocol.SaveVotingRule.With(rule, string(rule.ID)).Call, nil, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
 	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.RoomAdmin.Rules().CustomRules) == 1 })
 	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.RoomAdmin.Rules().CustomRules) == 1 })

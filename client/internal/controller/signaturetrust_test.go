@@ -47,11 +47,9 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 		secretary.RoomAdmin.AddSignatureTrust(file("ca.cer", certificate), done)
 	})
 	waitForTrusted("a trusted signer", true)
-	awaitResult(t, func(done func(protocol.SignatureTrust, error)) {
-		secretary.RoomAdmin.RemoveSignatureTrust(trust.Entries[0].ID, done)
-	})
+	mustFetch(secretary, protocol.RemoveSignatureTrust.At(trust.Entries[0].ID))
 	waitForTrusted("an unknown signer again", false)
-	if left := awaitResult(t, secretary.RoomAdmin.SignatureTrust); len(left.Entries) != 0 {
+	if left := mustFetch(secretary, protocol.GetSignatureTrust.At()); len(left.Entries) != 0 {
 		t.Errorf("entries: %+v", left)
 	}
 }

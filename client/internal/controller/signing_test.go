@@ -39,14 +39,9 @@ func newSigningFixture(t *testing.T) *signingFixture {
 	f.meetingID = openTestMeeting(f.secretary, 1).id
 	f.secretary.mustSucceed(f.secretary.Chair.CloseMeeting(f.meetingID))
 	f.secretary.waitFor("closing", func() bool { return f.secretary.Agenda.Meeting(f.meetingID).Status.PendingCommands == 0 })
-	f.postStep(f.secretary, "submit", protocol.SubmitOfficial{Version: 1})
-	f.postStep(f.chair, "approve", protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash})
+	mustFetch(f.secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
+	mustFetch(f.chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash}, f.meetingID, string(minutesToSign.Type)))
 	return f
-}
-
-func (f *signingFixture) postStep(d *testDevice, step string, body any) {
-	f.t.Helper()
-	d.mustSucceed(d.Device.CurrentLogin().Session.Server().PostOfficialStep(f.t.Context(), f.meetingID, minutesToSign, step, body))
 }
 
 func (f *signingFixture) latest() official.Version {
@@ -95,7 +90,7 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	f.sign(f.chair, f.document(official.ChairSigner), keyFileChoice(t, signtest.NewExpired("Đỗ Khắc Tường", signtest.ECDSA())), signtest.Password, protocol.CodeCertificateExpired)
 	f.sign(f.chair, f.document(official.ChairSigner), chairFile, signtest.Password, "")
 
-	f.postStep(f.secretary, "number", protocol.NumberOfficial{Version: 1})
+	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
 	found := awaitResult(t, func(done func([]signing.Certificate, error)) {
 		f.secretary.Signing.FindCertificates(func(c []signing.Certificate) { done(c, nil) })
 	})
@@ -170,7 +165,7 @@ func TestSignAndSealWithSignService(t *testing.T) {
 		t.Errorf("the chair's request: %+v", r)
 	}
 	signAs(f.secretary, official.SecretarySigner, "Trần Thu Vân")
-	f.postStep(f.secretary, "number", protocol.NumberOfficial{Version: 1, Serial: 7})
+	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1, Serial: 7}, f.meetingID, string(minutesToSign.Type)))
 	if r := signAs(f.secretary, official.Seal, "UBND xã"); r.Function != "/SignIssued" || r.DocNumber != "07" || !strings.HasPrefix(r.IssuedDate, f.latest().Number.Date+"T") {
 		t.Errorf("the clerk's request: %+v", r)
 	}

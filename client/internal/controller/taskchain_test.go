@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // taskScenario follows a task from a conclusion to the next meeting's agenda.
@@ -145,14 +146,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 			return len(v.Items) == 2 && v.Items[0].Title == task.TaskReviewItemTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 		})
 	}
-	list := make(chan []byte, 1)
-	c.secretary.Tasks.TaskReport("docx", session.TaskFilter{ForReview: true}, func(data []byte, err error) {
-		if err != nil {
-			c.Errorf("the list: %s", err)
-		}
-		list <- data
-	})
-	text := servertest.DOCXText(c, <-list)
+	text := servertest.DOCXText(c, mustFetch(c.secretary, protocol.ExportTasks.At().Query("form", "docx").Flag("review", true)).Data)
 	for _, want := range []string{"có 1 việc chưa kết thúc", "tham mưu văn bản", "Chưa tiếp nhận", "hoàn thiện phương án", "15/02/2040", "Đã hoàn thành"} {
 		if !strings.Contains(text, want) {
 			c.Errorf("the list lacks %q:\n%s", want, text)

@@ -38,13 +38,8 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 	add := protocol.CreatePersonRequest{PIN: servertest.PIN, Positions: []org.Position{{Unit: "a"}, {Unit: "b", Period: org.Period{From: "2020-02-29"}}}}
 	add.Person.Name = "Vũ Thị Chi"
 	source.mustSucceed(await(func(done func(error)) { source.RoomAdmin.CreatePerson(add, done) }))
-	var file admin.File
-	source.mustSucceed(await(func(done func(error)) {
-		source.RoomAdmin.ExportOrg(func(data []byte, err error) {
-			file.Open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }
-			done(err)
-		})
-	}))
+	workbook := mustFetch(source, protocol.ExportOrg.At()).Data
+	file := admin.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(workbook)), nil }}
 	preview := func() (out protocol.ImportPreview) {
 		target.mustSucceed(await(func(done func(error)) {
 			target.RoomAdmin.PreviewImport(file, func(p protocol.ImportPreview, err error) { out = p; done(err) })

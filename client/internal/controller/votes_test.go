@@ -16,6 +16,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // startVoter starts a device with a fixed secret ballot delay.
@@ -377,7 +378,7 @@ func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		d.Votes.VoteReport(h.voteRef, form, func(f session.File, c error) { data, err = string(f.Data), c; close(got) })
+		fetch(d, protocol.GetVoteReport.At(h.voteRef.Args()...).Query("form", form), func(f protocol.File, c error) { data, err = string(f.Data), c; close(got) })
 		<-got
 		return data, err
 	}

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -21,7 +20,7 @@ var updateGolden = flag.Bool("update", false, "write the minutes anew: read them
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.secretary.Reports.GeneratedDocument(d.meetingID, protocol.ReportMinutes, "docx", "", func(file session.File, err error) {
+	fetch(d.secretary, protocol.GetReport.At(d.meetingID, protocol.ReportMinutes+".docx"), func(file protocol.File, err error) {
 		if err != nil {
 			d.t.Errorf("the minutes: %s", err)
 		}

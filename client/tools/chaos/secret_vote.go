@@ -83,15 +83,17 @@ func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte,
 	if err != nil {
 		return err
 	}
-	var signature []byte
+	var credential protocol.CredentialResponse
 	err = retry(ctx, func() (err error) {
-		signature, err = server.RequestBallotCredential(ctx, secretVoteRef, request.BlindedToken())
+		body := protocol.CredentialRequest{Blinded: request.BlindedToken()}
+		credential, err = session.Fetch(ctx, server, protocol.IssueBallotCredential.With(body, secretVoteRef.Args()...))
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if signature, err = request.UnblindSignature(signature); err != nil {
+	signature, err := request.UnblindSignature(credential.Signature)
+	if err != nil {
 		return err
 	}
 	token := request.Token()

@@ -64,6 +64,21 @@ func FetchInBackground[T any](h Host, done func(T, error), fetch func(context.Co
 	})
 }
 
+// Send sends a call in the background, as session.Server.Send does. It calls done once, on any goroutine.
+func (d *Device) Send(call protocol.Call, reply any, done func(error)) {
+	d.RunRequest(func(ctx context.Context, s *session.Server) { done(s.Send(ctx, call, reply)) }, done)
+}
+
+// Send sends a call to the login's server, waits for the response and discards the reply.
+func (login *Login) Send(call protocol.Call) error {
+	return login.Session.Server().Send(login.Context, call, nil)
+}
+
+// Fetch is like Login.Send, and returns the reply.
+func Fetch[Reply any](login *Login, request protocol.Request[Reply]) (Reply, error) {
+	return session.Fetch(login.Context, login.Session.Server(), request)
+}
+
 // Go runs f in a goroutine that Close waits for. It does nothing after Close.
 func (d *Device) Go(f func()) {
 	d.mu.Lock()

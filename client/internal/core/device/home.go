@@ -43,14 +43,14 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	d.mu.Unlock()
 	if room.SignOutPending {
-		if err := server.SignOut(ctx); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
+		if err := server.Send(ctx, protocol.SignOut.At().Call, nil); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
 			return false // the next sign-in will replace the old one
 		}
 		room.SignOutPending = false
 		d.clearSignIn(room)
 		return false
 	}
-	me, err := server.SignedInUser(ctx)
+	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
 	if err != nil {
 		return false
 	}

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Submitter is the interface through which screens and features submit commands. *Device implements it.
@@ -39,6 +40,8 @@ type Host interface {
 	// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer
 	// or, if private is set, to the user's private notes.
 	SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error
+	// Send sends a call in the background; see Device.Send.
+	Send(call protocol.Call, reply any, done func(error))
 	// RunRequest runs the request callback in a goroutine. If the request cannot be started, RunRequest calls onError
 	// instead.
 	RunRequest(request func(context.Context, *session.Server), onError func(error))

@@ -167,7 +167,7 @@ func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
 	mayCheckHere := len(lock.PIN.Hash) > 0 && lock.OfflineFailures < maxOfflineUnlocks
 	code := session.CodeNetwork
 	if online || !mayCheckHere {
-		code = ErrorCode(login.Session.Server().CheckPIN(login.Context, protocol.UnlockRequest{PIN: pin, External: lock.Method.External}))
+		code = ErrorCode(login.Send(protocol.Unlock.With(protocol.UnlockRequest{PIN: pin, External: lock.Method.External}).Call))
 	}
 	switch {
 	case code == "":

@@ -54,7 +54,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
-		if room.LastUser, err = server.SignedInUser(ctx); err != nil {
+		if room.LastUser, err = session.Fetch(ctx, server, protocol.GetMe.At()); err != nil {
 			return err
 		}
 	}

@@ -74,8 +74,8 @@ func (d *Device) usage() Usage {
 // fetchCacheKey returns the key for the signed-in user's cache. If the server gives none, it returns a random key that
 // has already expired, so that the cache lasts only for this run.
 func (d *Device) fetchCacheKey(ctx context.Context, server *session.Server) (key cacheKey) {
-	if secret, err := server.CacheKey(ctx); err == nil && len(secret) == len(key.secret) {
-		return cacheKey{[cache.UserKeySize]byte(secret), d.Now().Add(protocol.CacheKeyTTL)}
+	if issued, err := session.Fetch(ctx, server, protocol.IssueCacheKey.At()); err == nil && len(issued.Key) == len(key.secret) {
+		return cacheKey{[cache.UserKeySize]byte(issued.Key), d.Now().Add(protocol.CacheKeyTTL)}
 	}
 	_, _ = rand.Read(key.secret[:]) // never fails
 	return key

@@ -300,7 +300,7 @@ func (d *Device) sendSignOut(login *Login, room knownRoom) {
 	d.wg.Go(func() {
 		ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 		defer cancel()
-		if server.SignOut(ctx) == nil { // if offline, the token expires by itself, and a browser retries later
+		if server.Send(ctx, protocol.SignOut.At().Call, nil) == nil { // if offline, the token expires by itself, and a browser retries later
 			d.markSignOutReceivedByServer(room)
 		}
 	})

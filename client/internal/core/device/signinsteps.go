@@ -6,6 +6,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
 	"phonghop/shared/protocol"
 )
@@ -99,7 +100,7 @@ func (d *Device) applyProfileChange(server *session.Server, change profileChange
 	if change.by != signedIn {
 		return
 	}
-	if _, err := server.Security(d.ctx, session.SetProfile(change.profile)); err != nil {
+	if err := server.Send(d.ctx, protocol.SetSecurityProfile.With(roster.SetProfile{Profile: change.profile}).Call, nil); err != nil {
 		d.PostNotice(UserNotice{ErrorCode: ErrorCode(err)})
 	}
 }

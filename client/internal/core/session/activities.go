@@ -1,16 +1,12 @@
 package session
 
 import (
-	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"net/http"
-	"net/url"
 	"slices"
-	"strconv"
 	"time"
 
 	"phonghop/shared/protocol"
@@ -102,7 +98,7 @@ func (s *Session) sendActivities() time.Duration {
 				batch = append(batch, a)
 			}
 		}
-		err := s.opt.Server.callJSON(s.ctx, http.MethodPost, "/v1/audit/activities", protocol.DocumentActivities{Activities: batch}, nil)
+		err := s.opt.Server.Send(s.ctx, protocol.ReportActivities.With(protocol.DocumentActivities{Activities: batch}).Call, nil)
 		// Sending an invalid batch again would only block the later ones.
 		if err != nil && CodeOf(err) != protocol.CodeInvalid {
 			return activityRetryDelay
@@ -116,37 +112,4 @@ func (s *Session) sendActivities() time.Duration {
 			}
 		}
 	}
-}
-
-// AuditQuery filters the audit log. Zero fields match everything.
-type AuditQuery struct {
-	Person     string
-	Categories string // separated by commas
-	Text       string
-	From, To   string // inclusive dates in the format 2006-01-02
-	Before     int64  // Next value of the previous page
-}
-
-func (q AuditQuery) path(format string) string {
-	query := url.Values{"form": {format}}
-	for name, value := range map[string]string{"person": q.Person, "category": q.Categories, "text": q.Text, "from": q.From, "to": q.To} {
-		if value != "" {
-			query.Set(name, value)
-		}
-	}
-	if q.Before > 0 {
-		query.Set("before", strconv.FormatInt(q.Before, 10))
-	}
-	return "/v1/audit?" + query.Encode()
-}
-
-// AuditLog returns one page of the audit log, newest first.
-func (s *Server) AuditLog(ctx context.Context, q AuditQuery) (out protocol.AuditLog, err error) {
-	return out, s.callJSON(ctx, http.MethodGet, q.path("json"), nil, &out)
-}
-
-// AuditLogCSV returns all matching records of the audit log as CSV.
-func (s *Server) AuditLogCSV(ctx context.Context, q AuditQuery) ([]byte, error) {
-	const maxBytes = 256 << 20 // the server sends at most 200,000 records
-	return s.fetch(ctx, q.path("csv"), maxBytes)
 }

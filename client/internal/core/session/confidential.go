@@ -3,10 +3,7 @@ package session
 import (
 	"context"
 	"maps"
-	"net/http"
-	"net/url"
 	"slices"
-	"strings"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -81,12 +78,13 @@ func (s *Session) updateFileRules() {
 	s.closePDFs()
 }
 
-// withHandlingParam adds the statement that this client enforces a confidential document's rules.
-func withHandlingParam(path string) string {
-	if strings.Contains(path, "?") {
-		return path + "&" + protocol.HandlingParam + "=1"
+// withHandlingParam adds the statement that this client enforces a confidential document's rules, if the endpoint
+// asks for it.
+func withHandlingParam(call protocol.Call) protocol.Call {
+	if slices.Contains(call.Template.QueryNames(), protocol.HandlingParam) {
+		return call.WithQuery(protocol.HandlingParam, "1")
 	}
-	return path + "?" + protocol.HandlingParam + "=1"
+	return call
 }
 
 // deleteRecalledFiles deletes files from the cache, and then confirms that to the server. It also works for meetings
@@ -104,7 +102,7 @@ func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) erro
 		s.mu.Unlock()
 	}
 	trySignal(s.wakePrefetchLoop)
-	return s.opt.Server.callJSON(ctx, http.MethodPost, "/v1/recalls/confirmations", protocol.RecallConfirmation{Hashes: hashes}, nil)
+	return s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: hashes}).Call, nil)
 }
 
 // BlockedCode returns why a document with these rules cannot be shown now: protocol.CodeRecalled or CodeOnlineOnly. It
@@ -118,25 +116,4 @@ func (v View) BlockedCode(meetingID string, item meeting.ItemID, rules meeting.H
 		return CodeOnlineOnly
 	}
 	return ""
-}
-
-// Deliveries lists the devices that received a confidential document.
-func (s *Server) Deliveries(ctx context.Context, meetingID string, item meeting.ItemID, doc meeting.DocumentID) (out protocol.Deliveries, err error) {
-	path := "/v1/meetings/" + url.PathEscape(meetingID) + "/items/" + url.PathEscape(string(item)) + "/deliveries/" + url.PathEscape(string(doc))
-	return out, s.callJSON(ctx, http.MethodGet, path, nil, &out)
-}
-
-// SecretRegister returns the register of state secrets.
-func (s *Server) SecretRegister(ctx context.Context) (out protocol.SecretRegister, err error) {
-	return out, s.callJSON(ctx, http.MethodGet, "/v1/secret-register", nil, &out)
-}
-
-// IndependentLAN lets the server check its network, and returns the state of the independent LAN mode.
-func (s *Server) IndependentLAN(ctx context.Context) (out protocol.IndependentLAN, err error) {
-	return out, s.callJSON(ctx, http.MethodGet, "/v1/independent-lan", nil, &out)
-}
-
-// DeclareIndependentLAN switches the independent LAN mode on or off.
-func (s *Server) DeclareIndependentLAN(ctx context.Context, declared bool) (out protocol.IndependentLAN, err error) {
-	return out, s.callJSON(ctx, http.MethodPut, "/v1/independent-lan", protocol.LANDeclaration{Declared: declared}, &out)
 }

@@ -103,7 +103,7 @@ func hasCode(e *Error, code string) bool { return e != nil && e.Code == code }
 // fetchSignOutReason asks the server whether the device must wipe its data; the WebSocket close code does not say so.
 // It returns nil if the server did not confirm the sign-out, and the caller then retries.
 func (s *Session) fetchSignOutReason() *Error {
-	_, err := s.opt.Server.SignedInUser(s.ctx)
+	err := s.opt.Server.Send(s.ctx, protocol.GetMe.At().Call, nil)
 	var e *Error
 	if errors.As(err, &e) && e.Code == protocol.CodeSignInRequired {
 		return e

@@ -40,7 +40,8 @@ func pdfChunkCount(sizeBytes int64) int { return int((sizeBytes + pdfChunkBytes 
 func pdfChunkPart(r DocumentRef, sizeBytes int64, number int) documentPart {
 	from := int64(number-1) * pdfChunkBytes
 	return documentPart{
-		ref: r, cacheBaseName: "f" + strconv.Itoa(number), path: r.path() + "?" + protocol.PrefetchParam, byteRange: fmt.Sprintf("bytes=%d-%d", from, from+pdfChunkBytes-1),
+		ref: r, cacheBaseName: "f" + strconv.Itoa(number), call: r.pdf().Flag(protocol.PrefetchParam, true).Call,
+		byteRange: fmt.Sprintf("bytes=%d-%d", from, from+pdfChunkBytes-1),
 		validate: func(data []byte) error {
 			if want := min(sizeBytes-from, pdfChunkBytes); int64(len(data)) != want {
 				return fmt.Errorf("got %d bytes of the PDF, want %d", len(data), want)

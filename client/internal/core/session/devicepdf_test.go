@@ -243,7 +243,7 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 		}
 		time.Sleep(time.Minute)
 		file := "item-1/documents/" + pdfRef.Hash
-		chunk := file + "?prefetch"
+		chunk := file + "?prefetch=1"
 		if got, want := f.requestedDocumentPaths(), []string{file + "/info", file + "/pages/2?width=800", chunk, chunk, chunk, chunk}; !slices.Equal(got, want) {
 			t.Errorf("fetched\n%v\nwant\n%v", got, want)
 		}

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"runtime"
 	"syscall"
+
+	"phonghop/shared/protocol"
 )
 
 // DownloadVariant selects which form of a document to download.
@@ -19,9 +21,14 @@ const (
 	WithSharedNotes  DownloadVariant = "shared" // with the shared annotations
 )
 
-// Download writes a document to the writer as a PDF.
-func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVariant, w io.Writer) error {
-	return s.download(ctx, variant.path(r), w)
+// Download returns the request for the document as a PDF.
+func (r DocumentRef) Download(variant DownloadVariant) protocol.Request[protocol.File] {
+	request := r.pdf()
+	if variant != OriginalDocument {
+		request = protocol.GetAnnotatedCopy.At(r.Meeting, string(r.Item), r.Hash).Query("layer", string(variant))
+	}
+	request.Call = withHandlingParam(request.Call)
+	return request
 }
 
 // SaveError converts a failure to write a file on this device. It returns nil for nil.
@@ -44,9 +51,9 @@ func (w fileWriter) Write(p []byte) (int, error) {
 	return n, SaveError(err)
 }
 
-// download streams the body of a GET response to w.
-func (s *Server) download(ctx context.Context, path string, w io.Writer) error {
-	req, err := s.newRequest(ctx, http.MethodGet, path, nil)
+// Download streams a file to w, without a limit on its size or duration.
+func (s *Server) Download(ctx context.Context, request protocol.Request[protocol.File], w io.Writer) error {
+	req, err := s.newRequest(ctx, request.Call, nil)
 	if err != nil {
 		return err
 	}
@@ -66,16 +73,4 @@ func (s *Server) download(ctx context.Context, path string, w io.Writer) error {
 		return wrapTransportError(ctx, err)
 	}
 	return nil
-}
-
-// DownloadURL returns the URL from which a browser can download the document.
-func (s *Server) DownloadURL(r DocumentRef, variant DownloadVariant) string {
-	return s.BaseURL() + variant.path(r)
-}
-
-func (c DownloadVariant) path(r DocumentRef) string {
-	if c == OriginalDocument {
-		return withHandlingParam(r.path())
-	}
-	return withHandlingParam(r.path() + "/annotated?layer=" + string(c))
 }

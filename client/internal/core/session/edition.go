@@ -2,7 +2,7 @@ package session
 
 import (
 	"fmt"
-	"strings"
+	"strconv"
 	"sync/atomic"
 
 	"phonghop/shared/protocol"
@@ -58,19 +58,16 @@ func (p documentPart) cacheName(edition int64) string {
 	return fmt.Sprintf("%s.%d", p.cacheBaseName, edition)
 }
 
-// urlPath returns the URL path of the part for a renderer version.
-func (p documentPart) urlPath(edition int64) string {
+// callFor returns the request for the part under a renderer version, which keeps a browser's HTTP cache apart.
+func (p documentPart) callFor(edition int64) protocol.Call {
+	call := p.call
 	if p.rules.isConfidential {
-		p.path = withHandlingParam(p.path)
+		call = withHandlingParam(call)
 	}
 	if edition == 0 || p.byteRange != "" {
-		return p.path
+		return call
 	}
-	mark := "?"
-	if strings.Contains(p.path, "?") {
-		mark = "&"
-	}
-	return fmt.Sprintf("%s%sedition=%d", p.path, mark, edition)
+	return call.WithQuery("edition", strconv.FormatInt(edition, 10))
 }
 
 // isDocumentPartCached reports whether the cache has the document part from the current renderer version.

@@ -8,7 +8,6 @@ import (
 	"image"
 	_ "image/jpeg" // register the decoders for page images
 	_ "image/png"
-	"net/url"
 	"strconv"
 
 	"phonghop/client/internal/core/cache"
@@ -26,18 +25,29 @@ type DocumentRef struct {
 	Task    task.ID // set instead of Meeting and Item for a task attachment
 }
 
-func (r DocumentRef) path() string {
+// documentRequest returns a request about a document, by the endpoint for a meeting's documents or for a task's. more
+// holds the path arguments after the hash.
+func documentRequest[Reply any](r DocumentRef, ofMeeting, ofTask protocol.Endpoint[protocol.None, Reply], more ...string) protocol.Request[Reply] {
 	if r.Task != "" {
-		return "/v1/tasks/" + url.PathEscape(string(r.Task)) + "/documents/" + url.PathEscape(r.Hash)
+		return ofTask.At(append([]string{string(r.Task), r.Hash}, more...)...)
 	}
-	return "/v1/meetings/" + url.PathEscape(r.Meeting) + "/items/" + url.PathEscape(string(r.Item)) + "/documents/" + url.PathEscape(r.Hash)
+	return ofMeeting.At(append([]string{r.Meeting, string(r.Item), r.Hash}, more...)...)
+}
+
+func (r DocumentRef) pdf() protocol.Request[protocol.File] {
+	return documentRequest(r, protocol.GetDocument, protocol.GetTaskFile)
+}
+
+// PageImage returns the request for the image of a page (1-based) with a width in pixels.
+func (r DocumentRef) PageImage(page, width int) protocol.Request[protocol.File] {
+	return documentRequest(r, protocol.GetPageImage, protocol.GetTaskPageImage, strconv.Itoa(page)).Number("width", int64(width))
 }
 
 // documentPart is a piece of a document (info, page image, tile, text, piece of the PDF) that is fetched and cached as a unit.
 type documentPart struct {
 	ref           DocumentRef
 	cacheBaseName string
-	path          string
+	call          protocol.Call
 	validate      func([]byte) error
 	// byteRange is the Range header for a piece of the PDF. Such a part does not depend on the renderer version.
 	byteRange string
@@ -55,7 +65,8 @@ func (p documentPart) key() string { return p.ref.Hash + "/" + p.cacheBaseName }
 const maxImageSidePixels = 20000
 
 func documentInfoPart(r DocumentRef) documentPart {
-	return documentPart{ref: r, cacheBaseName: "info", path: r.path() + "/info", validate: func(data []byte) error {
+	call := documentRequest(r, protocol.GetDocumentInfo, protocol.GetTaskFileInfo).Call
+	return documentPart{ref: r, cacheBaseName: "info", call: call, validate: func(data []byte) error {
 		var info protocol.DocumentInfo
 		if err := json.Unmarshal(data, &info); err != nil {
 			return err
@@ -78,17 +89,19 @@ const pageImageNameFormat = "p%d-%d"
 func pageImageCacheName(page, width int) string { return fmt.Sprintf(pageImageNameFormat, page, width) }
 
 func pageImagePart(r DocumentRef, page, width int) documentPart {
-	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
-	return documentPart{ref: r, cacheBaseName: pageImageCacheName(page, width), path: path, validate: validateImage}
+	call := r.PageImage(page, width).Call
+	return documentPart{ref: r, cacheBaseName: pageImageCacheName(page, width), call: call, validate: validateImage}
 }
 
 func tilePart(r DocumentRef, page, width, x, y int) documentPart {
-	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
-	return documentPart{ref: r, cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), path: path, validate: validateImage}
+	call := documentRequest(r, protocol.GetPageTile, protocol.GetTaskPageTile, strconv.Itoa(page)).
+		Number("width", int64(width)).Query("x", strconv.Itoa(x)).Query("y", strconv.Itoa(y)).Call
+	return documentPart{ref: r, cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), call: call, validate: validateImage}
 }
 
 func pageTextPart(r DocumentRef, page int) documentPart {
-	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), mayBeProvisional: true, page: page, path: fmt.Sprintf("%s/pages/%d/text", r.path(), page), validate: func(data []byte) error {
+	call := documentRequest(r, protocol.GetPageText, protocol.GetTaskPageText, strconv.Itoa(page)).Call
+	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), mayBeProvisional: true, page: page, call: call, validate: func(data []byte) error {
 		return json.Unmarshal(data, new(protocol.PageText))
 	}}
 }
@@ -96,7 +109,8 @@ func pageTextPart(r DocumentRef, page int) documentPart {
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
 // document version (earlierVersionHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
-	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, mayBeProvisional: true, path: r.path() + "/carried?from=" + url.QueryEscape(oldHash), validate: func(data []byte) error {
+	call := protocol.GetPositionMap.At(r.Meeting, string(r.Item), r.Hash).Query("from", oldHash).Call
+	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, mayBeProvisional: true, call: call, validate: func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }
@@ -302,9 +316,9 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p documentPart) {
 	defer f.cancel()
 	edition := s.rendererVersions.current.Load()
-	data, err := s.opt.Server.fetchRange(ctx, p.urlPath(edition), p.byteRange, maxImageBytes)
+	data, err := s.opt.Server.fetchRange(ctx, p.callFor(edition), p.byteRange)
 	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.isConnected() {
-		data, err = s.opt.Server.fetchRange(ctx, p.urlPath(edition), p.byteRange, maxImageBytes) // the connection was stale
+		data, err = s.opt.Server.fetchRange(ctx, p.callFor(edition), p.byteRange) // the connection was stale
 	}
 	if err == nil {
 		if bad := p.validate(data); bad != nil {

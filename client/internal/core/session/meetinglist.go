@@ -38,7 +38,7 @@ func (s *Session) isConnected() bool {
 func (s *Session) RefreshMeetingList() { trySignal(s.wakeMeetingListLoop) }
 
 func (s *Session) fetchMeetingList(ctx context.Context) error {
-	list, err := s.opt.Server.Meetings(ctx)
+	list, err := Fetch(ctx, s.opt.Server, protocol.ListMeetings.At())
 	if err != nil {
 		if CodeOf(err) == protocol.CodeSignInRequired {
 			s.onUnauthorized()

@@ -2,9 +2,7 @@ package session
 
 import (
 	"bytes"
-	"context"
 	"maps"
-	"net/http"
 	"slices"
 	"time"
 
@@ -102,9 +100,11 @@ func (s *Session) HasFinalAnchorMap(r DocumentRef, oldHash string) bool {
 	return s.isDocumentPartCached(anchorMapPart(r, oldHash))
 }
 
-// Recognition returns how far the server is with the scanned pages of a document.
-func (s *Server) Recognition(ctx context.Context, r DocumentRef) (progress protocol.Recognition, err error) {
-	return progress, s.callJSON(ctx, http.MethodGet, withHandlingParam(r.path()+"/recognition"), nil, &progress)
+// Recognition returns the request for how far the server is with the document's scanned pages.
+func (r DocumentRef) Recognition() protocol.Request[protocol.Recognition] {
+	request := documentRequest(r, protocol.GetRecognition, protocol.GetTaskRecognition)
+	request.Call = withHandlingParam(request.Call)
+	return request
 }
 
 // recognitionLoop downloads the final versions of provisional parts as the server finishes them.
@@ -146,7 +146,7 @@ func (s *Session) documentsToPoll() map[DocumentRef][]documentPart {
 // replaceProvisionalParts downloads those of a document's parts that may be final by now.
 func (s *Session) replaceProvisionalParts(ref DocumentRef, parts []documentPart) {
 	s.setRecognitionPaused(ref, true) // before the request, so that a new part or connection undoes it
-	progress, err := s.opt.Server.Recognition(s.ctx, ref)
+	progress, err := Fetch(s.ctx, s.opt.Server, ref.Recognition())
 	pollAgain := progress.Running
 	for _, p := range parts {
 		if err == nil && !slices.Contains(progress.Pending, p.page) {

@@ -1,8 +1,6 @@
 package session
 
 import (
-	"context"
-	"net/http"
 	"time"
 
 	"phonghop/shared/protocol"
@@ -33,7 +31,7 @@ func (s *Session) deviceReportLoop() {
 		if reported != nil && r == *reported {
 			continue
 		}
-		if err := s.opt.Server.SendDeviceReport(s.ctx, r); err == nil {
+		if err := s.opt.Server.Send(s.ctx, protocol.SendDeviceReport.With(r).Call, nil); err == nil {
 			reported = &r
 		}
 	}
@@ -74,9 +72,4 @@ func (e *downloadEstimator) secondsLeft(now DownloadProgress) int {
 	}
 	seconds := (len(e.cachedPages) - 1) * int(minDeviceReportInterval/time.Second)
 	return (left*seconds + gained - 1) / gained
-}
-
-// SendDeviceReport sends this device's download status.
-func (s *Server) SendDeviceReport(ctx context.Context, r protocol.DeviceReport) error {
-	return s.callJSON(ctx, http.MethodPut, "/v1/devices/current", r, nil)
 }

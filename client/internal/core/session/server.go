@@ -1,12 +1,7 @@
 package session
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
 	"net/http"
 	"strconv"
 	"sync"
@@ -21,6 +16,7 @@ const (
 	callTimeout           = 20 * time.Second // for a complete small response
 	uploadResponseTimeout = 10 * time.Minute // from the end of an upload to the response
 	maxResponseBytes      = 16 << 20         // for a JSON response
+	maxFileBytes          = 500 << 20        // for a file that is held in memory, such as an uploaded original
 	maxImageBytes         = 32 << 20         // for a page image
 	maxRetryAfter         = time.Hour
 )
@@ -102,7 +98,7 @@ func (s *Server) expectedPerson() string {
 func VerifyServerIdentity(ctx context.Context, baseURL string, key keypin.Fingerprint, roomID string) error {
 	s := NewServer(baseURL, keypin.New(key))
 	defer s.closeIdleConnections()
-	h, err := s.Health(ctx)
+	h, err := Fetch(ctx, s, protocol.GetHealth.At())
 	if err == nil && roomID != "" && h.Room != roomID {
 		err = &Error{Code: CodeKeyChanged, Detail: "another room"}
 	}
@@ -115,182 +111,25 @@ func (s *Server) closeIdleConnections() {
 	s.transferClient.CloseIdleConnections()
 }
 
-func (s *Server) newRequest(ctx context.Context, method, path string, body io.Reader) (*http.Request, error) {
-	r, err := http.NewRequestWithContext(ctx, method, s.BaseURL()+path, body)
-	if err != nil {
-		return nil, &Error{Code: CodeOther, Err: err}
-	}
-	if token := s.Token(); token != "" {
-		r.Header.Set("Authorization", "Bearer "+token)
-	}
-	setPersonHeader(r, s.expectedPerson())
-	return r, nil
-}
-
-// A briefly stalled server responds with "unavailable". Such a call is retried up to maxCallRetries times if
-// Retry-After is at most maxCallRetryDelay.
-const (
-	maxCallRetries    = 3
-	maxCallRetryDelay = 2 * time.Second
-)
-
-// callJSON sends request as JSON (no body if nil) and decodes the response into result (unless nil).
-func (s *Server) callJSON(ctx context.Context, method, path string, request, result any) error {
-	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
-	defer cancel()
-	for tries := 0; ; tries++ {
-		err := s.callOnce(ctx, reqCtx, method, path, request, result)
-		var e *Error
-		if tries >= maxCallRetries || !errors.As(err, &e) || e.Code != protocol.CodeUnavailable || e.RetryAfter <= 0 || e.RetryAfter > maxCallRetryDelay {
-			return err
-		}
-		select {
-		case <-reqCtx.Done():
-			return err
-		case <-time.After(e.RetryAfter):
-		}
-	}
-}
-
-// callOnce sends the request once, using reqCtx as the request's context. ctx is used only to detect whether the caller
-// cancelled the call.
-func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, request, result any) error {
-	var body io.Reader
-	if request != nil {
-		data, err := json.Marshal(request)
-		if err != nil {
-			return &Error{Code: CodeOther, Err: err}
-		}
-		body = bytes.NewReader(data)
-	}
-	r, err := s.newRequest(reqCtx, method, path, body)
-	if err != nil {
-		return err
-	}
-	if request != nil {
-		r.Header.Set("Content-Type", "application/json")
-	}
-	if path == "/v1/sessions" {
-		requestSessionCookie(r)
-	}
-	if path == "/v1/room" && s.DeviceKey != "" {
-		r.Header.Set(protocol.DeviceKeyHeader, s.DeviceKey)
-	}
-	resp, err := s.client.Do(r)
-	if err != nil {
-		return wrapTransportError(ctx, err)
-	}
-	return s.decodeResponse(ctx, resp, result)
-}
-
-// decodeResponse decodes a JSON response and closes its body.
-func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, result any) error {
-	defer resp.Body.Close()
-	if resp.StatusCode < 200 || resp.StatusCode > 299 {
-		return errorFromResponse(resp)
-	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes+1))
-	switch {
+// RoomInfo returns the room details that are public before sign-in. It fails if the server's protocol version differs
+// from the client's.
+func (s *Server) RoomInfo(ctx context.Context) (protocol.RoomInfo, error) {
+	info, err := Fetch(ctx, s, protocol.GetRoom.At())
+	switch what := strconv.Itoa(info.Protocol); {
 	case err != nil:
-		return wrapTransportError(ctx, err)
-	case len(data) > maxResponseBytes:
-		return &Error{Code: CodeBadResponse, Detail: "too long"}
-	case result == nil:
-		return nil
+	case info.Protocol > protocol.Version:
+		err = &Error{Code: CodeClientTooOld, Detail: what}
+	case info.Protocol < protocol.Version:
+		err = &Error{Code: CodeServerTooOld, Detail: what}
 	}
-	if err := json.Unmarshal(data, result); err != nil {
-		return &Error{Code: CodeBadResponse, Detail: resp.Request.URL.Path, Err: err}
-	}
-	return nil
+	return info, err
 }
 
-// fetch returns the raw body of a GET response of at most maxBytes.
-func (s *Server) fetch(ctx context.Context, path string, maxBytes int64) ([]byte, error) {
-	return s.fetchRange(ctx, path, "", maxBytes)
-}
-
-// fetchRange is like fetch, and sends byteRange as the Range header unless it is empty.
-func (s *Server) fetchRange(ctx context.Context, path, byteRange string, maxBytes int64) ([]byte, error) {
-	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
-	defer cancel()
-	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
-	if err != nil {
-		return nil, err
+// SignIn authenticates a user and uses the returned token for later requests.
+func (s *Server) SignIn(ctx context.Context, request protocol.SignInRequest) (protocol.Session, error) {
+	out, err := Fetch(ctx, s, protocol.SignIn.With(request))
+	if err == nil {
+		s.SetToken(out.Token)
 	}
-	if byteRange != "" {
-		r.Header.Set("Range", byteRange)
-	}
-	return s.doAndReadAll(ctx, r, maxBytes)
-}
-
-// post sends request as JSON and returns the raw response body of at most maxBytes.
-func (s *Server) post(ctx context.Context, path string, request any, maxBytes int64) ([]byte, error) {
-	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
-	defer cancel()
-	data, err := json.Marshal(request)
-	if err != nil {
-		return nil, &Error{Code: CodeOther, Err: err}
-	}
-	r, err := s.newRequest(reqCtx, http.MethodPost, path, bytes.NewReader(data))
-	if err != nil {
-		return nil, err
-	}
-	r.Header.Set("Content-Type", "application/json")
-	return s.doAndReadAll(ctx, r, maxBytes)
-}
-
-func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int64) ([]byte, error) {
-	resp, err := s.client.Do(r)
-	if err != nil {
-		return nil, wrapTransportError(ctx, err)
-	}
-	defer resp.Body.Close()
-	return readResponseBody(ctx, resp, maxBytes)
-}
-
-// readResponseBody returns the body, of at most maxBytes, of a response with status 200.
-func readResponseBody(ctx context.Context, resp *http.Response, maxBytes int64) ([]byte, error) {
-	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusPartialContent {
-		return nil, errorFromResponse(resp)
-	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))
-	if err != nil {
-		return nil, wrapTransportError(ctx, err)
-	}
-	if int64(len(data)) > maxBytes {
-		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
-	}
-	return data, nil
-}
-
-// errorCodeByHTTPStatus maps HTTP statuses to error codes for responses without an error body, such as those from a
-// proxy.
-var errorCodeByHTTPStatus = map[int]string{
-	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignInRequired,
-	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
-	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeTooManyAttempts,
-	http.StatusBadGateway: protocol.CodeUnavailable, http.StatusServiceUnavailable: protocol.CodeUnavailable,
-	http.StatusGatewayTimeout: protocol.CodeUnavailable, http.StatusInsufficientStorage: protocol.CodeStorageFull,
-}
-
-// errorFromResponse converts an error response to an *Error.
-func errorFromResponse(resp *http.Response) error {
-	data, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
-	var body protocol.Problem
-	if err != nil || json.Unmarshal(data, &body) != nil || body.Code == "" {
-		body = protocol.Problem{Code: errorCodeByHTTPStatus[resp.StatusCode], What: fmt.Sprintf("status %d", resp.StatusCode)}
-		if body.Code == "" {
-			body.Code = CodeOther
-		}
-	}
-	seconds := body.RetryAfter
-	if header, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && seconds <= 0 {
-		seconds = header
-	}
-	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
-	e := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, WipeScope: body.Wipe}
-	if body.Message != "" {
-		e.Err = errors.New(body.Message)
-	}
-	return e
+	return out, err
 }

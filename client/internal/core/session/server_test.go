@@ -47,7 +47,7 @@ func TestServerErrorCodesArePreserved(t *testing.T) {
 				w.WriteHeader(c.status)
 				_, _ = io.WriteString(w, c.body)
 			})
-			_, err := s.Meetings(context.Background())
+			_, err := Fetch(context.Background(), s, protocol.ListMeetings.At())
 			var p *Error
 			if !errors.As(err, &p) || p.Code != c.want.Code || p.RetryAfter != c.want.RetryAfter || p.Detail != c.want.Detail {
 				t.Errorf("got %v", err)
@@ -74,7 +74,7 @@ func TestCallRetriesWhenBrieflyUnavailable(t *testing.T) { // [F2]
 				}
 				w.WriteHeader(http.StatusServiceUnavailable)
 			})
-			if _, err := s.Meetings(context.Background()); query != c.want || (err == nil) != (c.want > 1) {
+			if _, err := Fetch(context.Background(), s, protocol.ListMeetings.At()); query != c.want || (err == nil) != (c.want > 1) {
 				t.Errorf("asked %d times: %v", query, err)
 			}
 		})
@@ -122,8 +122,8 @@ func TestMalformedResponses(t *testing.T) {
 			_, _ = io.WriteString(w, `{"protocol":`+strconv.Itoa(spoken)+`}`)
 		case "/v1/meetings":
 			_, _ = io.WriteString(w, `[`)
-		case "/long":
-			_, _ = w.Write(make([]byte, 2000))
+		case "/v1/me":
+			_, _ = w.Write(append(bytes.Repeat([]byte(" "), maxResponseBytes), "{}"...))
 		}
 	})
 	for v, want := range map[int]string{protocol.Version: "", 99: CodeClientTooOld, protocol.Version - 1: CodeServerTooOld} {
@@ -133,10 +133,10 @@ func TestMalformedResponses(t *testing.T) {
 			t.Errorf("protocol %d: %v, want %q", v, err, want)
 		}
 	}
-	if _, err := s.Meetings(context.Background()); CodeOf(err) != CodeBadResponse {
+	if _, err := Fetch(context.Background(), s, protocol.ListMeetings.At()); CodeOf(err) != CodeBadResponse {
 		t.Errorf("no JSON: %v", err)
 	}
-	if _, err := s.fetch(context.Background(), "/long", 1000); CodeOf(err) != CodeBadResponse {
+	if _, err := Fetch(context.Background(), s, protocol.GetMe.At()); CodeOf(err) != CodeBadResponse {
 		t.Errorf("too long: %v", err)
 	}
 }

@@ -1,12 +1,9 @@
 package session
 
 import (
-	"context"
 	"encoding/json"
 	"maps"
-	"net/http"
 	"slices"
-	"strconv"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -88,10 +85,4 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 // Shelves lists the library shelves that exist and that the user may read.
 func (v View) Shelves() []protocol.MeetingSummary {
 	return slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool { return !meeting.Purpose(m.Purpose).IsShelf() })
-}
-
-// Notes lists the user's private notes. offset is 0 for the first batch, and otherwise the Next value of the previous
-// response.
-func (s *Server) Notes(ctx context.Context, offset int) (out protocol.NoteList, err error) {
-	return out, s.callJSON(ctx, http.MethodGet, "/v1/notes?from="+strconv.Itoa(offset), nil, &out)
 }

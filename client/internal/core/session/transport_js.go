@@ -3,8 +3,6 @@ package session
 import (
 	"context"
 	"errors"
-	"net/http"
-	"net/url"
 	"strings"
 	"sync"
 	"syscall/js"
@@ -26,12 +24,12 @@ const (
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
-	ticket, err := s.socketTicket(ctx)
+	ticket, err := Fetch(ctx, s, protocol.IssueSocketTicket.At()) // a browser cannot add headers to a WebSocket
 	if err != nil {
 		return nil, err
 	}
 	b := &browserSocket{server: s, messageReady: make(chan struct{}, 1), opened: make(chan struct{}), done: make(chan struct{})}
-	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + "/v1/socket?ticket=" + ticket
+	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + protocol.OpenSocket.At().Query("ticket", ticket.Ticket).Path
 	if err := b.open(url); err != nil {
 		return nil, wrapTransportError(ctx, err)
 	}
@@ -131,7 +129,7 @@ func (b *browserSocket) pingLoop() {
 func (b *browserSocket) checkAlive() {
 	ctx, cancel := context.WithTimeout(context.Background(), probeTimeout)
 	defer cancel()
-	if _, err := b.server.Health(ctx); err != nil && CodeOf(err) == CodeNetwork {
+	if err := b.server.Send(ctx, protocol.GetHealth.At().Call, nil); err != nil && CodeOf(err) == CodeNetwork {
 		b.end(err)
 		b.jsSocket.Call("close")
 	}
@@ -184,13 +182,4 @@ func (b *browserSocket) Close() {
 		forget()
 	}
 	b.cleanups = nil
-}
-
-// socketTicket requests a ticket that authenticates a WebSocket without headers.
-func (s *Server) socketTicket(ctx context.Context) (string, error) {
-	var out struct {
-		Ticket string `json:"ticket"`
-	}
-	err := s.callJSON(ctx, http.MethodPost, "/v1/socket-ticket", nil, &out)
-	return url.QueryEscape(out.Ticket), err
 }

@@ -64,7 +64,7 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	if token := s.Token(); token != "" {
 		header.Set("Authorization", "Bearer "+token)
 	}
-	url := "wss" + strings.TrimPrefix(s.BaseURL(), "https") + "/v1/socket"
+	url := "wss" + strings.TrimPrefix(s.BaseURL(), "https") + protocol.OpenSocket.At().Path
 	conn, resp, err := d.DialContext(ctx, url, header)
 	if err != nil {
 		if resp != nil && errors.Is(err, websocket.ErrBadHandshake) {

@@ -1,14 +1,10 @@
 package session
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"io"
-	"net/http"
-	"net/url"
 	"strconv"
 	"sync"
 	"time"
@@ -42,18 +38,35 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 		return out, err
 	}
 	defer body.Close()
-	err = s.postFile(ctx, "/v1/documents?"+f.query(from), f, body, from, &out)
+	request := protocol.Upload.At().Query("name", f.Name)
+	if f.ID != "" {
+		request = request.Query("upload", f.ID).Query("from", strconv.FormatInt(from, 10))
+		if f.Size >= 0 {
+			request = request.Query("size", strconv.FormatInt(f.Size, 10))
+		}
+	}
+	err = s.postFile(ctx, request.Call, f, body, from, &out)
 	return out, err
 }
 
+// SendFile streams a file as the body of a call, and discards the reply. It cannot resume, so f.ID is ignored.
+func (s *Server) SendFile(ctx context.Context, call protocol.Call, f UploadFile) error {
+	body, err := f.Open()
+	if err != nil {
+		return &Error{Code: CodeFileUnreadable, Err: err}
+	}
+	defer body.Close()
+	return s.postFile(ctx, call, f, body, 0, nil)
+}
+
 // postFile sends body, which is the content of f after its first from bytes, and decodes the response into result.
-func (s *Server) postFile(ctx context.Context, path string, f UploadFile, body io.Reader, from int64, result any) error {
+func (s *Server) postFile(ctx context.Context, call protocol.Call, f UploadFile, body io.Reader, from int64, result any) error {
 	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	counted := &progressReader{source: body, size: f.Size, sentBytes: from, onProgress: f.OnProgress}
 	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
-	r, err := s.newRequest(reqCtx, http.MethodPost, path, counted)
+	r, err := s.newRequest(reqCtx, call, counted)
 	if err != nil {
 		return err
 	}
@@ -68,19 +81,7 @@ func (s *Server) postFile(ctx context.Context, path string, f UploadFile, body i
 		}
 		return wrapTransportError(ctx, err)
 	}
-	return s.decodeResponse(ctx, resp, result)
-}
-
-func (f UploadFile) query(offset int64) string {
-	q := url.Values{"name": {f.Name}}
-	if f.ID != "" {
-		q.Set("upload", f.ID)
-		q.Set("from", strconv.FormatInt(offset, 10))
-		if f.Size >= 0 {
-			q.Set("size", strconv.FormatInt(f.Size, 10))
-		}
-	}
-	return q.Encode()
+	return decodeResponse(ctx, resp, result)
 }
 
 // openForResume opens the file and skips the bytes that the server already has. It first compares the hash of the
@@ -89,7 +90,7 @@ func (f UploadFile) query(offset int64) string {
 func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, offset int64, err error) {
 	var part protocol.UploadProgress
 	if f.ID != "" && f.Resume {
-		if err := s.callJSON(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
+		if err := s.Send(ctx, protocol.GetUploadProgress.At(f.ID).Call, &part); err != nil {
 			return nil, 0, err
 		}
 	}
@@ -111,36 +112,6 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	}
 	return body, 0, nil
 }
-
-// DeleteUpload deletes a partial upload from the server.
-func (s *Server) DeleteUpload(ctx context.Context, id string) error {
-	return s.callJSON(ctx, http.MethodDelete, "/v1/uploads/"+url.PathEscape(id), nil, nil)
-}
-
-// RotatePages creates a new document with the given pages (1-based; all if empty) rotated clockwise by a multiple of
-// 90 degrees.
-func (s *Server) RotatePages(ctx context.Context, r DocumentRef, pages []int, degrees int) (protocol.UploadResponse, error) {
-	var out protocol.UploadResponse
-	reqCtx, cancel := context.WithTimeout(ctx, rotateTimeout)
-	defer cancel()
-	data, err := json.Marshal(protocol.RotatePagesRequest{Degrees: degrees, Pages: pages})
-	if err != nil {
-		return out, &Error{Code: CodeOther, Err: err}
-	}
-	req, err := s.newRequest(reqCtx, http.MethodPost, r.path()+"/turned", bytes.NewReader(data))
-	if err != nil {
-		return out, err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	resp, err := s.transferClient.Do(req)
-	if err != nil {
-		return out, wrapTransportError(ctx, err)
-	}
-	return out, s.decodeResponse(ctx, resp, &out)
-}
-
-// rotateTimeout is how long the server may take to rotate a large scan.
-const rotateTimeout = 5 * time.Minute
 
 // progressReader reports upload progress and cancels the upload when it stalls.
 type progressReader struct {

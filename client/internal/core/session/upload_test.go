@@ -49,7 +49,7 @@ func TestUploadResumes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !bytes.Equal(got, whole[c.from:]) || !strings.Contains(query, fmt.Sprintf("from=%d&name=a.pdf&size=10000&upload=u-1", c.from)) || last != 10_000 {
+			if !bytes.Equal(got, whole[c.from:]) || !strings.Contains(query, fmt.Sprintf("name=a.pdf&upload=u-1&from=%d&size=10000", c.from)) || last != 10_000 {
 				t.Errorf("%d bytes, %s, progress reported %d", len(got), query, last)
 			}
 		})

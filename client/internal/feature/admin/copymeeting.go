@@ -162,7 +162,7 @@ func (svc *MeetingService) copySeats(meetingID string, plan seating.Plan, includ
 // addTaskReviewIfNeeded ignores errors, because the editor offers the review for as long as it is not on the agenda.
 func (svc *MeetingService) addTaskReviewIfNeeded(meetingID, kind string) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		if stats, err := s.TaskStatistics(ctx, session.TaskFilter{ForReview: true, MeetingKind: kind}); err == nil && len(stats) > 0 {
+		if found, err := session.Fetch(ctx, s, TasksToReview(kind)); err == nil && len(found.Stats) > 0 {
 			svc.AddTaskReviewItem(meetingID, func(meeting.ItemID, error) {})
 		}
 	}, func(error) {})

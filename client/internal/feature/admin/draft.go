@@ -27,16 +27,6 @@ func (svc *MeetingService) UpdateMeeting(meetingID string, f MeetingForm) error 
 	return svc.device.Submit(meetingID, meeting.Describe{Description: f.description()})
 }
 
-// DiscardMeeting deletes a draft meeting. The meeting's secretaries can still see the reason for the deletion. The
-// command is never queued while offline, because a colleague might edit the draft before the command arrives. The done
-// callback is called once, on any goroutine.
-func (svc *MeetingService) DiscardMeeting(meetingID, reason string, done func(error)) {
-	command := uuid.NewString()
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		done(s.SendCommand(ctx, meetingID, command, meeting.Discard{Reason: reason}))
-	}, done)
-}
-
 // RestoreMeeting restores a deleted draft.
 func (svc *MeetingService) RestoreMeeting(meetingID string) error {
 	return svc.device.Submit(meetingID, meeting.Discard{Undo: true})
@@ -131,14 +121,6 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 	return svc.MoveDocument(meetingID, item, doc.ID, before)
 }
 
-// OriginalFile fetches the file from which a document was converted. done is called once, on any goroutine.
-func (svc *MeetingService) OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error)) {
-	d, _ := svc.FindDocument(meetingID, item, doc)
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.OriginalFile(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash})
-	})
-}
-
 // RotatePages creates a new version of a document with the given pages (1-based; all if empty) rotated clockwise by a
 // multiple of 90 degrees. Annotations stay on the old version. done is called once, on any goroutine.
 func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error)) {
@@ -148,7 +130,8 @@ func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, do
 			done(device.NewError(protocol.CodeNotFound))
 			return
 		}
-		got, err := s.RotatePages(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash}, pages, degrees)
+		rotation := protocol.RotatePagesRequest{Degrees: degrees, Pages: pages}
+		got, err := session.Fetch(ctx, s, protocol.RotatePages.With(rotation, meetingID, string(item), d.LatestVersion().Hash))
 		if err == nil {
 			err = svc.SetLatestVersion(meetingID, item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 		}

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // EmblemExtensions lists the file types that SetEmblem accepts.
@@ -33,14 +34,15 @@ func (svc *RoomService) Emblem() []byte { return svc.device.SessionView().Roster
 // once, on any goroutine.
 func (svc *RoomService) SetEmblem(file *File, done func(error)) {
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
-		if file == nil {
-			return s.SetEmblem(ctx, nil)
+		var emblem roster.SetEmblem
+		if file != nil {
+			source, err := readEmblemFile(file)
+			if err != nil {
+				return device.NewError(codeBadEmblem)
+			}
+			emblem.PNG = shrinkEmblem(source)
 		}
-		source, err := readEmblemFile(file)
-		if err != nil {
-			return device.NewError(codeBadEmblem)
-		}
-		return s.SetEmblem(ctx, shrinkEmblem(source))
+		return s.Send(ctx, protocol.SetEmblem.With(emblem).Call, nil)
 	})
 }
 

@@ -2,14 +2,13 @@ package admin
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"github.com/google/uuid"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
@@ -86,10 +85,5 @@ func (svc *RoomService) SaveGroup(name string, participants []meeting.Participan
 			g.Members = append(g.Members, groupMemberOf(p))
 		}
 	}
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetGroup(ctx, g) })
-}
-
-// RemoveGroup deletes a saved group. done is called once, on any goroutine.
-func (svc *RoomService) RemoveGroup(id roster.GroupID, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemoveGroup(ctx, id) })
+	svc.device.Send(protocol.SaveGroup.With(g, string(g.ID)).Call, nil, done)
 }

@@ -38,44 +38,20 @@ func (svc *RoomService) People() PeopleView {
 	return out
 }
 
-// AddPerson adds a person to the roster with an initial PIN and optional contact details. It returns the person's ID,
-// generating one if it is empty. done is called once, on any goroutine. If done is nil, a failure is posted as a
-// notice.
-func (svc *RoomService) AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) (id meeting.PersonID) {
-	return svc.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: contact}, done)
-}
-
-// CreatePerson is like AddPerson, and can also give the person positions in units.
+// CreatePerson adds a person to the roster, and returns their ID, which it generates if it is empty. A person from
+// another room needs no PIN. done is called once, on any goroutine.
 func (svc *RoomService) CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID {
 	if request.Person.ID == "" {
 		request.Person.ID = meeting.PersonID(uuid.NewString())
 	}
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.AddPerson(ctx, request)) })
+	svc.sendOrgRequest(protocol.AddPerson.With(request).Call, done)
 	return request.Person.ID
-}
-
-// FindPeople searches for people in all rooms of the installation. It fails with protocol.CodeNotFound on a single-room
-// server. To add a found person to this room, call AddPerson with an empty PIN.
-func (svc *RoomService) FindPeople(query string, done func(found []protocol.DirectoryPerson, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.DirectoryPerson, error) {
-		return s.SearchDirectory(ctx, query)
-	})
-}
-
-// SetPerson updates a person's roster entry.
-func (svc *RoomService) SetPerson(p roster.Person, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p.WithExplicitRoles()) })
-}
-
-// RemovePerson removes a person from the roster.
-func (svc *RoomService) RemovePerson(id meeting.PersonID, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
 }
 
 // SetPIN sets a person's PIN. oldPIN is the current PIN when users change their own, and "" otherwise.
 func (svc *RoomService) SetPIN(id meeting.PersonID, oldPIN, newPIN string, done func(error)) {
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
-		err := s.SetPIN(ctx, id, oldPIN, newPIN)
+		err := s.Send(ctx, protocol.SetPIN.With(protocol.ChangePINRequest{Old: oldPIN, New: newPIN}, string(id)).Call, nil)
 		if login := svc.device.CurrentLogin(); err == nil && oldPIN != "" && login != nil {
 			login.NotePINChanged(id, newPIN)
 		}
@@ -83,34 +59,8 @@ func (svc *RoomService) SetPIN(id meeting.PersonID, oldPIN, newPIN string, done 
 	})
 }
 
-// SetRoomName renames the room.
-func (svc *RoomService) SetRoomName(name string, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
-}
-
-// SetSuggestionList replaces one of the room's suggestion lists.
-func (svc *RoomService) SetSuggestionList(list roster.ListName, entries []string, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetSuggestionList(ctx, list, protocol.SuggestionList{Entries: entries})
-	})
-}
-
-// ResetSuggestionList restores the default entries of a suggestion list.
-func (svc *RoomService) ResetSuggestionList(list roster.ListName, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetSuggestionList(ctx, list, protocol.SuggestionList{Defaults: true})
-	})
-}
-
-// runRequest runs a server request in the background. If done is nil, a failure is posted as a notice.
+// runRequest runs send in the background, and passes its error to done.
 func (svc *RoomService) runRequest(done func(error), send func(context.Context, *session.Server) error) {
-	if done == nil {
-		done = func(err error) {
-			if err != nil {
-				svc.device.PostNotice(device.UserNotice{ErrorCode: device.ErrorCode(err)})
-			}
-		}
-	}
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(send(ctx, s)) }, done)
 }
 

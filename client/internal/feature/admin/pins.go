@@ -65,7 +65,7 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, newPIN func() string) (pin string, err error) {
 	pin = newPIN()
 	for weak, net := 0, 0; ; {
-		err = s.SetPIN(ctx, person, "", pin)
+		err = s.Send(ctx, protocol.SetPIN.With(protocol.ChangePINRequest{New: pin}, string(person)).Call, nil)
 		switch code := session.CodeOf(err); {
 		case code == protocol.CodeWeakPIN && weak < maxWeakPINRetries:
 			weak++
@@ -90,11 +90,12 @@ func (svc *RoomService) RetryPINHandouts(batch BulkPINChangeProgress, onProgress
 func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
 	batch.Finished = true
 	if batch.DoneCount > 0 {
-		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.Handouts})
+		request := protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.Handouts}
+		pdf, err := session.Fetch(ctx, s, protocol.PrintPINHandouts.With(request))
 		if err != nil {
 			batch.ErrorCode = device.ErrorCode(err)
 		} else {
-			batch.HandoutPDF = pdf
+			batch.HandoutPDF = pdf.Data
 		}
 	}
 	onProgress(batch)

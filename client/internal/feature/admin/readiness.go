@@ -14,11 +14,6 @@ type Readiness struct {
 	StorageFull int // devices that cannot finish
 }
 
-// DeviceReadiness counts the devices of a meeting's participants. done is called once, on any goroutine.
-func (svc *RoomService) DeviceReadiness(people []ParticipantRow, done func(Readiness, error)) {
-	svc.AllDevices(func(all protocol.AllDevices, err error) { done(CountReadyDevices(all.Devices, people), err) })
-}
-
 // CountReadyDevices counts the connected devices of the participants. A device that has not reported yet is not ready.
 func CountReadyDevices(devices []protocol.DeviceState, people []ParticipantRow) (c Readiness) {
 	for _, d := range devices {

@@ -8,7 +8,13 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
+
+// TasksToReview returns the request for the counts of the tasks that a meeting of a kind may review openly.
+func TasksToReview(meetingKind string) protocol.Request[protocol.TaskStats] {
+	return protocol.GetTaskStats.At().Flag("review", true).Query("kind", meetingKind)
+}
 
 // AddTaskReviewItem adds an item at the start of the agenda for reviewing earlier tasks. It attaches a PDF that lists
 // the open tasks from earlier meetings of this meeting's kind, with their progress. A second call updates the PDF. The
@@ -16,14 +22,14 @@ import (
 func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error)) {
 	kind := svc.device.SessionView().Meetings[meetingID].Kind
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.TaskList(ctx, "pdf", session.TaskFilter{ForReview: true, MeetingKind: kind})
+		list, err := session.Fetch(ctx, s, protocol.ExportTasks.At().Query("form", "pdf").Flag("review", true).Query("kind", kind))
 		if err != nil {
 			done("", err)
 			return
 		}
 		done(svc.attachTaskReview(meetingID, File{
-			Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle, Size: int64(len(data)),
-			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+			Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle, Size: int64(len(list.Data)),
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(list.Data)), nil },
 		}))
 	}, func(err error) { done("", err) })
 }

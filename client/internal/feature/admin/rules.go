@@ -1,17 +1,14 @@
 package admin
 
 import (
-	"context"
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
-
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // RuleRow describes a voting rule.
@@ -98,25 +95,7 @@ func RuleRowOf(r roster.Rule) RuleRow {
 	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), SourceCitation: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.DescribeRequiredVotesForSizes(exampleCommitteeSizes...)}
 }
 
-// SetRule creates a rule if its ID is "", and updates it otherwise.
-func (svc *RoomService) SetRule(r roster.Rule, done func(error)) {
-	if r.ID == "" {
-		r.ID = roster.RuleID(uuid.NewString())
-	}
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
-}
-
 // RemoveRule deletes a rule. Existing votes are not affected.
 func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.RemoveRule(ctx, id)) })
-}
-
-// SetDaysOff stores the official list of days off for a year.
-func (svc *RoomService) SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, schedule) })
-}
-
-// RemoveDaysOff deletes the list of days off for a year.
-func (svc *RoomService) RemoveDaysOff(year int, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
+	svc.sendOrgRequest(protocol.DeleteVotingRule.At(string(id)).Call, done)
 }

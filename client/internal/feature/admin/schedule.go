@@ -1,32 +1,12 @@
 package admin
 
 import (
-	"context"
 	"time"
-
-	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
-
-// CancelMeeting calls off a published meeting; the server then e-mails the invitees. It needs a connection. done is
-// called once, on any goroutine.
-func (svc *MeetingService) CancelMeeting(meetingID, reason string, done func(error)) {
-	svc.sendCommandNow(meetingID, meeting.Cancel{Reason: reason}, done)
-}
-
-// RescheduleMeeting moves a published meeting to the form's time and place; the server then e-mails the invitees. It
-// needs a connection. done is called once, on any goroutine.
-func (svc *MeetingService) RescheduleMeeting(meetingID string, f MeetingForm, reason string, done func(error)) {
-	svc.sendCommandNow(meetingID, meeting.Reschedule{Place: f.Place, Starts: f.Starts, Ends: f.Ends, Reason: reason}, done)
-}
-
-func (svc *MeetingService) sendCommandNow(meetingID string, c meeting.Command, done func(error)) {
-	id := uuid.NewString()
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(s.SendCommand(ctx, meetingID, id, c)) }, done)
-}
 
 func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s meeting.State) {
 	out.CanCancel, out.CanReschedule = out.CanEdit && s.Phase == meeting.Published, out.CanEdit && s.AwaitsSitting()

@@ -54,19 +54,11 @@ func (svc *MeetingService) SubmitDocument(meetingID string, item meeting.ItemID,
 	svc.enqueue(u)
 }
 
-// WithdrawSubmission withdraws a submission that a secretary has not reviewed yet. done is called once, on any
-// goroutine.
-func (svc *MeetingService) WithdrawSubmission(meetingID, item, submission string, done func(error)) {
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		done(s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.WithdrawSubmission{Item: meeting.ItemID(item), Submission: secretariat.SubmissionID(submission)}))
-	}, done)
-}
-
 // registerSubmission tells the server that an uploaded file is a submission for an agenda item. It uses the upload's ID
 // as the command ID, so the server executes a retried command only once.
 func registerSubmission(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
-	return login.Session.Server().SendCommand(login.Context, u.meetingID, u.ID,
-		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: response.Hash, Name: response.Name})
+	return login.Send(session.CommandWithID(u.meetingID, u.ID,
+		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: response.Hash, Name: response.Name}))
 }
 
 // ItemSubmissionsRow is the submission status of one item, for secretaries.
@@ -178,6 +170,7 @@ func (svc *MeetingService) SubmissionPageImage(meetingID string, item meeting.It
 		if login := svc.device.CurrentLogin(); login != nil && page == 1 {
 			login.Session.ReportOpened(ref)
 		}
-		return s.PageImage(ctx, ref, page, protocol.WidthLarge)
+		image, err := session.Fetch(ctx, s, ref.PageImage(page, protocol.WidthLarge))
+		return image.Data, err
 	})
 }

@@ -1,12 +1,8 @@
 package admin
 
 import (
-	"context"
 	"time"
 
-	"github.com/google/uuid"
-
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -41,12 +37,4 @@ func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 		out = append(out, row)
 	}
 	return out
-}
-
-// TakeOverMeeting makes the user a secretary of the meeting. done is called once, on any goroutine.
-func (svc *MeetingService) TakeOverMeeting(meetingID string, done func(error)) {
-	command := uuid.NewString()
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		done(s.SendCommand(ctx, meetingID, command, meeting.TakeOver{}))
-	}, done)
 }

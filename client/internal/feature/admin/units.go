@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
-
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
@@ -57,20 +55,14 @@ func explainOrgError(err error) error {
 	return err
 }
 
+func (svc *RoomService) sendOrgRequest(call protocol.Call, done func(error)) {
+	svc.device.Send(call, nil, func(err error) { done(explainOrgError(err)) })
+}
+
 // ChangeOrg edits the units, positions and standing bodies. Like the methods below, it calls done once, on any
 // goroutine.
 func (svc *RoomService) ChangeOrg(c org.Change, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return explainOrgError(s.ChangeOrg(ctx, c)) })
-}
-
-// LockPerson locks or unlocks an account.
-func (svc *RoomService) LockPerson(id meeting.PersonID, on bool, done func(error)) {
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.LockPerson(ctx, id, on) })
-}
-
-// ExportOrg fetches the XLSX workbook of the user's units and their people.
-func (svc *RoomService) ExportOrg(done func([]byte, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.ExportOrg(ctx) })
+	svc.sendOrgRequest(protocol.ChangeOrg.With(c).Call, done)
 }
 
 // PreviewImport reports what importing an XLSX workbook would change.
@@ -80,7 +72,7 @@ func (svc *RoomService) PreviewImport(file File, done func(protocol.ImportPrevie
 		if err != nil {
 			return protocol.ImportPreview{}, err
 		}
-		preview, err := s.PreviewOrgImport(ctx, data)
+		preview, err := session.Fetch(ctx, s, protocol.PreviewOrgImport.With(protocol.File{Data: data}))
 		return preview, explainOrgError(err)
 	})
 }
@@ -109,7 +101,7 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 	}
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
 		for _, c := range changes {
-			if err := s.ChangeOrg(ctx, c); err != nil {
+			if err := s.Send(ctx, protocol.ChangeOrg.With(c).Call, nil); err != nil {
 				return explainOrgError(err)
 			}
 		}
@@ -117,7 +109,7 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 			if r.Contact == (roster.Contact{}) {
 				continue
 			}
-			if err := s.SetContact(ctx, r.Person.ID, r.Contact); err != nil {
+			if err := s.Send(ctx, protocol.SaveContact.With(r.Contact, string(r.Person.ID)).Call, nil); err != nil {
 				return err
 			}
 		}
@@ -151,19 +143,12 @@ type UnitMeeting struct {
 // UnitMeetings fetches the meetings in which a unit, or a unit below it, has a role, latest first.
 func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]UnitMeeting, error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (out []UnitMeeting, err error) {
-		list, err := s.UnitMeetings(ctx, unit, role)
+		list, err := session.Fetch(ctx, s, protocol.ListUnitMeetings.At(string(unit)).Query("role", string(role)))
 		for _, m := range list.Meetings {
 			out = append(out, UnitMeeting{agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()), m.AttendingUnits, m.PreparingUnits, m.Invitations})
 		}
 		return out, err
 	})
-}
-
-// AnswerUnitInvitation names who attends a meeting for a unit. The user need not be a participant, so it needs the
-// server.
-func (svc *RoomService) AnswerUnitInvitation(meetingID string, c meeting.NameAttendees, done func(error)) {
-	command := uuid.NewString()
-	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SendCommand(ctx, meetingID, command, c) })
 }
 
 // InviteUnit invites a unit to a meeting, or withdraws the invitation.

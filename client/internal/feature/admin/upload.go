@@ -131,7 +131,7 @@ func (svc *MeetingService) CancelUpload(uploadID string) {
 				u.cancel()
 			}
 			if login := svc.device.CurrentLogin(); login != nil && u.started {
-				svc.device.Go(func() { _ = login.Session.Server().DeleteUpload(login.Context, u.ID) }) // on failure the server deletes it within a day
+				svc.device.Go(func() { _ = login.Send(protocol.CancelUpload.At(u.ID).Call) }) // on failure the server deletes it within a day
 			}
 			break
 		}
@@ -248,7 +248,7 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 			return
 		case <-time.After(delay):
 		}
-		progress, err := login.Session.Server().Recognition(login.Context, ref)
+		progress, err := device.Fetch(login, ref.Recognition())
 		if stamp := meeting.Grade(progress.SecrecyStamp); stamp != "" && stamp != u.file.Handling.Grade {
 			svc.mu.Lock()
 			if u.SecrecyStamp = stamp; !slices.Contains(svc.uploads, u) {

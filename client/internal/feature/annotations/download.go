@@ -19,7 +19,7 @@ func (svc *Service) Download(meetingID string, variant session.DownloadVariant, 
 	}
 	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}
 	svc.device.Go(func() {
-		err := login.Session.Server().Download(login.Context, ref, variant, file)
+		err := login.Session.Server().Download(login.Context, ref.Download(variant), file)
 		if closed := file.Close(); err == nil && closed != nil {
 			err = &session.Error{Code: session.CodeFileUnreadable, Err: closed}
 		}
@@ -34,5 +34,6 @@ func (svc *Service) DownloadURL(meetingID string, variant session.DownloadVarian
 	if login == nil || v.DocumentHash == "" {
 		return ""
 	}
-	return login.Session.Server().DownloadURL(session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}, variant)
+	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}
+	return login.Session.Server().BaseURL() + ref.Download(variant).Path
 }

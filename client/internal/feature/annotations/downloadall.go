@@ -83,7 +83,7 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 }
 
 // downloadEach downloads the documents in order and returns the final progress.
-func downloadEach(ctx context.Context, docs []documentToDownload, folder DownloadFolder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
+func downloadEach(ctx context.Context, docs []documentToDownload, folder DownloadFolder, fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
 	const maxNetworkFailures = 2 // consecutive failures before giving up
 	t, networkFailures := DownloadProgress{TotalCount: len(docs)}, 0
 	for _, d := range docs {
@@ -107,7 +107,7 @@ func downloadEach(ctx context.Context, docs []documentToDownload, folder Downloa
 	return t
 }
 
-func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFolder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
+func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFolder, fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFol
 	if err != nil {
 		return &session.Error{Code: session.CodeFileUnreadable, Detail: doc.fileName, Err: err}
 	}
-	if err := fetch(ctx, doc.ref, session.WithPrivateNotes, file); err != nil {
+	if err := fetch(ctx, doc.ref.Download(session.WithPrivateNotes), file); err != nil {
 		file.Discard()
 		return err
 	}

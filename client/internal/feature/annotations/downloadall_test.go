@@ -8,11 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/shared/protocol"
 )
 
 // memFolder is an in-memory Folder that can fail for one name.
@@ -52,11 +54,12 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 		to := newFolder()
 		to.failingFileName = refuses
 		var steps []int
-		last := downloadEach(context.Background(), docs, to, func(_ context.Context, r session.DocumentRef, _ session.DownloadVariant, w io.Writer) error {
-			if _, err := io.WriteString(w, "%PDF of "+r.Hash); err != nil {
+		last := downloadEach(context.Background(), docs, to, func(_ context.Context, r protocol.Request[protocol.File], w io.Writer) error {
+			hash := path.Base(path.Dir(r.Path))
+			if _, err := io.WriteString(w, "%PDF of "+hash); err != nil {
 				return err
 			}
-			if code := codes[int(r.Hash[0]-'0')]; code != "" {
+			if code := codes[int(hash[0]-'0')]; code != "" {
 				return &session.Error{Code: code}
 			}
 			return nil

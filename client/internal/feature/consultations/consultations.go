@@ -4,12 +4,9 @@
 package consultations
 
 import (
-	"context"
-
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -79,10 +76,3 @@ func (svc *Service) AnswerUploads(id string) []admin.Upload {
 }
 
 func uploadPurpose(id string) string { return "answer/" + id }
-
-// PrepareSigning makes the server generate the form with the user's answer, and returns what to sign.
-func (svc *Service) PrepareSigning(id string, done func(protocol.SigningTarget, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SigningTarget, error) {
-		return s.CreateAnswerForm(ctx, id)
-	})
-}

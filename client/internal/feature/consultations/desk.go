@@ -186,13 +186,13 @@ func announcementTitle(title string) string {
 func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 	item := meeting.ItemID(announcementItemPrefix + uuid.NewString())
 	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		err := s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)}})
+		err := s.Send(ctx, session.Command(meetingID, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)}}), nil)
 		if err == nil {
-			err = s.SendCommand(ctx, offer.ID, uuid.NewString(), meeting.ReportConsultation{Meeting: meetingID})
+			err = s.Send(ctx, session.Command(offer.ID, meeting.ReportConsultation{Meeting: meetingID}), nil)
 		}
 		if err == nil && offer.SummaryHash != "" {
-			err = s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
-				Hash: offer.SummaryHash, Name: protocol.ReportFile{Kind: protocol.ReportOpinions}.Name("pdf")})
+			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
+				Hash: offer.SummaryHash, Name: protocol.ReportFile{Kind: protocol.ReportOpinions}.Name("pdf")}), nil)
 		}
 		done(err)
 	}, done)

@@ -82,7 +82,7 @@ func (svc *Service) CreateExport(request protocol.ExportRequest, done func(proto
 		_ = login.UserCache.SaveRecord(dossierRecordName, data) // only a convenience
 	}
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.ExportStatus, error) {
-		return s.CreateExport(ctx, request)
+		return session.Fetch(ctx, s, protocol.CreateExport.With(request))
 	})
 }
 
@@ -111,7 +111,7 @@ func (svc *Service) download(ctx context.Context, s *session.Server, export prot
 			stop() // a dead connection would block the download for ever
 		}
 	})
-	err := s.DownloadExport(transfer, export.ID, out)
+	err := s.Download(transfer, protocol.DownloadExport.At(export.ID), out)
 	stop()
 	polling.Wait()
 	if closeErr := out.Close(); err == nil {
@@ -121,7 +121,7 @@ func (svc *Service) download(ctx context.Context, s *session.Server, export prot
 		svc.update(View{}, export.ID)
 		return ctx.Err()
 	}
-	if final, statusErr := s.ExportStatus(ctx, export.ID); statusErr == nil {
+	if final, statusErr := session.Fetch(ctx, s, protocol.GetExportStatus.At(export.ID)); statusErr == nil {
 		export = final
 	}
 	if session.CodeOf(err) == session.CodeNetwork || errors.Is(err, context.Canceled) {
@@ -148,7 +148,7 @@ func (svc *Service) WatchExport(export protocol.ExportStatus, download func(url 
 		if !svc.start(View{ExportStatus: export}, nil) {
 			return
 		}
-		download(s.ExportURL(export.ID))
+		download(s.BaseURL() + protocol.DownloadExport.At(export.ID).Path)
 		final, _ := svc.poll(ctx, s, export)
 		if final.State != protocol.ExportDone {
 			final.State, final.Code = protocol.ExportFailed, failureCode(final)
@@ -165,7 +165,7 @@ func (svc *Service) poll(ctx context.Context, s *session.Server, last protocol.E
 			return last, ctx.Err()
 		case <-time.After(pollInterval):
 		}
-		status, err := s.ExportStatus(ctx, last.ID)
+		status, err := session.Fetch(ctx, s, protocol.GetExportStatus.At(last.ID))
 		if session.CodeOf(err) == protocol.CodeNotFound { // the server has restarted
 			return last, err
 		}

@@ -28,7 +28,7 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (out NoteList, err error) {
 		err = device.NewError(session.CodeNetwork)
 		if login.Session.View().ConnState != session.ConnOffline {
-			out.NoteList, err = s.Notes(ctx, offset)
+			out.NoteList, err = session.Fetch(ctx, s, protocol.ListNotes.At().Number("from", int64(offset)))
 		}
 		if session.CodeOf(err) == session.CodeNetwork && offset == 0 {
 			return cachedNotes(login.Session), nil

@@ -6,10 +6,10 @@
 package officialdocs
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"reflect"
+	"strconv"
 	"sync"
 	"time"
 
@@ -73,7 +73,7 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 			svc.mu.Unlock()
 			svc.device.MarkChanged()
 		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {
-			return s.OfficialStatus(ctx, meetingID, ref)
+			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).Query("item", string(ref.Item)))
 		})
 	}
 	out := BuildView(c, ref, known.status)
@@ -135,13 +135,6 @@ func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, rev
 	return svc.device.Submit(meetingID, meeting.ApproveConclusion{Item: item, Number: revision})
 }
 
-// Register fetches the document numbers of a year.
-func (svc *Service) Register(year int, done func(protocol.NumberRegister, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.NumberRegister, error) {
-		return s.NumberRegister(ctx, year)
-	})
-}
-
 // StartCorrection starts a new version after an approved or issued one.
 func (svc *Service) StartCorrection(t Target, reason string) error {
 	return svc.submitCommand(t, meeting.CorrectOfficial{OfficialRef: t.Ref, Version: t.Version, Reason: reason})
@@ -154,24 +147,24 @@ func (svc *Service) submitCommand(t Target, cmd meeting.Command) error {
 // Submit has the server render the current text and send it to the chair. If commentsUntil is not zero, it also asks
 // the members for comments.
 func (svc *Service) Submit(t Target, commentsUntil time.Time, done func(error)) {
-	svc.post(t, "submit", protocol.SubmitOfficial{Version: t.Version, CommentsUntil: commentsUntil}, done)
+	svc.post(step(t, protocol.SubmitForApproval, protocol.SubmitOfficial{Version: t.Version, CommentsUntil: commentsUntil}), done)
 }
 
 // Approve approves exactly the file that t names.
 func (svc *Service) Approve(t Target, done func(error)) {
-	svc.post(t, "approve", protocol.OfficialFile{Version: t.Version, Hash: t.Hash}, done)
+	svc.post(step(t, protocol.ApproveDocument, protocol.OfficialFile{Version: t.Version, Hash: t.Hash}), done)
 }
 
 // SetNumber numbers an approved version. A serial of 0 keeps the version's number, or takes the next one from the
 // register. An empty date keeps the version's date, or is today.
 func (svc *Service) SetNumber(t Target, n official.Number, done func(error)) {
-	svc.post(t, "number", protocol.NumberOfficial{Version: t.Version, Serial: n.Serial, Date: n.Date}, done)
+	svc.post(step(t, protocol.NumberDocument, protocol.NumberOfficial{Version: t.Version, Serial: n.Serial, Date: n.Date}), done)
 }
 
 // Issue issues exactly the file that t names. If mail is true and the server can send e-mail, it also mails the file.
 // Set acceptOutdated only if the user was told of View.ChangedSinceApproval.
 func (svc *Service) Issue(t Target, mail, acceptOutdated bool, done func(error)) {
-	svc.post(t, "issue", protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail, AcceptOutdated: acceptOutdated}, done)
+	svc.post(step(t, protocol.IssueDocument, protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail, AcceptOutdated: acceptOutdated}), done)
 }
 
 // AttachScan uploads the scan or photo of the signed paper and attaches it.
@@ -181,7 +174,7 @@ func (svc *Service) AttachScan(t Target, file session.UploadFile, done func(erro
 		if err != nil {
 			return err
 		}
-		return s.PostOfficialStep(ctx, t.Meeting, t.Ref, "scan", protocol.OfficialFile{Version: t.Version, Hash: uploaded.Hash})
+		return s.Send(ctx, step(t, protocol.AttachScan, protocol.OfficialFile{Version: t.Version, Hash: uploaded.Hash}), nil)
 	})
 }
 
@@ -190,31 +183,26 @@ func (svc *Service) AttachScan(t Target, file session.UploadFile, done func(erro
 // participant's name; it may be empty.
 func (svc *Service) AttachSignedFile(t Target, role official.SignerRole, file session.UploadFile, done func(error)) {
 	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
-		return s.UploadSignedOfficial(ctx, t.Meeting, t.Ref, t.Version, role, file)
+		call := step(t, protocol.UploadSignedFile, protocol.File{})
+		return s.SendFile(ctx, call.WithQuery("version", strconv.Itoa(t.Version)).WithQuery("role", string(role)), file)
 	})
 }
 
-func (svc *Service) post(t Target, step string, request any, done func(error)) {
-	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
-		return s.PostOfficialStep(ctx, t.Meeting, t.Ref, step, request)
-	})
+// step returns the call for a step of SPEC [O4] to [O11]. Repeating a step changes nothing.
+func step[Body any](t Target, e protocol.Endpoint[Body, protocol.OfficialStatus], body Body) protocol.Call {
+	return e.With(body, t.Meeting, string(t.Ref.Type)).Query("item", string(t.Ref.Item)).Call
 }
 
-func (svc *Service) runStep(done func(error), step func(context.Context, *session.Server) error) {
+func (svc *Service) post(call protocol.Call, done func(error)) {
+	svc.runStep(done, func(ctx context.Context, s *session.Server) error { return s.Send(ctx, call, nil) })
+}
+
+func (svc *Service) runStep(done func(error), send func(context.Context, *session.Server) error) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		err := step(ctx, s)
+		err := send(ctx, s)
 		svc.Reload() // a refusal may mean that the version is outdated
 		done(specificError(err))
 	}, done)
-}
-
-// Download fetches the file that t names, byte for byte.
-func (svc *Service) Download(t Target, done func(data []byte, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		var data bytes.Buffer
-		err := s.Download(ctx, session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}, session.OriginalDocument, &data)
-		return data.Bytes(), err
-	})
 }
 
 // specificCodes maps a refusal, as its code and its field, to an error code whose message gives the remedy.

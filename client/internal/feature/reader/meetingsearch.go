@@ -188,9 +188,7 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 		err := device.NewError(session.CodeNetwork)
 		var found protocol.MeetingSearchResponse
 		if connState := svc.device.SessionView().ConnState; connState != session.ConnOffline && connState != session.ConnEnded {
-			asked := session.MeetingSearchQuery{Phrase: phrase, Kind: filter.Kind, Unit: filter.Unit}
-			asked.After, asked.Before = filter.timeRange()
-			found, err = login.Session.Server().FindMeetings(ctx, asked, from)
+			found, err = session.Fetch(ctx, login.Session.Server(), filter.request(phrase).Number("from", int64(from)))
 		}
 		if session.CodeOf(err) == session.CodeNetwork && ctx.Err() == nil {
 			svc.findMeetingsOffline(ctx, login.Session, search)
@@ -292,4 +290,13 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 	}
 	hits = slices.Concat(match.Hits, hits)
 	match.Hits = protocol.ExactHitsFirst(hits, len(hits))
+}
+
+// request returns the request that searches the library and the meetings that match the filter.
+func (f MeetingFilter) request(phrase string) protocol.Request[protocol.MeetingSearchResponse] {
+	request := protocol.SearchAllMeetings.At().Flag("library", true).Query("q", phrase).Query("kind", f.Kind).Query("unit", f.Unit)
+	if after, before := f.timeRange(); !after.IsZero() {
+		request = request.Query("after", after.UTC().Format(time.RFC3339)).Query("before", before.UTC().Format(time.RFC3339))
+	}
+	return request
 }

@@ -3,6 +3,7 @@ package reader
 import (
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -37,7 +38,7 @@ func (svc *Service) Recognition(meetingID string, item meeting.ItemID, hash stri
 	if load.isDue {
 		load.isDue = false
 		svc.device.Go(func() {
-			progress, err := login.Session.Server().Recognition(login.Context, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash})
+			progress, err := device.Fetch(login, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}.Recognition())
 			svc.onRecognitionLoaded(load, progress, err)
 		})
 	}

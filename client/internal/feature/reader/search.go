@@ -226,7 +226,8 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		return &session.Error{Code: session.CodeNetwork}
 	}
 	for from, total := 0, 0; ; {
-		found, err := s.Server().SearchDocuments(ctx, meetingID, string(search.view.Scope.Item), search.view.Scope.Hash, search.view.Phrase, from)
+		found, err := session.Fetch(ctx, s.Server(), protocol.SearchMeeting.At(meetingID).Query("q", search.view.Phrase).
+			Query("item", string(search.view.Scope.Item)).Query("hash", search.view.Scope.Hash).Number("from", int64(from)))
 		if err != nil {
 			return err
 		}

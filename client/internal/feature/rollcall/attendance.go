@@ -2,11 +2,9 @@
 package rollcall
 
 import (
-	"context"
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -137,13 +135,6 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 	out.Rows = append(members, others...)
 	return out
-}
-
-// AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
-func (svc *Service) AttendanceReport(meetingID, format string, done func(session.File, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (session.File, error) {
-		return s.AttendanceReport(ctx, meetingID, format)
-	})
 }
 
 // CheckIn records the user as present.

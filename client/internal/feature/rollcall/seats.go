@@ -1,16 +1,15 @@
 package rollcall
 
 import (
-	"context"
 	"strings"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
+	"phonghop/shared/protocol"
 )
 
 // SeatRow is one seat of the seating plan.
@@ -52,11 +51,6 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 	return out
 }
 
-// SetHall saves or deletes the seat map of a hall. done is called once, on any goroutine.
-func (svc *Service) SetHall(hall roster.SetHall, done func(error)) {
-	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(s.SetHall(ctx, hall)) }, done)
-}
-
 // BuildSeatsView builds the seating plan from a meeting context.
 func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
@@ -87,11 +81,9 @@ func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	return out
 }
 
-// SeatCards fetches a PDF with check-in QR codes for the door and each seat. done is called once, on any goroutine.
-func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.SeatCardsPDF(ctx, meetingID, strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
-	})
+// SeatCards returns the request for a PDF with check-in QR codes for the door and each seat.
+func (svc *Service) SeatCards(meetingID string) protocol.Request[protocol.File] {
+	return protocol.GetSeatCards.At(meetingID).Query("address", strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
 }
 
 // ArrangeSeats sets the seat layout and seats everyone by precedence.

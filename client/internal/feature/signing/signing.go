@@ -149,6 +149,10 @@ func openKey(choice Choice, secret string) (signkey.Key, error) {
 	return signkey.OpenToken(choice.Certificate, secret)
 }
 
+func signingRequest[Body, Reply any](doc Document, e protocol.Endpoint[Body, Reply], body Body, more ...string) protocol.Request[Reply] {
+	return e.With(body, append([]string{doc.MeetingID, string(doc.Ref.Type)}, more...)...).Query("item", string(doc.Ref.Item))
+}
+
 // maxDigests is how many digests one PIN may sign. A seal needs two.
 const maxDigests = 2
 
@@ -158,7 +162,8 @@ func signWithLocalKey(ctx context.Context, server *session.Server, doc Document,
 		return keyError(err)
 	}
 	defer key.Close()
-	progress, err := server.BeginSigning(ctx, doc.MeetingID, doc.Ref, protocol.BeginSigning{SigningTarget: doc.SigningTarget, Certificates: key.Chain(), Image: choice.Image})
+	start := protocol.BeginSigning{SigningTarget: doc.SigningTarget, Certificates: key.Chain(), Image: choice.Image}
+	progress, err := session.Fetch(ctx, server, signingRequest(doc, protocol.StartSigning, start))
 	for n := 0; err == nil && len(progress.Digest) > 0; n++ {
 		if n == maxDigests {
 			return device.NewError(session.CodeBadResponse)
@@ -167,16 +172,16 @@ func signWithLocalKey(ctx context.Context, server *session.Server, doc Document,
 		if signed.Signature, err = key.Sign(signed.Digest); err != nil {
 			return keyError(err)
 		}
-		progress, err = server.ContinueSigning(ctx, doc.MeetingID, doc.Ref, id, signed)
+		progress, err = session.Fetch(ctx, server, signingRequest(doc, protocol.ContinueSigning, signed, id))
 		if session.CodeOf(err) == session.CodeNetwork { // the reply may have been lost
-			progress, err = server.ContinueSigning(ctx, doc.MeetingID, doc.Ref, id, signed)
+			progress, err = session.Fetch(ctx, server, signingRequest(doc, protocol.ContinueSigning, signed, id))
 		}
 	}
 	return err
 }
 
 func (svc *Service) signWithSignService(ctx context.Context, server *session.Server, doc Document) error {
-	urls, err := server.SignServiceURLs(ctx, doc.MeetingID, doc.Ref, doc.SigningTarget)
+	urls, err := session.Fetch(ctx, server, signingRequest(doc, protocol.CreateSignServiceURLs, doc.SigningTarget))
 	if err != nil {
 		return err
 	}

@@ -278,11 +278,11 @@ func (svc *Service) fetchCredential(login *userVotingState, r ballotRecord) ([]b
 	if err != nil {
 		return nil, err
 	}
-	answer, err := login.Session.Server().RequestBallotCredential(login.Context, r.VoteRef, req.BlindedToken())
+	answer, err := device.Fetch(login.Login, protocol.IssueBallotCredential.With(protocol.CredentialRequest{Blinded: req.BlindedToken()}, r.Args()...))
 	if err != nil {
 		return nil, err
 	}
-	return req.UnblindSignature(answer)
+	return req.UnblindSignature(answer.Signature)
 }
 
 // castSecretBallot casts a ballot after a random delay. Without the delay, ballots would arrive in the order in which
@@ -367,7 +367,7 @@ func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry 
 	if !ok || v.State != meeting.Announced || v.Digest == "" || r.PublishedListCheck != "" {
 		return false
 	}
-	list, err := login.Session.Server().BallotList(login.Context, r.VoteRef)
+	list, err := device.Fetch(login.Login, protocol.ListBallots.At(r.Args()...))
 	if err != nil {
 		return login.Context.Err() == nil && isRetryable(err)
 	}

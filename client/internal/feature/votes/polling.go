@@ -112,7 +112,7 @@ func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
 // counting.
 func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) {
 	for {
-		view, err := login.Session.Server().FetchVoteDetails(login.Context, ref)
+		view, err := device.Fetch(login.Login, protocol.GetVote.At(ref.Args()...))
 		svc.mu.Lock()
 		state := voteState(svc.device.SessionView(), ref)
 		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userManagesVote(ref)

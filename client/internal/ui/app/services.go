@@ -98,7 +98,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
-		Reports:         reportscreen.Services{Agenda: c.Agenda, Reports: c.Reports, Corrections: c.Minutes, Official: c.Official, LoadDocument: loadDocument},
+		Reports:         reportscreen.Services{Agenda: c.Agenda, Templates: c.RoomAdmin, Corrections: c.Minutes, Official: c.Official, LoadDocument: loadDocument},
 		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
@@ -108,7 +108,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		Consultations:     consultationscreen.Services{Device: c.Device, Consultations: c.Consultations, Uploads: c.MeetingAdmin, LoadDocument: loadDocument},
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
-			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},
+			Steps: c.Tasks, LoadDocument: loadTaskDocument},
 		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader,
 	}
 }

@@ -4,13 +4,12 @@ package attendancescreen
 
 import (
 	"phonghop/client/internal/ui/display"
-	"phonghop/shared/domain/roster"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -31,12 +30,10 @@ type RollCallService interface {
 	PendingGuestCall() rollcall.RequestForGuestToEnter
 	AcceptGuestCall(call rollcall.RequestForGuestToEnter) error
 	Attendance(meetingID string) rollcall.AttendanceView
-	AttendanceReport(meetingID, format string, done func(session.File, error))
 	RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error
 	MarkAllPresent(meetingID string) error
 	Seats(meetingID string) rollcall.SeatsView
-	SeatCards(meetingID string, done func(data []byte, err error))
+	SeatCards(meetingID string) protocol.Request[protocol.File]
 	ArrangeSeats(meetingID string, layout meeting.ArrangeSeats) error
-	SetHall(hall roster.SetHall, done func(error))
 	AssignSeat(meetingID string, seat meeting.AssignSeat) error
 }

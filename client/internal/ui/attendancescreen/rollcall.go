@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
 )
 
 // Open shows the attendance list of a meeting.
@@ -118,5 +119,5 @@ func (v *rollCallPage) countPeopleWithoutRecordedPresence() (n int) {
 
 // exportAttendanceList fetches the attendance list as a file and lets the user save it.
 func (v *rollCallPage) exportAttendanceList(format string) {
-	v.RollCall.AttendanceReport(v.meetingID, format, v.Shell.SaveDownload)
+	v.Shell.Download(protocol.GetAttendanceList.At(v.meetingID).Query("form", format), "")
 }

@@ -45,8 +45,8 @@ func TestRollCall(t *testing.T) {
 	s.Update()
 	s.Tap(i18n.T("attendance.table"))
 	s.RunQueuedWork()
-	s.ExpectCommands("attendance of m as xlsx")
-	if saved != "diem-danh.xlsx xlsx" {
+	s.ExpectCommands("GET /v1/meetings/m/attendance?form=xlsx")
+	if saved != "attendance /v1/meetings/m/attendance?form=xlsx" {
 		t.Errorf("saved file: %q", saved)
 	}
 	f.AttendanceView.CanRecordAttendance = false // the meeting has been closed in the meantime

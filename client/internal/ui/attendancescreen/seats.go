@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -19,6 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
+	"phonghop/shared/protocol"
 )
 
 // seatingPage shows the seating plan. A secretary seats everybody with one tap, or one person by tapping the person
@@ -150,12 +150,10 @@ func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.
 	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Place), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
 	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() {
 		v.Shell.Confirm(ask, func() {
-			v.RollCall.SetHall(hall, func(err error) {
-				mainthread.Do(func() {
-					if v.Shell.ShowCommandResult(err); err == nil {
-						v.Shell.ShowSuccess(i18n.T("seats.hall_done"))
-					}
-				})
+			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
+				if v.Shell.ShowCommandResult(err); err == nil {
+					v.Shell.ShowSuccess(i18n.T("seats.hall_done"))
+				}
 			})
 		})
 	}).WithIcon(icon)}
@@ -280,7 +278,7 @@ func (v *seatingPage) exportQRCodesButton() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.ButtonOutlined, func() {
-		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, error)) { v.RollCall.SeatCards(v.meetingID, done) })
+		v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
 	}).WithIcon(icons.QRCode)}
 }
 

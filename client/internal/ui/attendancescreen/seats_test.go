@@ -146,7 +146,7 @@ func testAssignSeats(t *testing.T) {
 	s.ExpectCommands("seats of m u 20 false", "seats of m u 0 true")
 	s.Tap(i18n.T("seats.cards"))
 	s.RunQueuedWork()
-	if s.ExpectCommands("seat cards of m"); saved != "ma-qr-bao-co-mat.pdf cards" {
+	if s.ExpectCommands("GET /v1/meetings/m/seat-cards"); saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
 		t.Errorf("saved file: %q", saved)
 	}
 	s.Tap(i18n.T("seats.other"))
@@ -202,6 +202,6 @@ func TestSaveTheSeatMapOfTheHall(t *testing.T) {
 		s.Tap(i18n.T("seats.hall_save"))
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.Tap(i18n.T("common.yes"))
-		s.ExpectCommands("seat map of Hội trường 19")
+		s.ExpectCommands("PUT /v1/halls {Place:Hội trường Plan:{Seats:19}}")
 	})
 }

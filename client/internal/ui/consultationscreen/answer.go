@@ -194,14 +194,12 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 }
 
 func (v *page) sign() {
-	v.Consultations.PrepareSigning(v.id, func(target protocol.SigningTarget, err error) {
-		mainthread.Do(func() {
-			if err != nil {
-				v.Shell.ShowCommandResult(err)
-			} else if top, _ := v.Shell.TopView().(*page); top == v {
-				v.OpenSignDialog(v.id, target, v.view.Title)
-			}
-		})
+	pane.Fetch(v.Shell.Host, protocol.CreateAnswerForm.At(v.id), func(target protocol.SigningTarget, err error) {
+		if err != nil {
+			v.Shell.ShowCommandResult(err)
+		} else if top, _ := v.Shell.TopView().(*page); top == v {
+			v.OpenSignDialog(v.id, target, v.view.Title)
+		}
 	})
 }
 

@@ -51,7 +51,6 @@ type ConsultationService interface {
 	Extend(id string, workdays int) error
 	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile))
 	AnswerUploads(id string) []admin.Upload
-	PrepareSigning(id string, done func(protocol.SigningTarget, error))
 }
 
 // UploadService is the part of admin.MeetingService that this package uses.

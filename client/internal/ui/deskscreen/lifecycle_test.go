@@ -90,7 +90,7 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		}
 		b.TextFieldAt(2).SetText("01/12/2026")
 		b.PressButton(i18n.T("schedule.move_submit"))
-		b.AssertCalls("reschedule 08:00 - 11:30 · Thứ Ba, 01/12/2026|Hội trường: Chủ tọa đi công tác")
+		b.AssertCalls("POST /v1/meetings/m/commands Reschedule{Place:Hội trường Starts:2026-12-01T08:00 Ends:2026-12-01T11:30 Reason:Chủ tọa đi công tác}")
 		b.Fake.InvitationEmails = desktest.SampleInvitations()
 		b.Fake.PendingCallbacks[0](nil)
 		if !b.ShowsText(i18n.N("letters.old_count", 1)) || !b.ShowsText(i18n.T("letters.changed", "thời gian, chương trình")) {
@@ -135,16 +135,15 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 			}
 			b.Fake.PendingCallbacks[attempt](result)
 		}
-		b.AssertCalls("cancel meeting: Bão", "cancel meeting: Bão")
+		b.AssertCalls("POST /v1/meetings/m/commands Cancel{Reason:Bão}", "POST /v1/meetings/m/commands Cancel{Reason:Bão}")
 		if !b.ShowsText(i18n.T("letters.cancel_unknown")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("letters.send_cancel", 1)) {
 			t.Error("those who were not told are missing, or e-mail is offered without a mail server")
 		}
 		b.TapCard("Lê Thu Hà")
+		b.Fake.RecordedCalls = nil
 		b.PressButton(i18n.T("letters.copy_one"))
 		b.PressButton(i18n.T("letters.copy"))
-		if want := []protocol.RecordInvitationCopy{{Form: protocol.InvitationAsText, Person: "ha"}, {Form: protocol.InvitationAsText}}; !slices.Equal(b.Fake.InvitationCopies, want) {
-			t.Errorf("recorded copies = %v", b.Fake.InvitationCopies)
-		}
+		b.AssertCalls("POST /v1/meetings/m/invitations/copies {Form:text Person:ha}", "POST /v1/meetings/m/invitations/copies {Form:text}")
 	})
 }
 

@@ -11,7 +11,7 @@
 //   - serverstatus: a separate screen with the server's health and the room's devices.
 //
 // Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on
-// any goroutine.
+// any goroutine. Requests without logic of their own are sent through the screen's pane.Host.
 package deskscreen
 
 import (
@@ -47,6 +47,7 @@ type AgendaService interface{ Meetings() agenda.MeetingsView }
 
 // DeviceService is implemented by device.Device.
 type DeviceService interface {
+	pane.Sender
 	OpenMeeting(meetingID string)
 	LeaveMeeting(meetingID string)
 }
@@ -91,7 +92,7 @@ type Screen struct {
 // caller must call Close.
 func New(services Services, meetingID string, files filepicker.FileChooser, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
-	s.host = pane.NewScreenContext(services.Drafts, s.Refresh)
+	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
 	s.host.Save, s.host.Print = callbacks.SaveFile, callbacks.PrintFile
 	s.filePicker, s.roomAdminPages, s.rulesPages = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
 	s.meetingForms = meetingform.New(s.host, services.MeetingForms, func(id string, lastErr error) {

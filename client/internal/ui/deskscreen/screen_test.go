@@ -113,7 +113,7 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.TextFieldAt(0).SetText("Phòng họp B")
 		b.UI.Close()
-		b.AssertCalls("name room Phòng họp B")
+		b.AssertCalls("PUT /v1/room {Name:Phòng họp B}")
 	})
 	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.Roster.RoomName
@@ -124,7 +124,7 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 		b.Fake.PendingCallbacks[0](nil)
 		b.UI.Undo()
 		b.Fake.PendingCallbacks[1](nil)
-		b.AssertCalls("name room Phòng họp B", "name room "+was)
+		b.AssertCalls("PUT /v1/room {Name:Phòng họp B}", "PUT /v1/room {Name:"+was+"}")
 	})
 }
 
@@ -157,7 +157,7 @@ func TestResponseAfterCloseIsIgnored(t *testing.T) {
 		b.PressButton(i18n.T("desk.name_room"))
 		b.TextFieldAt(0).SetText("Phòng họp B")
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("name room Phòng họp B")
+		b.AssertCalls("PUT /v1/room {Name:Phòng họp B}")
 		b.UI.Close()
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 2 {

@@ -20,10 +20,10 @@ func newSuite(meetingID string) desktest.Suite[*Screen] {
 		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f, Units: f,
 			MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
 			Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
-			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
+			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f,
 				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-				Invitations:  invitations.Services{Agenda: f, Reports: f, RoomAdmin: f}}},
+				Invitations:  invitations.Services{Agenda: f}}},
 			meetingID, desktest.DialogWithTwoFiles, Callbacks{})
 		return s, s.host
 	}

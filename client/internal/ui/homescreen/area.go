@@ -79,9 +79,7 @@ type SearchService interface {
 type AdminService interface {
 	SubmissionsDue() []admin.SubmissionDueRow
 	SubmitDocument(meetingID string, item meeting.ItemID, f admin.File)
-	WithdrawSubmission(meetingID, item, submissionID string, done func(error))
 	TakeoverCandidates() []admin.MeetingToTakeOver
-	TakeOverMeeting(meetingID string, done func(error))
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
 }

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/fileviewer"
@@ -88,7 +89,8 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("handin.take_back"), func() {
-			a.Admin.WithdrawSubmission(request.Meeting, request.Item, p.ID, a.Shell.ShowErrorToast)
+			withdraw := meeting.WithdrawSubmission{Item: meeting.ItemID(request.Item), Submission: secretariat.SubmissionID(p.ID)}
+			a.Shell.Host.Send(session.Command(request.Meeting, withdraw), a.Shell.ShowCommandResult)
 		}).WithLabelBeside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(caption, widget.StyleBody))

@@ -40,7 +40,7 @@ func TestSubmitFilesWithOneTap(t *testing.T) {
 	if !s.TapIcon(i18n.T("handin.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}
-	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "take back h2 of i5 of x"} {
+	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "POST /v1/meetings/x/commands WithdrawSubmission{Item:i5 Submission:h2}"} {
 		if !slices.Contains(s.Fake.RecordedCommands, want) {
 			t.Errorf("%q is missing in %q", want, s.Fake.RecordedCommands)
 		}

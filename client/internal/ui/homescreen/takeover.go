@@ -7,15 +7,16 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 )
 
 // takeoverPage lists the meetings that other secretaries manage. If the secretary of a meeting is absent, the user can
@@ -68,9 +69,7 @@ func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
 	}
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: i18n.T("takeover.ask_help"), YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
 		v.requestPending = true
-		v.Admin.TakeOverMeeting(m.ID, func(err error) {
-			mainthread.Do(func() { v.showTakeoverResult(m, err) })
-		})
+		v.Shell.Host.Send(session.Command(m.ID, meeting.TakeOver{}), func(err error) { v.showTakeoverResult(m, err) })
 	})
 }
 

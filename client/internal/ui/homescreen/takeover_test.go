@@ -43,7 +43,7 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 	s.Tap("Giao ban tuần")
 	f.RecordedCommands = nil
 	s.TapDialogButton(i18n.T("takeover.yes"))
-	s.ExpectCommands("take over y")
+	s.ExpectCommands("POST /v1/meetings/y/commands TakeOver{}")
 	s.RunQueuedWork()
 	if s.TopViewTypeName() != "*app.consoleView" || desk != "y" {
 		t.Errorf("a takeover opens %T for meeting %q", s.TopView(), desk)

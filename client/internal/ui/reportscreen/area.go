@@ -3,11 +3,11 @@
 package reportscreen
 
 import (
-	"io"
 	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/protocol"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -49,7 +48,7 @@ func (a *Area) newReportsPage(meetingID string) *reportsPage {
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
 	Agenda       AgendaService
-	Reports      ReportService
+	Templates    TemplateService
 	Official     OfficialService
 	LoadDocument display.DocumentLoader
 	Corrections  CorrectionService
@@ -72,7 +71,6 @@ type OfficialService interface {
 	Comment(t officialdocs.Target, text string) error
 	Approve(t officialdocs.Target, done func(error))
 	Return(t officialdocs.Target, reason string) error
-	Download(t officialdocs.Target, done func(data []byte, err error))
 	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
 	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
 	SetNumber(t officialdocs.Target, n official.Number, done func(error))
@@ -81,18 +79,11 @@ type OfficialService interface {
 	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
 	Vacancies(meetingID string) []officialdocs.Vacancy
 	FillVacancy(meetingID string, candidate meeting.Participant, role meeting.Role) error
-	Register(year int, done func(protocol.NumberRegister, error))
 }
 
-// ReportService is the part of reports.Service that generates documents and stores their templates.
-type ReportService interface {
-	GeneratedDocument(meetingID, kind, format string, item meeting.ItemID, done func(session.File, error))
-	GeneratedText(meetingID, kind string, item meeting.ItemID, done func(t protocol.ReportText, err error))
-	EditGeneratedText(meetingID, kind string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, err error))
-	Templates(meetingID string, done func(templates []protocol.ReportTemplate, err error))
-	SaveTemplate(kind, name string, open func() (io.ReadCloser, error), done func(error))
-	SampleTemplate(kind string, done func(session.File, error))
-	DeleteTemplate(kind string, done func(error))
+// TemplateService is the part of admin.RoomService that this package uses.
+type TemplateService interface {
+	SaveTemplate(kind string, file admin.File, done func(error))
 }
 
 // CorrectionService is the part of minutes.Service that corrects attendance and speakers.

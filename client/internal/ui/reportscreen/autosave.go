@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -132,13 +133,14 @@ func (s *autosaver) sync() {
 	k := s.key
 	if s.stale {
 		s.busy, s.stale = true, false
-		s.area.Reports.GeneratedText(k.meetingID, k.kind, k.item, s.onResponse(s.handleText))
+		pane.Fetch(s.area.Shell.Host, protocol.GetReportText.At(k.meetingID, k.kind).Query("item", string(k.item)), s.onResponse(s.handleText))
 		return
 	}
 	if c, ok := s.edits.NextChange(); ok {
 		s.busy = true
 		s.saveDraft() // it now records that the change may be on the server
-		s.area.Reports.EditGeneratedText(k.meetingID, k.kind, k.item, c, s.onResponse(func(t protocol.ReportText, err error) { s.handleSave(c, t, err) }))
+		pane.Fetch(s.area.Shell.Host, protocol.EditReportText.With(c, k.meetingID, k.kind).Query("item", string(k.item)),
+			s.onResponse(func(t protocol.ReportText, err error) { s.handleSave(c, t, err) }))
 		return
 	}
 	s.notifyWaiters()
@@ -147,16 +149,14 @@ func (s *autosaver) sync() {
 	}
 }
 
-// onResponse returns a callback that runs handle on the main goroutine, unless the user has signed out.
+// onResponse returns a callback that runs handle, unless the user has signed out.
 func (s *autosaver) onResponse(handle func(protocol.ReportText, error)) func(protocol.ReportText, error) {
 	return func(t protocol.ReportText, err error) {
-		mainthread.Do(func() {
-			if s.busy = false; s.isActive() {
-				handle(t, err)
-				s.saveDraft()
-				s.area.Shell.Update()
-			}
-		})
+		if s.busy = false; s.isActive() {
+			handle(t, err)
+			s.saveDraft()
+			s.area.Shell.Update()
+		}
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -133,7 +132,7 @@ func (v *editor) isCompact() bool {
 // headerRow returns a row with the controls that a small screen has no fixed place for.
 func (v *editor) headerRow(buttons func() []fyne.CanvasObject) row {
 	tiny, toReview := v.Shell.IsTinyWidth() && v.isEditable(), v.countToReview()
-	return row{key: "header", model: [5]any{tiny, toReview, v.previewSelected, v.saver.edits.MayEdit(), len(v.reports.templates)}, build: func() fyne.CanvasObject {
+	return row{key: "header", model: [5]any{tiny, toReview, v.previewSelected, v.saver.edits.MayEdit(), len(v.reports.templates.Value.Templates)}, build: func() fyne.CanvasObject {
 		var parts []fyne.CanvasObject
 		if tiny {
 			parts = append(v.reviewBanners(toReview), v.buildViewChoice())
@@ -178,7 +177,7 @@ func (v *editor) update() {
 	toReview, status := v.countToReview(), v.statusText()
 	changed := v.status.Text() != status
 	v.status.SetText(status)
-	if v.footer.RebuildIfChanged([]any{toReview, len(v.reports.templates)}, func() fyne.CanvasObject { return v.buildFooter(toReview) }) || changed {
+	if v.footer.RebuildIfChanged([]any{toReview, len(v.reports.templates.Value.Templates)}, func() fyne.CanvasObject { return v.buildFooter(toReview) }) || changed {
 		v.frame.Refresh()
 	}
 }
@@ -244,7 +243,7 @@ func (v *editor) downloads() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{button("papers.pdf", "pdf"), button("papers.word", "docx")}
 	if _, exists := v.reports.customTemplate(key.kind); exists {
-		out = append(out, button("papers.word_own", session.FormatCustomTemplate))
+		out = append(out, button("papers.word_own", formatCustomTemplate))
 	}
 	return out
 }

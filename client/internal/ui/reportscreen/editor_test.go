@@ -14,11 +14,11 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -64,7 +64,7 @@ const chairText = "Chủ tọa: Nguyễn Văn Minh, Chủ tịch."
 
 // textServer stores edits as the server does, and can lose requests or responses.
 type textServer struct {
-	ReportService
+	pane.Sender
 	text                 protocol.ReportText
 	offline, dropReplies bool
 	changes              int
@@ -78,15 +78,21 @@ func (r *textServer) snapshot() protocol.ReportText {
 	return out
 }
 
-func (r *textServer) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
-	if r.offline {
-		done(protocol.ReportText{}, errNetwork)
-		return
+func (r *textServer) Send(call protocol.Call, reply any, done func(error)) {
+	request := uitest.Request{Call: call, Reply: reply, Done: done}
+	switch {
+	case request.Is(protocol.EditReportText):
+		r.edit(call.Body.(protocol.PassageChange), func(t protocol.ReportText, err error) { request.Respond(t, err) })
+	case !request.Is(protocol.GetReportText):
+		r.Sender.Send(call, reply, done)
+	case r.offline:
+		done(errNetwork)
+	default:
+		request.Respond(r.snapshot(), nil)
 	}
-	done(r.snapshot(), nil)
 }
 
-func (r *textServer) EditGeneratedText(_, _ string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, error)) {
+func (r *textServer) edit(c protocol.PassageChange, done func(protocol.ReportText, error)) {
 	p, exists := r.text.Passage(c.ID)
 	switch {
 	case r.offline:
@@ -135,8 +141,8 @@ type editorFixture struct {
 func newEditorFixture(t *testing.T, f *screentest.Fake) *editorFixture {
 	s := &editorFixture{Harness: screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(1280, 1600))}
 	a := screensUnderTest(s.Harness)
-	s.server = &textServer{ReportService: a.Reports, text: f.ReportText}
-	a.Reports = s.server
+	s.server = &textServer{Sender: f, text: f.ReportText}
+	a.Shell.Host.Server = s.server
 	openMinutesEditor(s.Harness)
 	a.afterFunc = func(_ time.Duration, f func()) func() {
 		s.timer = f

@@ -392,7 +392,7 @@ func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
 	s.OpenAgenda("m")
 	f.RecordedCommands = nil
 	press(s, "papers.kind.invitation")
-	s.ExpectCommands("invitation of m as pdf")
+	s.ExpectCommands("GET /v1/meetings/m/papers/invitation.pdf")
 }
 
 func TestTypedNumber(t *testing.T) {
@@ -441,7 +441,7 @@ func TestMemberKeepsTheIssuedVersionDuringACorrection(t *testing.T) {
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }
 	press(s, "issuing.download")
-	if want := "bien-ban_07-BB-UBND_2026-11-23.pdf " + first; saved != want {
+	if want := "bien-ban_07-BB-UBND_2026-11-23.pdf /v1/meetings/m/items/official/documents/" + first + "?handling=1"; saved != want {
 		t.Errorf("saved %q, want %q", saved, want)
 	}
 	advance(&s.Fake.Official, issuedOnPaper...)

@@ -146,7 +146,8 @@ func (v *officialPage) sign() {
 
 func (v *officialPage) download() {
 	t := v.view.Target
-	v.Shell.SaveGeneratedFile(v.view.FileName, func(done func([]byte, error)) { v.Official.Download(t, done) })
+	ref := session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}
+	v.Shell.Download(ref.Download(session.OriginalDocument), v.view.FileName)
 }
 
 func (v *officialPage) uploadSigned() {

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -23,15 +22,9 @@ type registerPage struct {
 	shell.BaseView
 	*Area
 	currentYear int
-	state       registerState
+	year        int
+	register    pane.Remote[protocol.NumberRegister]
 	scroll      *widget.Scroll
-}
-
-type registerState struct {
-	year    int
-	loading bool
-	failure string
-	entries []protocol.RegisterEntry
 }
 
 func (a *Area) openRegister(currentYear int) {
@@ -41,41 +34,26 @@ func (a *Area) openRegister(currentYear int) {
 }
 
 func (v *registerPage) load(year int) {
-	v.state = registerState{year: year, loading: true}
-	v.Official.Register(year, func(r protocol.NumberRegister, err error) {
-		mainthread.Do(func() {
-			if year != v.state.year {
-				return
-			}
-			if v.state = (registerState{year: year, entries: r.Entries}); err != nil {
-				v.state.failure = i18n.ErrorMessage(err)
-			}
-			v.Shell.Update()
-		})
-	})
-	v.Shell.Update()
+	v.year = year
+	v.register.Clear()
+	v.register.Load(v.Shell.Host, protocol.GetNumberRegister.At().Number("year", int64(year)), nil)
 }
 
 func (v *registerPage) Title() string { return i18n.T("register.title") }
 
-func (v *registerPage) Model() any { return []any{v.state, i18n.CurrentLanguage()} }
+func (v *registerPage) Model() any { return []any{v.register.Revision, i18n.CurrentLanguage()} }
 
 func (v *registerPage) Draw() fyne.CanvasObject {
 	// The choice always offers the year before the selected one, so that every earlier year can be reached.
 	const yearsOffered = 3
-	first := min(v.currentYear-yearsOffered+1, v.state.year-1)
+	first := min(v.currentYear-yearsOffered+1, v.year-1)
 	var years []string
 	for n := range yearsOffered {
 		years = append(years, strconv.Itoa(first+n))
 	}
-	objects := []fyne.CanvasObject{input.NewChoice(years, v.state.year-first, func(n int) { v.load(first + n) })}
-	switch {
-	case v.state.loading:
-		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case v.state.failure != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, v.state.failure, i18n.T("common.retry"), func() { v.load(v.state.year) }))
-	case len(v.state.entries) == 0:
-		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.state.year)), "", nil))
+	objects := []fyne.CanvasObject{input.NewChoice(years, v.year-first, func(n int) { v.load(first + n) })}
+	if objects = append(objects, v.register.Status()...); v.register.IsLoaded && len(v.register.Value.Entries) == 0 {
+		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.year)), "", nil))
 	}
 	for _, kind := range official.AllKinds() {
 		objects = append(objects, titled("papers.kind."+string(kind), v.buildEntries(kind))...)
@@ -84,7 +62,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 }
 
 func (v *registerPage) buildEntries(kind official.Kind) (out []fyne.CanvasObject) {
-	for _, e := range slices.Backward(v.state.entries) {
+	for _, e := range slices.Backward(v.register.Value.Entries) {
 		if e.Kind != kind {
 			continue
 		}

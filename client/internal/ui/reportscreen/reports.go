@@ -6,11 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -29,7 +27,7 @@ type reportsPage struct {
 	view      agenda.MeetingView
 	rows      []officialdocs.Row
 	vacancies []officialdocs.Vacancy
-	templates []protocol.ReportTemplate
+	templates pane.Remote[protocol.ReportTemplates]
 }
 
 type reportsModel struct {
@@ -45,7 +43,7 @@ type reportsModel struct {
 func (v *reportsPage) Model() any {
 	v.view, v.rows = v.Agenda.Meeting(v.meetingID), v.Official.Rows(v.meetingID)
 	v.vacancies = v.Official.Vacancies(v.meetingID)
-	return reportsModel{v.view.Title, v.view.Items, v.rows, v.vacancies, v.view.Status, v.templates, i18n.CurrentLanguage()}
+	return reportsModel{v.view.Title, v.view.Items, v.rows, v.vacancies, v.view.Status, v.templates.Value.Templates, i18n.CurrentLanguage()}
 }
 
 func (v *reportsPage) Title() string { return i18n.T("papers.title") }
@@ -92,21 +90,16 @@ func inRowsOfTwo(objects []fyne.CanvasObject) (rows []fyne.CanvasObject) {
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
 func (v *reportsPage) loadTemplates() {
-	v.Reports.Templates(v.meetingID, func(templates []protocol.ReportTemplate, _ error) {
-		mainthread.Do(func() {
-			v.templates = templates
-			v.Shell.Update()
-		})
-	})
+	v.templates.Load(v.Shell.Host, protocol.ListTemplates.At(v.meetingID), nil)
 }
 
 // customTemplate returns the custom template for a kind of document, if there is one.
 func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool) {
-	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.ReportKind == kind })
+	at := slices.IndexFunc(v.templates.Value.Templates, func(f protocol.ReportTemplate) bool { return f.ReportKind == kind })
 	if at < 0 {
 		return protocol.ReportTemplate{}, false
 	}
-	return v.templates[at], true
+	return v.templates.Value.Templates[at], true
 }
 
 // buildReportRow shows a document, or the minutes of a restricted item. Once it is approved, only the frozen file is
@@ -136,7 +129,7 @@ func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.Canv
 	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openText(row) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.customTemplate(kind); own {
-		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
+		actions = append(actions, get("papers.word_own", formatCustomTemplate))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, card, widget.NewWrappingRow(theme.Gap, actions...)))
 }
@@ -146,8 +139,15 @@ func (v *reportsPage) openText(r officialdocs.Row) {
 	v.openEditor(string(r.Ref.Type), r.Ref.Item, documentName(r))
 }
 
+// formatCustomTemplate stands for a DOCX that is based on the office's own template.
+const formatCustomTemplate = "own"
+
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {
 	v.afterEditsAreSaved(documentKey{v.meetingID, report, item}, func() {
-		v.Reports.GeneratedDocument(v.meetingID, report, format, item, v.Shell.SaveDownload)
+		isCustom := format == formatCustomTemplate
+		if isCustom {
+			format = "docx"
+		}
+		v.Shell.Download(protocol.GetReport.At(v.meetingID, report+"."+format).Query("item", string(item)).Flag("own", isCustom), "")
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -51,13 +50,13 @@ func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	}
 	var actions []fyne.CanvasObject
 	if v.Shell.Options.SaveFile != nil {
-		actions = append(actions, button("papers.own_sample", icons.Download, func() { v.Reports.SampleTemplate(kind, v.Shell.SaveDownload) }))
+		actions = append(actions, button("papers.own_sample", icons.Download, func() { v.Shell.Download(protocol.GetSampleTemplate.At(kind), "") }))
 	}
 	caption, choose := i18n.T("papers.own_usual"), func() { v.chooseTemplateFile(kind) }
 	if f, own := v.reports.customTemplate(kind); own {
 		caption = display.JoinWithDots(f.Name, f.UploaderName, datefmt.Date(f.UploadedAt.Local()))
 		actions = append(actions, button("papers.own_replace", icons.Upload, choose),
-			button("papers.own_drop", icons.Trash2, func() { v.Reports.DeleteTemplate(kind, v.resultHandler(kind)) }))
+			button("papers.own_drop", icons.Trash2, func() { v.Shell.Host.Send(protocol.DeleteTemplate.At(kind).Call, v.resultHandler(kind)) }))
 	} else {
 		actions = append(actions, button("papers.own_choose", icons.Upload, choose))
 	}
@@ -73,23 +72,21 @@ func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 func (v *templatesPage) chooseTemplateFile(kind string) {
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
 		if len(files) > 0 {
-			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.resultHandler(kind))
+			v.Templates.SaveTemplate(kind, files[0], v.Shell.Host.Lifecycle.MainThreadCallback(v.resultHandler(kind)))
 		}
 	})
 }
 
-// resultHandler returns a callback that shows the result of changing a template. It is safe to call from any goroutine.
+// resultHandler returns a callback that shows the result of changing a template.
 func (v *templatesPage) resultHandler(kind string) func(error) {
 	return func(err error) {
-		mainthread.Do(func() {
-			v.rejectedKind, v.rejection = kind, templateRejectionText(err)
-			if err == nil {
-				v.reports.loadTemplates()
-			} else if v.rejection == "" {
-				v.Shell.ShowCommandResult(err)
-			}
-			v.Shell.Update()
-		})
+		v.rejectedKind, v.rejection = kind, templateRejectionText(err)
+		if err == nil {
+			v.reports.loadTemplates()
+		} else if v.rejection == "" {
+			v.Shell.ShowCommandResult(err)
+		}
+		v.Shell.Update()
 	}
 }
 

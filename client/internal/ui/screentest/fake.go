@@ -178,16 +178,8 @@ func (f *Fake) SubmitDocument(id string, item meeting.ItemID, file admin.File) {
 	f.record("hand in %s for %s of %s", file.Name, item, id)
 }
 
-func (f *Fake) WithdrawSubmission(id, item, submissionID string, done func(error)) {
-	done(f.recordCommand("take back %s of %s of %s", submissionID, item, id))
-}
-
 func (f *Fake) TakeoverCandidates() []admin.MeetingToTakeOver {
 	return slices.Clone(f.MeetingsToTakeOver)
-}
-
-func (f *Fake) TakeOverMeeting(id string, done func(error)) {
-	done(f.recordCommand("take over %s", id))
 }
 
 func (f *Fake) CancelUpload(id string) { f.record("cancel %s", id) }
@@ -198,43 +190,6 @@ func (f *Fake) MarkMeetingSeen(id string) { f.record("saw %s", id) }
 
 func (f *Fake) AnswerInvitation(id string, reply meeting.GiveRSVP) error {
 	return f.recordCommand("answer %s %s|%s|%s|%s", id, reply.Reply, reply.Reason, reply.Name, reply.Position)
-}
-
-func (f *Fake) AttendanceReport(id, format string, done func(session.File, error)) {
-	done(session.File{Name: "diem-danh." + format, Data: []byte(format)}, f.recordCommand("attendance of %s as %s", id, format))
-}
-
-func (f *Fake) GeneratedDocument(id, kind, format string, item meeting.ItemID, done func(session.File, error)) {
-	done(session.File{Name: kind + "." + format, Data: []byte(format)}, f.recordCommand("%s of %s%s as %s", kind, id, item, format))
-}
-
-func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
-	done(f.ReportText, nil)
-}
-
-func (f *Fake) EditGeneratedText(id, kind string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, error)) {
-	err := f.recordCommand("%s of %s: %s %s %q %t", kind, id, c.ID, c.ETag, c.Text, c.Undo)
-	done(f.ReportText, err)
-}
-
-func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, error)) {
-	done(f.TemplateRows, nil)
-}
-
-func (f *Fake) SaveTemplate(kind, name string, _ func() (io.ReadCloser, error), done func(error)) {
-	done(f.recordCommand("keep %s for %s", name, kind))
-}
-
-func (f *Fake) SampleTemplate(kind string, done func(session.File, error)) {
-	done(session.File{Name: "sample-" + kind + ".docx"}, f.recordCommand("sample of %s", kind))
-}
-
-func (f *Fake) DeleteTemplate(kind string, done func(error)) {
-	done(f.recordCommand("drop the form of %s", kind))
-}
-
-func (f *Fake) SeatCards(id string, done func([]byte, error)) {
-	done([]byte("cards"), f.recordCommand("seat cards of %s", id))
 }
 
 func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }

@@ -3,6 +3,7 @@ package screentest
 import (
 	"crypto/sha256"
 	"fmt"
+	"strconv"
 	"time"
 
 	"phonghop/client/internal/core/session"
@@ -141,25 +142,19 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 		File: fakeFile(t.Hash, v.LatestFile().Bytes+1), Signatures: []official.Signature{signature}}))
 }
 
-func (f *FakeOfficial) Download(t officialdocs.Target, done func([]byte, error)) {
-	done([]byte(t.Hash), nil)
-}
-
 func (f *FakeOfficial) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
 	f.Text += " approved " + string(item)
 	return f.Execute(f.User, meeting.ApproveConclusion{Item: item, Number: revision})
 }
 
-func (f *FakeOfficial) Register(year int, done func(protocol.NumberRegister, error)) {
+func (f *FakeOfficial) register(year string) (out protocol.NumberRegister, err error) {
 	if f.Offline {
-		done(protocol.NumberRegister{}, &session.Error{Code: session.CodeNetwork})
-		return
+		return out, &session.Error{Code: session.CodeNetwork}
 	}
-	out := protocol.NumberRegister{Year: year}
 	for _, e := range f.Numbers {
-		if e.Day().Year() == year {
+		if strconv.Itoa(e.Day().Year()) == year {
 			out.Entries = append(out.Entries, e)
 		}
 	}
-	done(out, nil)
+	return out, nil
 }

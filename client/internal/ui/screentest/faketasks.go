@@ -1,13 +1,11 @@
 package screentest
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
@@ -45,34 +43,6 @@ func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
 	return err
 }
 
-func (f *Fake) TaskReport(format string, filter session.TaskFilter, done func([]byte, error)) {
-	f.record("tasks as %s, over: %t", format, filter.IncludeFinished)
-	done([]byte(format), f.CommandErr)
-}
-
-func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, error)) {
-	if f.CommandErr != nil {
-		done(nil, f.CommandErr)
-		return
-	}
-	done(SampleTaskStats, nil)
-}
-
-func (f *Fake) TaskCalendarURL(renew bool, done func(address string, err error)) {
-	if renew && f.CommandErr == nil {
-		f.calendarURLRenewalCount++
-		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarURLRenewalCount)
-	}
-	done(f.CalendarURL, f.CommandErr)
-}
-
-func (f *Fake) RevokeTaskCalendar(done func(error)) {
-	if f.CommandErr == nil {
-		f.CalendarURL = ""
-	}
-	done(f.CommandErr)
-}
-
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
 	TaskBoard        tasks.Board
@@ -85,10 +55,9 @@ type FakeTasks struct {
 	Query            tasks.AssignedTaskQuery
 	SendAfterUploads func([]task.File) error // the step that waits for its uploads
 	Origin           tasks.Origin
-	// CalendarURL is the URL at which a calendar app can subscribe to the user's tasks. calendarURLRenewalCount is how
-	// many times the URL was replaced with a new one.
-	CalendarURL             string
-	calendarURLRenewalCount int
+	// CalendarPath is the path of the calendar feed, which has been replaced calendarRenewalCount times.
+	CalendarPath         string
+	calendarRenewalCount int
 }
 
 func (f *Fake) Board() tasks.Board { return f.TaskBoard }

@@ -16,6 +16,7 @@ type Services struct {
 
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
+	pane.Sender
 	Stage() device.SignInStage
 	LeaveRoom()
 	SignOut()

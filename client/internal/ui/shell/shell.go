@@ -16,13 +16,13 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
 )
 
 // Router connects a Shell to the screens of the application.
@@ -44,6 +44,8 @@ type Shell struct {
 	Window  fyne.Window
 	Options Options
 	Drafts  pane.DraftStore
+	// Host sends the requests of the views. It has no Stack.
+	Host *pane.Host
 
 	services       Services
 	router         Router
@@ -74,6 +76,8 @@ type Shell struct {
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
 		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1), timerShown: make(chan struct{}, 1)}
+	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
+	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.footer = pane.NewComponent()
 	s.contentWithFooter = widget.WithNotices(s.content, s.footer.Object())
 	s.ctx, s.cancel = context.WithCancel(context.Background())
@@ -107,6 +111,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 // Close closes all screens. It does not close the window.
 func (s *Shell) Close() {
 	s.cancel()
+	s.Host.Close()
 	s.unsubscribeLanguage()
 	s.toast.stopTimer()
 	s.closeAllViews()
@@ -162,22 +167,9 @@ func (s *Shell) Stage() device.SignInStage { return s.signInStage }
 // RoomName returns the name of the current room.
 func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
 
-// SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
-// not be nil.
-func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, err error))) {
-	fetch(func(data []byte, err error) { s.SaveDownload(session.File{Name: name, Data: data}, err) })
-}
-
-// SaveDownload lets the user save a downloaded file, or shows err if it is not nil. It is safe to
-// call from any goroutine. Options.SaveFile must not be nil.
-func (s *Shell) SaveDownload(file session.File, err error) {
-	mainthread.Do(func() {
-		if err != nil {
-			s.ShowCommandResult(err)
-			return
-		}
-		s.Options.SaveFile(s.Window, file.Name, file.Data, s.ShowErrorToast)
-	})
+// Download calls pane.Host.Download, and shows an error as a toast. Options.SaveFile must not be nil.
+func (s *Shell) Download(request protocol.Request[protocol.File], name string) {
+	s.Host.Download(request, name, s.ShowCommandResult)
 }
 
 // ScheduleUpdate schedules an Update because the models may have changed. It is safe to call from any goroutine.

@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/tasks"
@@ -14,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -45,7 +45,6 @@ type Services struct {
 	Tasks  TaskService
 	Assign AssignService
 	Steps  TaskActionService
-	Export ExportService
 	// LoadDocument is like a display.DocumentLoader for a file attached to a task.
 	LoadDocument func(id task.ID, hash string) (d display.Document, err error)
 }
@@ -62,6 +61,7 @@ type AdminService interface {
 
 // TaskService is the part of tasks.Service that lists tasks and their history.
 type TaskService interface {
+	CalendarURL(feed protocol.TaskCalendar) string
 	Board() tasks.Board
 	Task(id task.ID) (r tasks.TaskRow, ok bool)
 	MarkTaskSeen(id task.ID)
@@ -91,6 +91,7 @@ type AssignService interface {
 // TaskActionService is the part of tasks.Service that performs actions on a task, such as a progress report, and
 // uploads their attachments.
 type TaskActionService interface {
+	CalendarURL(feed protocol.TaskCalendar) string
 	AttachToStep(stepKey string, f admin.File)
 	StepAttachments(stepKey string) tasks.Attachments
 	DetachFromStep(stepKey, uploadID string)
@@ -111,14 +112,4 @@ type TaskActionService interface {
 	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
 	SetTaskReminders(id task.ID, rules *task.ReminderRules) error
 	TakeOverTask(id task.ID) error
-}
-
-// ExportService is the part of tasks.Service that fetches statistics, files and the calendar feed.
-type ExportService interface {
-	TaskReport(format string, filter session.TaskFilter, done func(data []byte, err error))
-	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
-	// TaskCalendarURL fetches the URL at which a calendar app can subscribe to the user's tasks. The URL is "" if the
-	// user has none. If renew is true, the server creates a new URL.
-	TaskCalendarURL(renew bool, done func(address string, err error))
-	RevokeTaskCalendar(done func(error))
 }

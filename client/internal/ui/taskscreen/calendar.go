@@ -4,27 +4,23 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
 )
 
 // taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
 type taskCalendar struct {
 	shell.BaseView
 	*Area
-	scroll          *widget.Scroll
-	status          agenda.Status
-	feedURL         string // "" if there is no feed
-	isFeedURLLoaded bool
-	requestPending  bool // a request is in flight
-	err             error
+	scroll *widget.Scroll
+	status agenda.Status
+	feed   pane.Remote[protocol.TaskCalendar]
 }
 
 // calendarButton returns the button that opens the calendar feed screen.
@@ -34,70 +30,43 @@ func (a *Area) calendarButton() fyne.CanvasObject {
 
 func newTaskCalendar(a *Area) *taskCalendar {
 	v := &taskCalendar{Area: a, scroll: pane.NewScroll()}
-	v.fetchFeedURL(false)
+	v.feed.Load(a.Shell.Host, protocol.GetTaskCalendar.At(), nil)
 	return v
 }
 
-// fetchFeedURL fetches the URL at which a calendar app can subscribe to the user's tasks. If renew is true, the server
-// creates a new URL.
-func (v *taskCalendar) fetchFeedURL(renew bool) {
-	v.requestPending, v.err = true, nil
-	v.Export.TaskCalendarURL(renew, func(address string, err error) {
-		mainthread.Do(func() { v.handleFeedURLResponse(address, err) })
-	})
-}
-
 func (v *taskCalendar) revokeFeedURL() {
-	v.requestPending, v.err = true, nil
-	v.Export.RevokeTaskCalendar(func(err error) {
-		mainthread.Do(func() { v.handleFeedURLResponse("", err) })
+	v.Shell.Host.Send(protocol.DeleteTaskCalendar.At().Call, func(err error) {
+		if err == nil {
+			v.feed.Set(protocol.TaskCalendar{})
+		}
+		v.feed.ShowError(err)
 	})
-	v.Shell.Update()
-}
-
-// handleFeedURLResponse stores the calendar subscription URL that the server returned. If the server refused the
-// request, the previous URL is kept.
-func (v *taskCalendar) handleFeedURLResponse(address string, err error) {
-	v.requestPending, v.err = false, err
-	if err == nil {
-		v.feedURL, v.isFeedURLLoaded = address, true
-	} else if v.isFeedURLLoaded {
-		v.Shell.ShowCommandResult(err)
-	}
-	v.Shell.Update()
 }
 
 func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.feedURL, v.isFeedURLLoaded, v.requestPending, device.ErrorCode(v.err), i18n.CurrentLanguage()}
+	return []any{v.status, v.feed.Revision, i18n.CurrentLanguage()}
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
-	b := pane.FillScrollWithColumn(v.scroll, 640, v.buildContent()...)
+	b := pane.FillScrollWithColumn(v.scroll, 640, append(v.feed.Status(), v.buildContent()...)...)
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
 		b := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
-		b.SetEnabled(!v.requestPending)
+		b.SetEnabled(!v.feed.IsPending())
 		return b
 	}
-	renew := func() {
-		v.fetchFeedURL(true)
-		v.Shell.Update()
-	}
+	renew := func() { v.feed.Load(v.Shell.Host, protocol.ReplaceTaskCalendar.At(), nil) }
+	feedURL := v.Tasks.CalendarURL(v.feed.Value)
 	switch {
-	case !v.isFeedURLLoaded && v.err != nil:
-		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", button("common.retry", widget.ButtonOutlined, icons.RefreshCw, func() {
-			v.fetchFeedURL(false)
-			v.Shell.Update()
-		}))}
-	case !v.isFeedURLLoaded:
-		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)}
-	case v.feedURL == "":
+	case !v.feed.IsLoaded:
+		return nil
+	case feedURL == "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
 			widget.NewWrappingRow(theme.Gap, button("task.calendar_make", widget.ButtonFilled, icons.Plus, renew).WithHeight(widget.ButtonHeightLarge))}
 	}
@@ -107,9 +76,9 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 		}
 	}
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.feedURL, widget.StyleBody)),
+		widget.NewPanel(widget.NewText(feedURL, widget.StyleBody)),
 		widget.NewWrappingRow(theme.Gap, button("task.calendar_copy", widget.ButtonFilled, icons.Copy, func() {
-			input.CopyText(v.feedURL)
+			input.CopyText(feedURL)
 			v.Shell.ShowSuccess(i18n.T("desk.copied"))
 		}).WithHeight(widget.ButtonHeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),

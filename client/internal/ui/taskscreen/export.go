@@ -4,7 +4,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -12,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
 )
 
 // taskReportButtons returns the statistics and export buttons of the task board.
@@ -54,6 +54,5 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 }
 
 func (v *taskExportPage) save(format string) {
-	filter := session.TaskFilter{IncludeFinished: v.includeClosed}
-	v.Shell.SaveGeneratedFile("danh-sach-viec."+format, func(done func([]byte, error)) { v.Export.TaskReport(format, filter, done) })
+	v.Shell.Download(protocol.ExportTasks.At().Query("form", format).Flag("over", v.includeClosed), "danh-sach-viec."+format)
 }

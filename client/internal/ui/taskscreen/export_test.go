@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
 )
 
 // taskReportScreens returns the cases that have a golden image.
@@ -31,7 +32,7 @@ func taskReportScreens() map[string]struct {
 	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaUnderTest(s))) }
 	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaUnderTest(s))) }
 	withAddress := func(s *screentest.Harness) {
-		s.Fake.TaskCalendarURL(true, func(string, error) {})
+		s.Fake.Send(protocol.ReplaceTaskCalendar.At().Call, new(protocol.TaskCalendar), func(error) {})
 		calendar(s)
 	}
 	return map[string]struct {
@@ -82,15 +83,15 @@ func TestExportTaskList(t *testing.T) {
 	s.RunQueuedWork()
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
-	s.ExpectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
-	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) {
+	s.ExpectCommands("GET /v1/tasks?form=xlsx", "GET /v1/tasks?form=docx")
+	if want := []string{"danh-sach-viec.xlsx /v1/tasks?form=xlsx", "danh-sach-viec.docx /v1/tasks?form=docx"}; !slices.Equal(saved, want) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.TopView().(*taskExportPage).includeClosed = true
 	f.CommandErr = device.NewError("network")
 	s.Tap(i18n.T("papers.pdf"))
 	s.RunQueuedWork()
-	s.ExpectCommands("tasks as pdf, over: true")
+	s.ExpectCommands("GET /v1/tasks?form=pdf&over=1")
 	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {
 		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
 	}
@@ -138,30 +139,31 @@ func testCalendarFeedURL(t *testing.T) {
 		}
 	}
 	press("task.calendar", "task.calendar_make", "task.calendar_copy")
-	first := f.CalendarURL
+	feedURL := func() string { return f.CalendarURL(protocol.TaskCalendar{Path: f.CalendarPath}) }
+	first := feedURL()
 	if got := fyne.CurrentApp().Clipboard().Content(); first == "" || got != first {
 		t.Errorf("copied %q, want %q", got, first)
 	}
 	press("task.calendar_renew")
-	if f.CalendarURL != first {
+	if feedURL() != first {
 		t.Error("the URL was renewed without confirmation")
 	}
 	sure := func(key string) {
 		time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 		press(key)
 	}
-	if sure("task.calendar_renew"); f.CalendarURL == first || !s.ShowsText(f.CalendarURL) {
-		t.Errorf("the URL is still %q, or is not shown", f.CalendarURL)
+	if sure("task.calendar_renew"); feedURL() == first || !s.ShowsText(feedURL()) {
+		t.Errorf("the URL is still %q, or is not shown", feedURL())
 	}
 	f.CommandErr = device.NewError("network")
 	press("task.calendar_end")
-	if sure("task.calendar_end"); !s.ShowsText(f.CalendarURL) || !s.ShowsText(i18n.Refusal("network")) {
+	if sure("task.calendar_end"); !s.ShowsText(feedURL()) || !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
 	f.CommandErr = nil
 	press("task.calendar_end")
-	if sure("task.calendar_end"); f.CalendarURL != "" || !s.ShowsText(i18n.T("task.calendar_what")) {
-		t.Errorf("the URL is still %q after revoking", f.CalendarURL)
+	if sure("task.calendar_end"); !slices.Contains(f.RecordedCommands, "DELETE /v1/task-calendar") || !s.ShowsText(i18n.T("task.calendar_what")) {
+		t.Error("the URL was not revoked")
 	}
 }
 

@@ -8,32 +8,28 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // taskStatsPage shows how many tasks were done on time, done late, are open or are overdue, by unit or by month.
 type taskStatsPage struct {
 	shell.BaseView
 	*Area
-	scroll         *widget.Scroll
-	status         agenda.Status
-	list           *pane.Component
-	stats          []task.Stats
-	areStatsLoaded bool
-	err            error  // set if loading failed
-	groupByMonth   bool   // group by month instead of unit
-	year           string // "" for all years
+	scroll       *widget.Scroll
+	status       agenda.Status
+	list         *pane.Component
+	stats        pane.Remote[protocol.TaskStats]
+	groupByMonth bool   // group by month instead of unit
+	year         string // "" for all years
 }
 
 // maxYearChoices is the maximum number of years that the year filter offers, not counting its "all years" option.
@@ -41,39 +37,24 @@ const maxYearChoices = 3
 
 func newTaskStatsPage(a *Area) *taskStatsPage {
 	v := &taskStatsPage{Area: a, scroll: pane.NewScroll()}
-	v.load()
+	v.stats.Load(a.Shell.Host, protocol.GetTaskStats.At(), nil)
 	return v
-}
-
-func (v *taskStatsPage) load() {
-	v.err = nil
-	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, err error) {
-		mainthread.Do(func() {
-			v.stats, v.err, v.areStatsLoaded = all, err, err == nil
-			v.Shell.Update()
-		})
-	})
 }
 
 func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.stats, v.areStatsLoaded, device.ErrorCode(v.err), i18n.CurrentLanguage()}
+	return []any{v.status, v.stats.Revision, i18n.CurrentLanguage()}
 }
 
 func (v *taskStatsPage) Draw() fyne.CanvasObject {
 	v.list = pane.NewComponent()
 	var objects []fyne.CanvasObject
 	switch {
-	case v.err != nil:
-		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() {
-			v.load()
-			v.Shell.Update()
-		})))
-	case !v.areStatsLoaded:
-		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("common.loading"), "", nil))
-	case len(v.stats) == 0:
+	case !v.stats.IsLoaded:
+		objects = v.stats.Status()
+	case len(v.stats.Value.Stats) == 0:
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("task.none"), "", nil))
 	default:
 		objects = append(v.filterControls(), v.list.Object())
@@ -106,7 +87,7 @@ func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 // recentYears returns the most recent years in which tasks were assigned.
 func (v *taskStatsPage) recentYears() []string {
 	seen := map[string]bool{}
-	for _, f := range v.stats {
+	for _, f := range v.stats.Value.Stats {
 		seen[yearOf(f)] = true
 	}
 	out := slices.Sorted(maps.Keys(seen))
@@ -125,7 +106,7 @@ func (v *taskStatsPage) refreshChart() {
 // buildChart draws a bar for the total, then one per unit (most overdue first) or per month (latest first).
 func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 	by, total := map[string]task.Stats{}, task.Stats{}
-	for _, f := range v.stats {
+	for _, f := range v.stats.Value.Stats {
 		if v.year != "" && yearOf(f) != v.year {
 			continue
 		}

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // BallotActions is the part of the vote service that Ballot uses.
@@ -29,8 +30,8 @@ type BallotActions interface {
 	Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
 	// CastBallot casts a ballot.
 	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
-	// OpinionForm downloads the form of a written opinion. An empty person means the current user.
-	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(session.File, error))
+	OwnOpinionForm(vote agenda.VoteRef) protocol.Request[protocol.File]
+	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
 }
 
 // ballotStep is the user's progress in casting a ballot.

@@ -9,7 +9,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/chart"
@@ -20,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // ChairActions is the part of the vote service needed to run votes.
@@ -43,12 +43,7 @@ type ChairActions interface {
 	CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
 	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
-	VoteReport(vote agenda.VoteRef, format string, done func(session.File, error))
-	// The following methods download the documents of written opinions: the summary table, all forms and one person's
-	// form.
-	OpinionSummary(vote agenda.VoteRef, done func(session.File, error))
-	OpinionForms(vote agenda.VoteRef, done func(session.File, error))
-	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(session.File, error))
+	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
 }
 
 // voteTimeExtension is the time that one tap adds to a vote.

@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // FileSaver saves a file where the user chooses. done receives the error, or nil on success. It may not be called if
@@ -19,7 +19,7 @@ import (
 type FileSaver func(name string, data []byte, done func(error))
 
 // saveDownload lets the user save a downloaded file, or shows the error. It is safe to call from any goroutine.
-func (c *ChairPanel) saveDownload(file session.File, err error) {
+func (c *ChairPanel) saveDownload(file protocol.File, err error) {
 	c.lifecycle.RunOnMainThread(func() {
 		if err != nil {
 			c.showCommandResult(err)
@@ -39,11 +39,18 @@ func (c *ChairPanel) saveDownload(file session.File, err error) {
 func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
 	saves := vote.Result != nil && c.saveFile != nil
 	protocolAs := func(format string) func() {
-		return func() { c.actions.VoteReport(vote.VoteRef, format, c.saveDownload) }
+		return func() {
+			c.actions.Download(protocol.GetVoteReport.At(vote.Args()...).Query("form", format), c.saveDownload)
+		}
 	}
-	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, func() { c.actions.OpinionSummary(vote.VoteRef, c.saveDownload) })
+	opinionsAs := func(format string) func() {
+		return func() {
+			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("form", format), c.saveDownload)
+		}
+	}
+	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, opinionsAs(protocol.OpinionReportSummary))
 	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonOutlined, icons.Download,
-		func() { c.actions.OpinionForms(vote.VoteRef, c.saveDownload) })
+		opinionsAs(protocol.OpinionReportForms))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonOutlined, icons.Download, protocolAs("pdf"))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonOutlined, icons.Download, protocolAs("docx"))
 	add(saves, "vote.chair.table", widget.ButtonOutlined, icons.Download, protocolAs("csv"))
@@ -94,7 +101,7 @@ func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Vot
 		return nil
 	}
 	return func(v votes.VoterWithChoice) {
-		c.actions.OpinionForm(vote.VoteRef, v.ID, c.saveDownload)
+		c.actions.Download(protocol.GetOpinionForm.At(vote.Args(string(v.ID))...), c.saveDownload)
 	}
 }
 
@@ -119,7 +126,7 @@ func (b *Ballot) downloadOpinionForm() {
 			b.Refresh()
 		}
 	})
-	b.actions.OpinionForm(at, "", func(file session.File, err error) {
+	b.actions.Download(b.actions.OwnOpinionForm(at), func(file protocol.File, err error) {
 		if err != nil {
 			onDone(err)
 			return

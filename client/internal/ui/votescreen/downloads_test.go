@@ -59,8 +59,8 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 			card.OnTapped()
 		}
 	}
-	wantCalls(t, o.calls, "summary", "forms", "form p01")
-	want := []string{"tong-hop-y-kien-7a.pdf (4)", "phieu-lay-y-kien-7a.pdf (4)", "phieu-lay-y-kien-7a-p01.pdf (4)"}
+	wantCalls(t, o.calls, "v1/opinions?form=summary", "v1/opinions?form=forms", "v1/opinions/p01")
+	want := []string{"v1/opinions?form=summary (4)", "v1/opinions?form=forms (4)", "v1/opinions/p01 (4)"}
 	if !slices.Equal(*stored, want) {
 		t.Errorf("kept %q", *stored)
 	}
@@ -105,7 +105,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	b.lastDrawnModel = nil
 	b.Refresh()
 	tapButton(t, canvas, "vote.ahead.form")
-	wantCalls(t, d.calls, `form o1 ""`)
+	wantCalls(t, d.calls, "/v1/meetings/m/items/i2/votes/o1/opinions/me")
 	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", *stored)
 	}

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // fakeBallotActions is a fake controller for Ballot. It returns fixed views and records calls.
@@ -41,9 +42,13 @@ func (a *fakeBallotActions) CastBallot(vote agenda.VoteRef, b poll.Ballot) error
 	return a.err
 }
 
-func (a *fakeBallotActions) OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(session.File, error)) {
-	a.calls = append(a.calls, fmt.Sprintf("form %s %q", vote.Vote, person))
-	done(session.File{Name: "phieu-lay-y-kien-3.pdf", Data: []byte("form")}, a.err)
+func (*fakeBallotActions) OwnOpinionForm(vote agenda.VoteRef) protocol.Request[protocol.File] {
+	return protocol.GetOpinionForm.At(vote.Args("me")...)
+}
+
+func (a *fakeBallotActions) Download(request protocol.Request[protocol.File], done func(protocol.File, error)) {
+	a.calls = append(a.calls, request.Path)
+	done(protocol.File{Name: "phieu-lay-y-kien-3.pdf", Data: []byte("form")}, a.err)
 }
 
 var ballotCountedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)

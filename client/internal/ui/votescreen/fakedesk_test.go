@@ -3,15 +3,16 @@ package votescreen
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // fakeVotePanelActions is a fake controller for ChairPanel and SecretaryPanel.
@@ -75,21 +76,12 @@ func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) 
 func (a *fakeVotePanelActions) AnnounceResult(vote agenda.VoteRef) error {
 	return a.record("announce %s", vote.Vote)
 }
-func (a *fakeVotePanelActions) VoteReport(_ agenda.VoteRef, format string, done func(session.File, error)) {
-	a.record("paper %s", format)
-	done(session.File{Name: "bieu-quyet-2." + format, Data: []byte("data")}, a.err)
-}
-func (a *fakeVotePanelActions) OpinionSummary(_ agenda.VoteRef, done func(session.File, error)) {
-	a.record("summary")
-	done(session.File{Name: "tong-hop-y-kien-7a.pdf", Data: []byte("data")}, a.err)
-}
-func (a *fakeVotePanelActions) OpinionForms(_ agenda.VoteRef, done func(session.File, error)) {
-	a.record("forms")
-	done(session.File{Name: "phieu-lay-y-kien-7a.pdf", Data: []byte("data")}, a.err)
-}
-func (a *fakeVotePanelActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func(session.File, error)) {
-	a.record("form %s", person)
-	done(session.File{Name: "phieu-lay-y-kien-7a-" + string(person) + ".pdf", Data: []byte("data")}, a.err)
+
+// Download records the path after that of the vote, and uses it as the file's name.
+func (a *fakeVotePanelActions) Download(request protocol.Request[protocol.File], done func(protocol.File, error)) {
+	_, name, _ := strings.Cut(request.Path, "/votes/")
+	a.record("%s", name)
+	done(protocol.File{Name: name, Data: []byte("data")}, a.err)
 }
 func (a *fakeVotePanelActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
 	a.savedDeadline, a.savedForms = f.Deadline, append(a.savedForms, f)

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Device is a fake device.Host without a session.
@@ -110,6 +111,11 @@ func (d *Device) SubmitTask(cmd task.Command) error { return d.Submit("", cmd) }
 // RunRequest always fails with a network error.
 func (d *Device) RunRequest(_ func(context.Context, *session.Server), onError func(error)) {
 	onError(device.NewError(session.CodeNetwork))
+}
+
+// Send always fails with a network error.
+func (d *Device) Send(_ protocol.Call, _ any, done func(error)) {
+	done(device.NewError(session.CodeNetwork))
 }
 
 // Go runs f in a goroutine that the test waits for.

@@ -54,7 +54,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Minutes: f, Conclusions: f, Requests: f},
-		Reports:           reportscreen.Services{Agenda: f, Reports: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
+		Reports:           reportscreen.Services{Agenda: f, Templates: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
 		Reader:            readerscreen.Services{Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},
@@ -62,7 +62,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Library:           libraryscreen.Services{Library: &f.Library, Documents: &f.Library},
 		Consultations:     consultationscreen.Services{Device: f, Consultations: consultations.New(&f.Consultation, &f.Consultation), Uploads: f, LoadDocument: f.Document},
 		Signing:           signscreen.Services{Signing: f},
-		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, Export: f, LoadDocument: f.TaskDocument},
+		Tasks:             taskscreen.Services{Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, LoadDocument: f.TaskDocument},
 		Device:            f, Meetings: f, Documents: f,
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -27,8 +28,6 @@ import (
 // Service is implemented by admin.RoomService.
 type Service interface {
 	People() admin.PeopleView
-	AuditLog(q admin.AuditQuery, done func(protocol.AuditLog, error))
-	AuditLogCSV(q admin.AuditQuery, done func([]byte, error))
 }
 
 // Sizes at 100 % scale.
@@ -68,18 +67,16 @@ type Screen struct {
 	topic, period int // indexes into topics and periods
 	person, text  string
 
-	log               protocol.AuditLog // the last response, with the records of all pages so far
-	isLoading         bool
-	fetchErr, saveErr error
-	requestNumber     int // used to ignore stale responses
-	version           int // increases whenever the page must be rebuilt
+	log     pane.Remote[protocol.AuditLog] // the latest page
+	records []protocol.AuditRecord         // of all pages so far
+	saveErr error
 }
 
 // New creates the screen, which starts with the last seven days. onLeave is called when the user leaves it. save may
 // be nil; see pane.Host.Save. The caller must call Close.
-func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(), period: 1}
-	s.host = pane.NewScreenContext(nil, s.Refresh)
+	s.host = pane.NewHost(server, nil, s.Refresh)
 	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
 	s.list = sortable.NewList(s.host.Lifecycle, func() *widget.Scroll { return s.scroll })
 	s.list.OnTap = s.openRecord
@@ -100,66 +97,40 @@ func (s *Screen) Close() { s.host.Close() }
 
 // Refresh applies a change of language or text size.
 func (s *Screen) Refresh() {
-	s.component.RebuildIfChanged(s.version, s.build)
+	s.component.RebuildIfChanged([]any{s.log.Revision, s.saveErr}, s.build)
 	s.host.Stack.Refresh()
 }
 
-func (s *Screen) redraw() {
-	s.version++
-	s.Refresh()
-}
-
-func (s *Screen) query() admin.AuditQuery {
-	q := admin.AuditQuery{Person: s.person, Categories: topics[s.topic].categories, Text: s.text}
-	if days := periods[s.period].days; days > 0 {
-		q.From = s.host.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 1-days).Format(time.DateOnly)
-	}
-	return q
+func (s *Screen) query() protocol.Request[protocol.AuditLog] {
+	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", topics[s.topic].categories).Query("text", s.text)
+	return q.Query("from", deskui.FirstOfLastDays(s.host.Now(), periods[s.period].days))
 }
 
 // reload fetches the first page for the current filters. Each request is itself recorded, so the screen does not search
 // while the user types.
 func (s *Screen) reload() {
-	s.text, s.log.Records, s.log.Next = strings.TrimSpace(s.searchField.Text()), nil, 0
+	s.text, s.records = strings.TrimSpace(s.searchField.Text()), nil
+	s.log.Value.Next = 0
 	s.fetchNextPage()
 }
 
 func (s *Screen) fetchNextPage() {
-	s.requestNumber++
-	number, q := s.requestNumber, s.query()
-	q.Before, s.isLoading, s.fetchErr = s.log.Next, true, nil
-	s.redraw()
-	s.service.AuditLog(q, func(page protocol.AuditLog, err error) {
-		s.host.Lifecycle.RunOnMainThread(func() {
-			if number != s.requestNumber {
-				return
-			}
-			if s.isLoading, s.fetchErr = false, err; err == nil {
-				page.Records = slices.Concat(s.log.Records, page.Records)
-				s.log = page
-			}
-			s.redraw()
-		})
+	s.log.Load(s.host, s.query().Number("before", s.log.Value.Next), func(page protocol.AuditLog, _ error) {
+		s.records = append(s.records, page.Records...)
 	})
+	s.Refresh()
 }
 
 func (s *Screen) export() {
-	finish := func(err error) {
+	s.host.Download(s.query().AsCSV(), i18n.T("audit.file"), func(err error) {
 		s.saveErr = err
-		s.redraw()
-	}
-	s.service.AuditLogCSV(s.query(), func(data []byte, err error) {
-		s.host.Lifecycle.RunOnMainThread(func() {
-			if finish(err); err == nil {
-				s.host.Save(i18n.T("audit.file"), data, s.host.Lifecycle.MainThreadCallback(finish))
-			}
-		})
+		s.Refresh()
 	})
 }
 
 func (s *Screen) build() fyne.CanvasObject {
-	rows := make([]sortable.Row, len(s.log.Records))
-	for i, r := range s.log.Records {
+	rows := make([]sortable.Row, len(s.records))
+	for i, r := range s.records {
 		rows[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: recordCard(r)}
 	}
 	s.list.SetRows(rows, false, true)
@@ -177,14 +148,14 @@ func (s *Screen) build() fyne.CanvasObject {
 }
 
 func (s *Screen) banners() (out []fyne.CanvasObject) {
-	if s.log.Alerts > 0 && s.topic != alertsTopic {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("audit.alerts", i18n.FormatNumber(s.log.Alerts)), i18n.T("audit.show_alerts"), func() {
+	if s.log.Value.Alerts > 0 && s.topic != alertsTopic {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("audit.alerts", i18n.FormatNumber(s.log.Value.Alerts)), i18n.T("audit.show_alerts"), func() {
 			s.topic, s.period, s.person = alertsTopic, 2, ""
 			s.searchField.SetText("")
 			s.reload()
 		}))
 	}
-	if f := s.log.Forwarding; f != nil && f.Error != "" {
+	if f := s.log.Value.Forwarding; f != nil && f.Error != "" {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("audit.forwarding_failed", f.Server, f.Error), "", nil))
 	}
 	return out
@@ -212,17 +183,17 @@ func (s *Screen) filters() []fyne.CanvasObject {
 // footer returns the state of the list, and the facts about the whole log.
 func (s *Screen) footer() (out []fyne.CanvasObject) {
 	switch {
-	case s.fetchErr != nil:
-		return append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.fetchErr), i18n.T("common.retry"), s.fetchNextPage))
-	case s.isLoading:
+	case s.log.Err != nil:
+		return s.log.Status()
+	case s.log.IsPending():
 		return append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case len(s.log.Records) == 0:
+	case len(s.records) == 0:
 		out = append(out, widget.NewText(i18n.T("audit.none"), widget.StyleSecondary))
-	case s.log.Next > 0:
+	case s.log.Value.Next > 0:
 		out = append(out, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, s.fetchNextPage))
 	}
-	facts := i18n.T("audit.help", i18n.FormatNumber(s.log.RetentionDays))
-	if f := s.log.Forwarding; f != nil && f.Error == "" {
+	facts := i18n.T("audit.help", i18n.FormatNumber(s.log.Value.RetentionDays))
+	if f := s.log.Value.Forwarding; f != nil && f.Error == "" {
 		facts += " " + i18n.T("audit.forwarding", f.Server)
 	}
 	return append(out, widget.NewText(facts, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
@@ -273,11 +244,11 @@ func formatTime(t time.Time) string {
 
 // openRecord shows all fields of a record, and offers the other records about the same object.
 func (s *Screen) openRecord(id string) {
-	i := slices.IndexFunc(s.log.Records, func(r protocol.AuditRecord) bool { return strconv.FormatInt(r.ID, 10) == id })
+	i := slices.IndexFunc(s.records, func(r protocol.AuditRecord) bool { return strconv.FormatInt(r.ID, 10) == id })
 	if i < 0 {
 		return
 	}
-	r := s.log.Records[i]
+	r := s.records[i]
 	action, object, detail := r.Describe(i18n.T)
 	var fields []fyne.CanvasObject
 	for _, f := range [][2]string{

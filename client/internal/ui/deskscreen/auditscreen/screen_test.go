@@ -7,7 +7,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -15,38 +14,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fakeService holds the requests for pages until the test answers them.
-type fakeService struct {
-	*desktest.Fake
-	queries  []admin.AuditQuery
-	answers  []func(protocol.AuditLog, error)
-	exported admin.AuditQuery
-	saved    string
-}
+type harness = desktest.Harness[*Screen]
 
-func (f *fakeService) AuditLog(q admin.AuditQuery, done func(protocol.AuditLog, error)) {
-	f.queries, f.answers = append(f.queries, q), append(f.answers, done)
-}
-
-func (f *fakeService) AuditLogCSV(q admin.AuditQuery, done func([]byte, error)) {
-	f.exported = q
-	done([]byte("table"), nil)
-}
-
-type testScreen struct {
-	*Screen
-	fake *fakeService
-}
-
-type harness = desktest.Harness[testScreen]
-
-var suite = desktest.Suite[testScreen](func(people *desktest.Fake) (testScreen, *pane.Host) {
-	f := &fakeService{Fake: people}
-	s := New(f, func() {}, func(name string, data []byte, done func(error)) {
-		f.saved = name + ": " + string(data)
-		done(nil)
-	})
-	return testScreen{s, f}, s.host
+var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
+	f.HoldRequests = true
+	s := New(f, f, func() {}, f.Save)
+	return s, s.host
 })
 
 var sampleHash = strings.Repeat("9f86d081", 8)
@@ -63,7 +36,7 @@ func sampleLog() protocol.AuditLog {
 	}}
 }
 
-func showList(b harness) { b.UI.fake.answers[len(b.UI.fake.answers)-1](sampleLog(), nil) }
+func showList(b harness) { b.Fake.Requests[len(b.Fake.Requests)-1].Respond(sampleLog(), nil) }
 
 func showRecord(b harness) {
 	showList(b)
@@ -76,23 +49,24 @@ func run(t *testing.T, test func(harness)) {
 
 func TestFiltersApplyToPagesAndExport(t *testing.T) {
 	run(t, func(b harness) {
-		f, person := b.UI.fake, b.Fake.People().People[0]
+		f, person := b.Fake, b.Fake.People().People[0]
 		for _, pick := range [][2]string{{"audit.topic", i18n.T("audit.topic.documents")}, {"audit.person", person.Name}, {"sign_ins.days", i18n.T("audit.period.all")}} {
 			b.OpenDropDown(i18n.T(pick[0]))
 			b.PickOption(pick[1])
 		}
 		b.UI.searchField.SetText(" tờ trình ")
 		b.PressButton(i18n.T("audit.search"))
-		want := admin.AuditQuery{Person: string(person.ID), Categories: "document", Text: "tờ trình"}
-		if len(f.queries) != 5 || f.queries[4] != want {
-			t.Fatalf("queries: %+v", f.queries)
+		want := protocol.ReadAuditLog.At().Query("person", string(person.ID)).Query("category", "document").Query("text", "tờ trình")
+		if len(f.Requests) != 5 || f.Requests[4].Call != want.Call {
+			t.Fatalf("requests: %v", f.Requests)
 		}
 		showList(b)
-		f.answers[0](protocol.AuditLog{}, nil) // a late answer to the first request
+		f.Requests[0].Respond(protocol.AuditLog{}, nil) // a late answer to the first request
 		b.PressButton(i18n.T("sign_ins.more"))
 		b.PressButton(i18n.T("sign_ins.save"))
-		if f.queries[5].Before != 4 || f.exported != want || f.saved != i18n.T("audit.file")+": table" {
-			t.Errorf("next page = %+v, export = %+v, saved %q", f.queries[5], f.exported, f.saved)
+		f.Requests[6].Respond(protocol.File{Data: []byte("table")}, nil)
+		if f.Requests[5].Call != want.Number("before", 4).Call || f.Requests[6].Call != want.AsCSV().Call || f.SavedFile != i18n.T("audit.file")+": table" {
+			t.Errorf("next page = %v, export = %v, saved %q", f.Requests[5], f.Requests[6], f.SavedFile)
 		}
 	})
 }
@@ -101,7 +75,7 @@ func TestRecordLeadsToAllRecordsAboutItsDocument(t *testing.T) {
 	run(t, func(b harness) {
 		showRecord(b)
 		b.PressButton(i18n.T("audit.same_object"))
-		if got := b.UI.fake.queries[1]; got != (admin.AuditQuery{Text: sampleHash}) {
+		if got := b.Fake.Requests[1].Call; got != protocol.ReadAuditLog.At().Query("text", sampleHash).Call {
 			t.Errorf("query = %+v", got)
 		}
 	})

@@ -77,7 +77,7 @@ type Screen struct {
 // The caller must call Close.
 func New(services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
 	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent()}
-	s.host = pane.NewScreenContext(services.Drafts, s.Refresh)
+	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
 	s.host.Stack, s.files = pane.NewStack(s.page.Object()), filepicker.New(s.host, files)
 	if id == "" {
 		s.openContentForm()

@@ -3,13 +3,9 @@ package desktest
 
 import (
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library/librarytest"
@@ -21,7 +17,6 @@ import (
 	"phonghop/shared/domain/roster"
 	desks "phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -52,15 +47,12 @@ type Fake struct {
 	Health           protocol.HealthReport
 	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations
-	InvitationCopies []protocol.RecordInvitationCopy
+	Erasures         protocol.Erasures
+	ErasableFiles    protocol.ErasableFiles
 	UnfinishedItems  []admin.UnfinishedItem
 	Bookings         []protocol.Booking
-	// GeneratedTextOverride, if set, replaces the default response of GeneratedText.
-	GeneratedTextOverride func(done func(protocol.ReportText, error))
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
-	// SearchQueries records each query used to search for these people.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
-	SearchQueries      []string
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
 	// FirstPage is the letterhead of every document.
 	FirstPage letterhead.Letterhead
@@ -72,6 +64,10 @@ type Fake struct {
 	SignatureCallCount int
 	RecordedCalls      []string
 	ErrToReturn        error
+	SavedFile          string // name and content of the latest file given to Save
+	// HoldRequests and Requests belong to Send.
+	HoldRequests bool
+	Requests     []uitest.Request
 	// uploadCount counts the uploaded files.
 	uploadCount int
 	// PendingCallbacks holds the callbacks of requests that await the server's response.
@@ -103,22 +99,9 @@ func (r *Fake) OpenMeeting(id string) { r.record("open %s", id) }
 
 func (r *Fake) People() admin.PeopleView { return r.Roster }
 
-func (r *Fake) FindPeople(query string, done func([]protocol.DirectoryPerson, error)) {
-	r.SearchQueries = append(r.SearchQueries, query)
-	if r.PeopleOfOtherRooms == nil {
-		done(nil, device.NewError(protocol.CodeNotFound))
-		return
-	}
-	done(r.PeopleOfOtherRooms, nil)
-}
-
 func (r *Fake) Publish(string) error { return r.recordCommand("publish") }
 
 func (r *Fake) RestoreMeeting(string) error { return r.recordCommand("restore meeting") }
-
-func (r *Fake) DiscardMeeting(_, reason string, done func(error)) {
-	r.recordAsync(done, "discard: %s", reason)
-}
 
 func (r *Fake) CancelUpload(uploadID string) { r.record("cancel %s", uploadID) }
 
@@ -180,28 +163,6 @@ func (r *Fake) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, b
 	return r.recordCommand("restore %s of %s before %q", d.ID, i, before)
 }
 
-func (r *Fake) GeneratedText(_, kind string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
-	switch {
-	case r.GeneratedTextOverride != nil:
-		r.GeneratedTextOverride(done)
-	case kind != protocol.ReportInvitation:
-		done(protocol.ReportText{}, device.NewError("not_found"))
-	default:
-		done(protocol.ReportText{Passages: []protocol.Passage{
-			{Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {Style: "number", Text: "12/GM-UBND"},
-			{Style: "title", Text: "GIẤY MỜI"}, {Style: "title", Text: "Dự phiên họp thường kỳ tháng 11"},
-			{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: SampleMeetingStartTime},
-			{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: SampleMeetingStartTime},
-			{Style: "heading", Text: "Chương trình:"}, {Style: "text", Text: "1. Báo cáo tình hình kinh tế - xã hội tháng 11"},
-			{Style: "signed", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signed"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
-		}}, nil)
-	}
-}
-
-func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func(session.File, error)) {
-	done(session.File{Name: "giay-moi." + format, Data: []byte(kind + " of " + id)}, nil)
-}
-
 func (r *Fake) Letterhead(string, meeting.ItemID, string) letterhead.Letterhead { return r.FirstPage }
 
 // Recognition returns Scans.
@@ -210,10 +171,6 @@ func (r *Fake) Recognition(string, meeting.ItemID, string) protocol.Recognition 
 func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {
 	r.SignatureCallCount++
 	return r.SignatureList, r.SignaturesErr
-}
-
-func (r *Fake) OriginalFile(_ string, i meeting.ItemID, d meeting.DocumentID, done func([]byte, error)) {
-	done([]byte("the original of "+string(d)+" of "+string(i)), nil)
 }
 
 func (r *Fake) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pages []int, degrees int, done func(error)) {
@@ -322,144 +279,14 @@ func (r *Fake) MoveDocument(_ string, i meeting.ItemID, d, before meeting.Docume
 	return r.recordCommand("move %s of %s before %q", d, i, before)
 }
 
-func (r *Fake) AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID {
-	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(pin), contact.Mail+contact.Phone)
-	return "new"
-}
-
-func (r *Fake) SetPerson(p roster.Person, done func(error)) {
-	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
-		r.Roster.People = slices.Clone(r.Roster.People)
-		for n, q := range r.Roster.People {
-			if q.ID == p.ID {
-				q.Name, q.Position, q.Unit, q.Precedence, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
-				q.Roles = p.Roles
-				r.Roster.People[n] = q
-			}
-		}
-	}), "set person %s %s|%s|%d|%t", p.ID, p.Name, p.Position, p.Order, p.Admin)
-}
-
-func (r *Fake) RemovePerson(id meeting.PersonID, done func(error)) {
-	r.recordAsync(done, "remove person %s", id)
-}
-
 func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error)) {
 	r.recordAsync(done, "pin %s %q %s", id, oldPIN, pin)
 }
 
-func (r *Fake) SetSuggestionList(list roster.ListName, entries []string, done func(error)) {
-	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
-		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
-		if r.Roster.SuggestionLists == nil {
-			r.Roster.SuggestionLists = map[roster.ListName][]string{}
-		}
-		r.Roster.SuggestionLists[list] = entries
-	}), "list %s %s", list, strings.Join(entries, "|"))
-}
-
-func (r *Fake) ResetSuggestionList(list roster.ListName, done func(error)) {
-	r.recordAsync(applyOnSuccessBeforeDone(done, func() {
-		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
-		delete(r.Roster.SuggestionLists, list)
-	}), "reset %s", list)
-}
-
 func (r *Fake) Rules() admin.RulesView { return r.RoomRules }
-
-func (r *Fake) SetRule(rule roster.Rule, done func(error)) {
-	r.recordAsync(done, "rule %q %d %s|%s|%s|%s %v %v %q %t", rule.ID, rule.Version, rule.Name, rule.Source, rule.Date, rule.Base, rule.Need, rule.Quorum, rule.Tie, rule.StandIns)
-}
-
-func (r *Fake) SignIns(q admin.SignInQuery, done func(protocol.SignInLog, error)) {
-	r.record("sign-ins %+v", q)
-	done(r.SignInLog, r.ErrToReturn)
-}
-
-func (r *Fake) Devices(person meeting.PersonID, done func([]protocol.SignedInDevice, error)) {
-	r.record("devices of %s", person)
-	done(r.PersonDevices, r.ErrToReturn)
-}
-
-func (r *Fake) DeviceReadiness(people []admin.ParticipantRow, done func(admin.Readiness, error)) {
-	done(admin.CountReadyDevices(r.RoomDevices.Devices, people), nil)
-}
-
-func (r *Fake) AllDevices(done func(protocol.AllDevices, error)) {
-	r.record("all devices")
-	done(r.RoomDevices, r.ErrToReturn)
-}
-
-func (r *Fake) HealthReport(_ string, done func(protocol.HealthReport, error)) {
-	done(r.Health, r.ErrToReturn)
-}
-
-func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) {
-	done(r.ServerLogResult, r.ErrToReturn)
-}
-
-func (r *Fake) SignOutDevice(person meeting.PersonID, device string, done func(error)) {
-	r.recordAsync(done, "sign out %s %s", person, device)
-}
-
-func (r *Fake) Invitations(_ string, done func(protocol.Invitations, error)) {
-	done(r.InvitationEmails, r.ErrToReturn)
-}
-
-func (r *Fake) SendInvitations(id string, request protocol.SendInvitations, done func(protocol.Invitations, error)) {
-	r.record("e-mails of %s%s", id, strings.TrimSuffix(fmt.Sprintf(" to %v%s", request.People, map[bool]string{true: " withdrawn"}[request.Withdraw]), " to []"))
-	r.InvitationEmails.Due, r.InvitationEmails.Withdrawn = 0, request.Withdraw
-	r.InvitationEmails.People = slices.Clone(r.InvitationEmails.People)
-	for i, p := range r.InvitationEmails.People {
-		switch {
-		case request.Withdraw && p.State == protocol.EmailSent:
-			r.InvitationEmails.People[i].State, r.InvitationEmails.People[i].Outdated = protocol.EmailWithdrawn, false
-		case !request.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
-			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: SampleMeetingStartTime.AddDate(0, 0, -4)}
-		}
-	}
-	done(r.InvitationEmails, r.ErrToReturn)
-}
-
-func (r *Fake) PhoneList(id string, done func([]byte, error)) {
-	done([]byte("phones of "+id), r.ErrToReturn)
-}
-
-func (r *Fake) CalendarEntry(id string, done func([]byte, error)) {
-	done([]byte("entry of "+id), r.ErrToReturn)
-}
-
-func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, error)) {
-	done(r.ContactsByPerson, r.ErrToReturn)
-}
-
-func (r *Fake) SetContact(person meeting.PersonID, contact roster.Contact, done func(error)) {
-	r.recordAsync(done, "contact %s %s|%s", person, contact.Mail, contact.Phone)
-}
-
-func (r *Fake) RequestAdmissionCode(person meeting.PersonID, done func(protocol.SignInUnblockCode, error)) {
-	r.recordAsync(func(err error) { done(protocol.SignInUnblockCode{Code: "480263917"}, err) }, "admit %s", person)
-}
-
-func (r *Fake) ReportDeviceLost(person meeting.PersonID, device string, done func(error)) {
-	r.recordAsync(done, "lost %s %s", person, device)
-}
-
-func (r *Fake) SignInsCSV(q admin.SignInQuery, done func([]byte, error)) {
-	r.record("sign-in table %+v", q)
-	done([]byte("table"), r.ErrToReturn)
-}
 
 func (r *Fake) RemoveRule(id roster.RuleID, done func(error)) {
 	r.recordAsync(done, "remove rule %s", id)
-}
-
-func (r *Fake) SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error)) {
-	r.recordAsync(done, "days off %d %s %v %v", year, schedule.OfficialNotice, schedule.DatesOff, schedule.ExtraWorkingDates)
-}
-
-func (r *Fake) RemoveDaysOff(year int, done func(error)) {
-	r.recordAsync(done, "no days off %d", year)
 }
 
 func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.BulkPINChangeProgress)) {
@@ -470,10 +297,6 @@ func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgre
 func (r *Fake) RetryPINHandouts(batch admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress)) {
 	r.OnPINProgress = onProgress
 	r.record("handouts %v", batch.Handouts)
-}
-
-func (r *Fake) SetRoomName(name string, done func(error)) {
-	r.recordAsync(applyOnSuccessBeforeDone(done, func() { r.Roster.RoomName = name }), "name room %s", name)
 }
 
 // applyOnSuccessBeforeDone wraps done so that apply runs first if the request succeeded.

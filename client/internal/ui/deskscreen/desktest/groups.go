@@ -4,7 +4,6 @@ package desktest
 import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 )
 
 func (r *Fake) Groups() []admin.Group { return r.SavedGroups }
@@ -15,8 +14,4 @@ func (r *Fake) SaveGroup(name string, participants []meeting.Participant, done f
 		ids = append(ids, p.Person)
 	}
 	r.recordAsync(done, "save group %s: %v", name, ids)
-}
-
-func (r *Fake) RemoveGroup(id roster.GroupID, done func(error)) {
-	r.recordAsync(done, "remove group %s", id)
 }

@@ -19,16 +19,6 @@ func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, options admin.C
 	return "new", r.recordCommand("copy %s as %s|%s|%s|%v", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), options)
 }
 
-// CancelMeeting starts a request that the test completes.
-func (r *Fake) CancelMeeting(_, reason string, done func(error)) {
-	r.recordAsync(done, "cancel meeting: %s", reason)
-}
-
-// RescheduleMeeting starts a request that the test completes.
-func (r *Fake) RescheduleMeeting(_ string, f admin.MeetingForm, reason string, done func(error)) {
-	r.recordAsync(done, "reschedule %s|%s: %s", i18n.FormatTimeRange(f.Starts, f.Ends), f.Place, reason)
-}
-
 // ScheduleConflicts returns the fake's Bookings that need the form's place.
 func (r *Fake) ScheduleConflicts(meetingID, _ string, f admin.MeetingForm) (out []admin.ScheduleConflict) {
 	for _, other := range r.Bookings {
@@ -37,12 +27,6 @@ func (r *Fake) ScheduleConflicts(meetingID, _ string, f admin.MeetingForm) (out 
 		}
 	}
 	return out
-}
-
-// RecordInvitationCopy appends to InvitationCopies.
-func (r *Fake) RecordInvitationCopy(_ string, taken protocol.RecordInvitationCopy, done func(protocol.Invitations, error)) {
-	r.InvitationCopies = append(r.InvitationCopies, taken)
-	done(r.InvitationEmails, r.ErrToReturn)
 }
 
 // SampleUnfinishedItems returns two postponed items.

@@ -44,7 +44,7 @@ type Harness[U any] struct {
 // NewHost returns a pane.Host whose bottom page is empty, so that a test can open a single page on it.
 func NewHost(f *Fake) *pane.Host {
 	stack := pane.NewStack(widget.Column(0))
-	host := pane.NewScreenContext(f, stack.Refresh)
+	host := pane.NewHost(f, f, stack.Refresh)
 	host.Stack = stack
 	return host
 }

@@ -3,21 +3,10 @@ package desktest
 import (
 	"slices"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
-
-// TaskStatistics returns sample statistics only if the meeting kind in the filter equals the kind of the sample
-// meeting.
-func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
-	if !filter.ForReview || filter.MeetingKind != r.View.Form.Kind {
-		done(nil, nil)
-		return
-	}
-	done(r.TaskStats, nil)
-}
 
 // AddTaskReviewItem starts a fake request for the agenda item that reviews open tasks. The item is added only when the
 // test completes the request.

@@ -41,18 +41,14 @@ func (r *Fake) ChangeOrg(c org.Change, done func(error)) {
 	r.PendingCallbacks = append(r.PendingCallbacks, done)
 }
 
-func (r *Fake) LockPerson(id meeting.PersonID, on bool, done func(error)) {
-	r.recordAsync(done, "lock %s %t", id, on)
-}
-
 func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID {
 	for _, p := range request.Positions {
 		r.record("position %s %s from %s", p.Unit, p.Title, p.From)
 	}
-	return r.AddPerson(request.Person, request.PIN, request.Contact, done)
+	p, contact := request.Person, request.Contact
+	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(request.PIN), contact.Mail+contact.Phone)
+	return "new"
 }
-
-func (r *Fake) ExportOrg(done func([]byte, error)) { done([]byte("xlsx"), r.ErrToReturn) }
 
 func (r *Fake) PreviewImport(_ admin.File, done func(protocol.ImportPreview, error)) {
 	done(r.ImportPreview, r.ErrToReturn)
@@ -69,10 +65,6 @@ func (r *Fake) UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([
 			AttendingUnits: []org.UnitID{"commune", "economy"}, PreparingUnits: []org.UnitID{"land"}, Invitations: map[org.UnitID][]meeting.PersonID{"economy": nil}},
 		{MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{ID: "past", Title: "Giao ban phòng", Phase: "closed", Starts: next.AddDate(0, 0, -14), HostUnit: "economy"}, next)},
 	}, r.recordCommand("meetings of %s as %q", unit, role))
-}
-
-func (r *Fake) AnswerUnitInvitation(id string, c meeting.NameAttendees, done func(error)) {
-	done(r.NameAttendees(id, c))
 }
 
 func (r *Fake) InviteUnit(_ string, c meeting.InviteUnit) error {

@@ -153,15 +153,7 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 
 // downloadOriginalFile downloads the file from which a document was converted.
 func (d *Section) downloadOriginalFile(item meeting.ItemID, doc agenda.DocumentRow) {
-	h := d.host
-	onResult := h.Lifecycle.MainThreadCallback(func(err error) { d.meeting.ShowCommandResult(err) })
-	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, err error) {
-		if err != nil {
-			onResult(err)
-			return
-		}
-		h.Lifecycle.RunOnMainThread(func() { h.Save(doc.FileName, data, onResult) })
-	})
+	d.host.Download(protocol.GetOriginal.At(d.meeting.ID, string(item), doc.Hash), doc.FileName, d.meeting.ShowCommandResult)
 }
 
 // renameDocument opens an autosaving form for a document's title and kind.

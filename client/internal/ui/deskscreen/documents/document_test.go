@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
@@ -60,6 +61,12 @@ func TestDownloadOriginalFile(t *testing.T) {
 			saved = name + ": " + string(data)
 			onResult(nil)
 		}
+		b.Fake.UpdateItem("i2", func(item *agenda.ItemRow) {
+			for n := range item.Documents {
+				item.Documents[n].Hash = "h"
+			}
+		})
+		b.Host.Refresh()
 		b.UI.openDocument("i2", "c")
 		if b.ShowsText(i18n.T("desk.original", "PDF")) {
 			t.Error("an original is offered for a PDF")
@@ -68,7 +75,7 @@ func TestDownloadOriginalFile(t *testing.T) {
 		b.UI.openDocument("i2", "b")
 		b.PressButton(i18n.T("desk.original", "DOCX"))
 		synctest.Wait()
-		if saved != "Tờ trình.docx: the original of b of i2" {
+		if saved != "Tờ trình.docx: /v1/meetings/m/items/i2/documents/h/original" {
 			t.Errorf("saved %q", saved)
 		}
 	})

@@ -48,7 +48,6 @@ type MeetingAdmin interface {
 	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
 	FindDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
 	RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
-	OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error))
 	RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
 	SetLatestVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
 	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error

@@ -14,7 +14,7 @@ type harness = desktest.Harness[*Section]
 
 // suite shows the documents Section alone on a page, without the meeting editor that normally contains it.
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
-	m := meetingedit.New(pane.NewScreenContext(f, nil), "m", f.MeetingEditorView)
+	m := meetingedit.New(pane.NewHost(f, f, nil), "m", f.MeetingEditorView)
 	m.SelectedItemID = "i1"
 	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling}, Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
 	base := pane.NewSpaceFillingComponent()

@@ -26,7 +26,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		}
 		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
 		b.PressButton(i18n.T("discard.title"))
-		b.AssertCalls("discard: " + i18n.T("discard.twice"))
+		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}")
 		b.Fake.PendingCallbacks[0](nil)
 		b.Fake.View = desktest.DiscardedMeetingView()
 		b.Host.Refresh()
@@ -39,7 +39,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 			}
 		}
 		b.PressButton(i18n.T("discard.undo"))
-		b.AssertCalls("discard: "+i18n.T("discard.twice"), "restore meeting")
+		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}", "restore meeting")
 	})
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))

@@ -50,7 +50,7 @@ func TestSendInvitations(t *testing.T) {
 			t.Error("the list does not show the reasons")
 		}
 		b.PressButton(i18n.N("letters.send", 2))
-		b.AssertCalls("e-mails of m")
+		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID}")
 		if !b.ShowsText(i18n.JoinWithDots(i18n.T("letters.kind.sent"), "3")) || b.ShowsText(i18n.N("letters.due", 2)) {
 			t.Error("the list does not show the delivery status")
 		}
@@ -70,7 +70,8 @@ func TestSendInvitations(t *testing.T) {
 		}
 		b.TextFieldAt(0).SetText("ha.le@hailam.gov.vn")
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls("e-mails of m", "contact ha ha.le@hailam.gov.vn|0912345678")
+		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID}", "POST /v1/meetings/m/invitations/copies {Form:text}",
+			"PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0912345678}")
 	})
 }
 

@@ -9,8 +9,10 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // readinessPollInterval is how often the devices are counted. Devices report at most this often.
@@ -39,13 +41,11 @@ func (c *readinessCard) fetchIfDue(now time.Time) {
 	}
 	c.fetchedAt = now
 	h := c.editor.host
-	c.editor.services.RoomAdmin.DeviceReadiness(c.editor.Meeting.View.People, func(counts admin.Readiness, _ error) {
-		h.Lifecycle.RunOnMainThread(func() {
-			if counts != c.counts {
-				c.counts = counts
-				h.Refresh()
-			}
-		})
+	pane.Fetch(h, protocol.ListDevices.At(), func(all protocol.AllDevices, _ error) {
+		if counts := admin.CountReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
+			c.counts = counts
+			h.Refresh()
+		}
 	})
 }
 

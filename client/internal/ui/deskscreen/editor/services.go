@@ -1,14 +1,12 @@
 package editor
 
 import (
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/task"
 )
 
 // Services holds the feature services that the package uses.
@@ -17,7 +15,6 @@ type Services struct {
 	Chair        ChairService
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
-	Tasks        Tasks
 	// Offers proposes further items for the agenda. It may be nil.
 	Offers AgendaOffers
 
@@ -48,10 +45,4 @@ type MeetingAdmin interface {
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
-	DeviceReadiness(people []admin.ParticipantRow, done func(admin.Readiness, error))
-}
-
-// Tasks is implemented by tasks.Service.
-type Tasks interface {
-	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
 }

@@ -14,12 +14,12 @@ type harness = desktest.Harness[*Editor]
 
 var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host) {
 	var ed *Editor
-	host := pane.NewScreenContext(f, nil)
+	host := pane.NewHost(f, f, nil)
 	host.Refresh = func() { ed.Refresh(); host.Stack.Refresh() }
-	services := Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
+	services := Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f,
 		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-		Invitations:  invitations.Services{Agenda: f, Reports: f, RoomAdmin: f}}
+		Invitations:  invitations.Services{Agenda: f}}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
 	ed = New(host, "m", services, Options{MeetingForms: forms, FilePicker: filepicker.New(host, desktest.DialogWithTwoFiles), OnLeave: func() {}})
 	host.Stack = pane.NewStack(ed.Object())

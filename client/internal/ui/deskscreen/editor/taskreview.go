@@ -7,12 +7,15 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // taskReviewControl is the control that adds an agenda item for reviewing the tasks assigned in earlier meetings'
@@ -35,17 +38,15 @@ func (r *taskReviewControl) fetchIfNeeded() {
 		return
 	}
 	r.statsFetched, r.meetingKind = true, kind
-	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{ForReview: true, MeetingKind: kind}, func(all []task.Stats, err error) {
-		h.Lifecycle.RunOnMainThread(func() {
-			if err != nil || kind != r.meetingKind {
-				return
-			}
-			r.openTaskCount = 0
-			for _, f := range all {
-				r.openTaskCount += f.OpenCount + f.OverdueCount
-			}
-			h.Refresh()
-		})
+	pane.Fetch(h, admin.TasksToReview(kind), func(all protocol.TaskStats, err error) {
+		if err != nil || kind != r.meetingKind {
+			return
+		}
+		r.openTaskCount = 0
+		for _, f := range all.Stats {
+			r.openTaskCount += f.OpenCount + f.OverdueCount
+		}
+		h.Refresh()
 	})
 }
 

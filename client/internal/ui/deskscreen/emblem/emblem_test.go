@@ -33,7 +33,7 @@ func TestScreenshots(t *testing.T) {
 	for name, emblem := range map[string][]byte{"none": nil, "chosen": square.Bytes()} {
 		uitest.AssertScreenshot(t, name, i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			uitest.App(o)
-			host := pane.NewScreenContext(&uitest.FakeDraftStore{}, func() {})
+			host := pane.NewHost(nil, &uitest.FakeDraftStore{}, func() {})
 			t.Cleanup(host.Close)
 			host.Stack = pane.NewStack(widget.Column(0))
 			w := test.NewTempWindow(t, host.Stack.Object())

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -20,25 +21,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by erasures.Service.
-type Service interface {
-	Me() roster.Person
-	NameOf(person string) string
-	FindFiles(query string, done func(protocol.ErasableFiles, error))
-	List(done func(protocol.Erasures, error))
-	Request(file protocol.ErasableFile, reason string, done func(protocol.Erasures, error))
-	Review(hash string, approve bool, done func(protocol.Erasures, error))
-}
+// Service is implemented by admin.RoomService.
+type Service interface{ Org() admin.OrgView }
 
 type pages struct {
 	host    *pane.Host
 	service Service
-
-	all      protocol.Erasures
-	found    protocol.ErasableFiles
-	pending  int // requests in progress
-	lastErr  error
-	revision int // grows with every change of the fields above, to redraw
+	all     pane.Remote[protocol.Erasures]
+	found   pane.Remote[protocol.ErasableFiles]
 }
 
 // Opener returns a function that shows the list of erasures.
@@ -46,56 +36,35 @@ func Opener(service Service) func(*pane.Host) { return func(h *pane.Host) { open
 
 func open(h *pane.Host, service Service) *pages {
 	p := &pages{host: h, service: service}
-	p.reload()
-	p.push(p.buildList)
+	p.all.Load(h, protocol.ListErasures.At(), nil)
+	p.all.Push(p.buildList)
 	return p
 }
 
-func (p *pages) push(build func() fyne.CanvasObject) {
-	p.host.Push(func() (any, bool) { return p.revision, true }, build)
+func (p *pages) me() roster.Person {
+	v := p.service.Org()
+	return v.Room.People[v.Me.Person]
 }
 
-// track counts a request as in progress, and returns its callback, which stores the response in *result.
-func track[T any](p *pages, result *T) func(T, error) {
-	p.pending, p.lastErr = p.pending+1, nil
-	p.redraw()
-	return func(response T, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if p.pending, p.lastErr = p.pending-1, err; err == nil {
-				*result = response
-			}
-			p.redraw()
-		})
-	}
+// nameOf returns the name of a person, or their ID if they are no longer on the roster.
+func (p *pages) nameOf(person string) string {
+	return cmp.Or(p.service.Org().Room.People[roster.PersonID(person)].Name, person)
 }
-
-func (p *pages) redraw() {
-	p.revision++
-	p.host.Refresh()
-}
-
-func (p *pages) reload() { p.service.List(track(p, &p.all)) }
 
 // layout returns a page. The state of the latest request is shown above the buttons, where it is always in view.
 func (p *pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	var notices []fyne.CanvasObject
-	if p.pending > 0 {
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("common.loading"), "", nil))
-	} else if p.lastErr != nil {
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil))
-	}
 	var footer fyne.CanvasObject
 	if len(buttons) > 0 {
 		footer = widget.NewWrappingRow(theme.Gap, buttons...)
 	}
-	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, notices...), objects...)
+	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, p.all.Notices()...), objects...)
 }
 
 func secondary(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
 
 func (p *pages) buildList() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{secondary(i18n.T("erase.help"))}
-	for _, e := range p.all.Erasures {
+	for _, e := range p.all.Value.Erasures {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: fileName(e), Subtitle: p.requestedBy(e), ShowChevron: true, Chips: []*widget.Chip{stateChip(e)}}
 		if e.State != protocol.ErasureWaiting && len(e.Backups) > 0 {
 			card.Chips = append(card.Chips, widget.NewChip(i18n.T("erase.backups_count", len(e.Backups)), widget.ChipNotice))
@@ -103,16 +72,16 @@ func (p *pages) buildList() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(card, func() { p.openErasure(e.Hash) }))
 	}
 	var buttons []fyne.CanvasObject
-	if p.service.Me().IsSecretary() {
+	if p.me().IsSecretary() {
 		buttons = append(buttons, widget.NewButton(i18n.T("erase.choose"), widget.ButtonFilled, p.openFileChoice).WithIcon(icons.Trash2))
 	}
-	return p.layout(i18n.T("erase.title"), append(buttons, widget.NewButton(i18n.T("erase.reload"), widget.ButtonOutlined, p.reload)), objects...)
+	return p.layout(i18n.T("erase.title"), append(buttons, widget.NewButton(i18n.T("erase.reload"), widget.ButtonOutlined, p.all.Reload)), objects...)
 }
 
 func fileName(e protocol.Erasure) string { return cmp.Or(e.Name, i18n.T("erase.hidden_name")) }
 
 func (p *pages) requestedBy(e protocol.Erasure) string {
-	return i18n.T("erase.requested_by", p.service.NameOf(e.RequestedBy), i18n.FormatDate(e.RequestedAt.Local()))
+	return i18n.T("erase.requested_by", p.nameOf(e.RequestedBy), i18n.FormatDate(e.RequestedAt.Local()))
 }
 
 func stateChip(e protocol.Erasure) *widget.Chip {
@@ -126,7 +95,7 @@ func stateChip(e protocol.Erasure) *widget.Chip {
 }
 
 func (p *pages) find(hash string) (protocol.Erasure, bool) {
-	for _, e := range p.all.Erasures {
+	for _, e := range p.all.Value.Erasures {
 		if e.Hash == hash {
 			return e, true
 		}
@@ -136,7 +105,7 @@ func (p *pages) find(hash string) (protocol.Erasure, bool) {
 
 // openErasure shows one erasure. The page closes if its request is withdrawn.
 func (p *pages) openErasure(hash string) {
-	p.host.Push(func() (any, bool) { _, ok := p.find(hash); return p.revision, ok }, func() fyne.CanvasObject {
+	p.host.Push(func() (any, bool) { _, ok := p.find(hash); return p.all.Revision, ok }, func() fyne.CanvasObject {
 		e, _ := p.find(hash)
 		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, stateChip(e)),
 			widget.NewText(e.Reason, widget.StyleBody), secondary(p.requestedBy(e))}
@@ -144,7 +113,7 @@ func (p *pages) openErasure(hash string) {
 			return p.layout(i18n.T("erase.title"), p.reviewButtons(e), append(append(objects, placesWarning(e.Places)...), secondary(i18n.T("erase.waiting_help")))...)
 		}
 		if e.ApprovedBy != "" {
-			objects = append(objects, secondary(i18n.T("erase.approved_by", p.service.NameOf(e.ApprovedBy))))
+			objects = append(objects, secondary(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
 		}
 		if e.State == protocol.ErasureRunning {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
@@ -154,12 +123,12 @@ func (p *pages) openErasure(hash string) {
 }
 
 func (p *pages) reviewButtons(e protocol.Erasure) (buttons []fyne.CanvasObject) {
-	if e.RequestedBy != string(p.service.Me().ID) {
+	if e.RequestedBy != string(p.me().ID) {
 		buttons = append(buttons, widget.NewButton(i18n.T("erase.approve"), widget.ButtonDestructive, func() {
-			p.confirm(fileName(e), func() { p.service.Review(e.Hash, true, track(p, &p.all)) })
+			p.confirm(fileName(e), func() { p.all.Load(p.host, protocol.ApproveErasure.At(e.Hash), nil) })
 		}).WithIcon(icons.Trash2))
 	}
-	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonOutlined, func() { p.service.Review(e.Hash, false, track(p, &p.all)) }))
+	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonOutlined, func() { p.all.Load(p.host, protocol.WithdrawErasure.At(e.Hash), nil) }))
 }
 
 func (p *pages) confirm(name string, onYes func()) {
@@ -169,7 +138,7 @@ func (p *pages) confirm(name string, onYes func()) {
 func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("erase.backups"), widget.StyleStrong)}
 	switch {
-	case !p.all.BackupsListed:
+	case !p.all.Value.BackupsListed:
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_unknown"), widget.StyleBody))
 	case len(e.Backups) == 0:
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_none"), widget.StyleBody))
@@ -191,20 +160,22 @@ func placesWarning(places int) []fyne.CanvasObject {
 // starts only when the user asks for it.
 func (p *pages) openFileChoice() {
 	field := input.NewTextField("", i18n.T("erase.find"))
-	search := func() { p.service.FindFiles(field.Text(), track(p, &p.found)) }
+	search := func() {
+		p.found.Clear()
+		p.found.Load(p.host, protocol.FindErasableFiles.At().Query("q", field.Text()), nil)
+	}
 	field.OnSubmitted = func(string) { search() }
-	p.found = protocol.ErasableFiles{}
 	search()
-	p.push(func() fyne.CanvasObject {
+	p.found.Push(func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{secondary(i18n.T("erase.choose_help")), field,
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("erase.search"), widget.ButtonOutlined, search).WithIcon(icons.Search))}
-		for _, f := range p.found.Files {
+		for _, f := range p.found.Value.Files {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: describeFile(f), ShowChevron: true}, func() { p.openForm(f) }))
 		}
-		if len(p.found.Files) == 0 && p.pending == 0 && p.lastErr == nil {
+		if len(p.found.Value.Files) == 0 && p.found.IsLoaded {
 			objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("erase.no_files"), "", nil))
 		}
-		return p.layout(i18n.T("erase.choose"), nil, objects...)
+		return pane.FormLayout(i18n.T("erase.choose"), p.host.Back, nil, append(objects, p.found.Status()...)...)
 	})
 }
 
@@ -219,20 +190,18 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 	send := func() {
 		done := f.BeginRequest(func() {
 			p.host.Back()
-			p.redraw()
 			p.openErasure(file.Hash)
 		})
-		p.service.Request(file, reason.Value(), func(all protocol.Erasures, err error) {
-			p.host.Lifecycle.RunOnMainThread(func() {
-				if err == nil {
-					p.all = all
-				}
-				done(err)
-			})
+		request := protocol.EraseFileRequest{Reason: reason.Value(), Places: file.Places}
+		pane.Fetch(p.host, protocol.RequestErasure.With(request, file.Hash), func(all protocol.Erasures, err error) {
+			if err == nil {
+				p.all.Set(all)
+			}
+			done(err)
 		})
 	}
 	f.Save = func() error {
-		if p.found.SecondPerson {
+		if p.found.Value.SecondPerson {
 			send()
 		} else {
 			p.confirm(file.Name, send) // the Enter key submits the form, and must not erase a file
@@ -240,7 +209,7 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 		return nil
 	}
 	label, help := i18n.T("erase.continue"), i18n.T("erase.ask_help")
-	if p.found.SecondPerson {
+	if p.found.Value.SecondPerson {
 		label, help = i18n.T("erase.send_request"), i18n.T("erase.waiting_help")
 	}
 	objects := append([]fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), secondary(describeFile(file))}, placesWarning(file.Places)...)

@@ -1,7 +1,6 @@
 package erasefiles
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -19,74 +19,48 @@ import (
 
 type harness = desktest.Harness[*pages]
 
-// fakeService records the changes. It answers at once, except for Request.
-type fakeService struct {
-	all protocol.Erasures
-	// respond answers the latest Request.
-	respond func(error)
-	calls   []string
-}
-
 var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
-
-func (*fakeService) Me() roster.Person { return roster.Person{ID: "lan", Admin: true} }
-
-func (*fakeService) NameOf(id string) string {
-	return map[string]string{"lan": "Đỗ Thị Lan", "ha": "Lê Thu Hà"}[id]
-}
-
-func (*fakeService) FindFiles(_ string, done func(protocol.ErasableFiles, error)) {
-	done(protocol.ErasableFiles{Files: []protocol.ErasableFile{sampleFile}}, nil)
-}
-
-func (f *fakeService) List(done func(protocol.Erasures, error)) { done(f.all, nil) }
-
-func (f *fakeService) Request(file protocol.ErasableFile, reason string, done func(protocol.Erasures, error)) {
-	f.calls = append(f.calls, fmt.Sprint("erase ", file.Hash, " ", reason))
-	f.respond = func(err error) {
-		done(protocol.Erasures{Erasures: []protocol.Erasure{{Hash: file.Hash, Name: file.Name, Reason: reason, State: protocol.ErasureDone}}}, err)
-	}
-}
-
-func (f *fakeService) Review(hash string, approve bool, done func(protocol.Erasures, error)) {
-	f.calls = append(f.calls, fmt.Sprint("review ", hash, " ", approve))
-	done(f.all, nil)
-}
 
 var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 	at, h := desktest.SampleMeetingStartTime, desktest.NewHost(f)
-	return open(h, &fakeService{all: protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
+	f.Units = admin.OrgView{Me: roster.Actor{Person: "lan"}, Room: roster.State{People: map[roster.PersonID]roster.Person{
+		"lan": {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}, "ha": {ID: "ha", Name: "Lê Thu Hà"}}}}
+	f.ErasableFiles.Files = []protocol.ErasableFile{sampleFile}
+	f.Erasures = protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
 		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
 		{Hash: "mine", Name: "Dự thảo.docx", Reason: "Tải nhầm", Places: 1, State: protocol.ErasureWaiting, RequestedBy: "lan", RequestedAt: at},
 		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureDone, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
 			Backups: []protocol.BackupWithFile{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
-	}}}), h
+	}}
+	return open(h, f), h
 })
 
-func run(t *testing.T, test func(harness, *fakeService)) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) { test(b, b.UI.service.(*fakeService)) })
+func run(t *testing.T, test func(harness, *desktest.Fake)) {
+	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) { test(b, b.Fake) })
 }
 
 func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
-	run(t, func(b harness, f *fakeService) {
+	run(t, func(b harness, f *desktest.Fake) {
 		b.PressButton(i18n.T("erase.choose"))
 		b.TapCard(sampleFile.Name)
 		b.PressButton(i18n.T("erase.continue"))
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.yes")) || !b.ShowsText(i18n.T("erase.places", 2)) {
-			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.calls)
+			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.RecordedCalls)
 		}
 		b.TextFieldAt(0).SetText("Nhầm")
 		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
-		f.respond(device.NewError(protocol.CodeUsedElsewhere))
+		f.PendingCallbacks[0](device.NewError(protocol.CodeUsedElsewhere))
 		if !b.ShowsText(i18n.Refusal(protocol.CodeUsedElsewhere)) {
 			t.Error("the refusal is not shown")
 		}
 		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
-		f.respond(nil)
-		if !slices.Equal(f.calls, []string{"erase new Nhầm", "erase new Nhầm"}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
-			t.Errorf("calls: %q, or the result is not shown", f.calls)
+		f.Erasures = protocol.Erasures{Erasures: []protocol.Erasure{{Hash: "new", Name: sampleFile.Name, State: protocol.ErasureDone}}}
+		f.PendingCallbacks[1](nil)
+		const erase = "PUT /v1/erasures/new {Reason:Nhầm Places:2}"
+		if !slices.Equal(f.RecordedCalls, []string{erase, erase}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
+			t.Errorf("calls: %q, or the result is not shown", f.RecordedCalls)
 		}
 		b.Host.Back()
 		if !b.ShowsText(i18n.T("erase.help")) {
@@ -96,7 +70,7 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 }
 
 func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
-	run(t, func(b harness, f *fakeService) {
+	run(t, func(b harness, f *desktest.Fake) {
 		b.TapCard("Dự thảo.docx")
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.approve")) {
 			t.Error("the requester is offered to approve")
@@ -106,8 +80,8 @@ func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
 		b.TapCard(i18n.T("erase.hidden_name"))
 		b.PressButton(i18n.T("erase.approve"))
 		b.PressButton(i18n.T("erase.yes"))
-		if want := []string{"review mine false", "review theirs true"}; !slices.Equal(f.calls, want) {
-			t.Errorf("calls: %q, want %q", f.calls, want)
+		if want := []string{"DELETE /v1/erasures/mine", "POST /v1/erasures/theirs/approval"}; !slices.Equal(f.RecordedCalls, want) {
+			t.Errorf("calls: %q, want %q", f.RecordedCalls, want)
 		}
 	})
 }

@@ -18,15 +18,15 @@ import (
 )
 
 // openFetched opens a page that shows the answer to a request, with a button that repeats the request.
-func openFetched[T any](h *pane.Host, titleKey string, request func(done func(T, error)), build func(r *response[T]) []fyne.CanvasObject) {
-	r := &response[T]{}
-	r.fetch(h, request)
-	h.Push(func() (any, bool) { return r.changes, true }, func() fyne.CanvasObject {
-		objects := r.status()
-		if r.isLoaded {
+func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[T], build func(r *pane.Remote[T]) []fyne.CanvasObject) {
+	r := &pane.Remote[T]{}
+	r.Load(h, request, nil)
+	r.Push(func() fyne.CanvasObject {
+		objects := r.Status()
+		if r.IsLoaded {
 			objects = append(objects, build(r)...)
 		}
-		again := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, func() { r.fetch(h, request) }).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, r.Reload).WithIcon(icons.RefreshCw)
 		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.NewWrappingRow(theme.Gap, again), objects...)
 	})
 }
@@ -34,9 +34,9 @@ func openFetched[T any](h *pane.Host, titleKey string, request func(done func(T,
 // OpenDeliveries opens the list of the devices that received a document. isRecalled reports whether they should have
 // deleted it by now.
 func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string, isRecalled func() bool) {
-	request := func(done func(protocol.Deliveries, error)) { p.Service.Deliveries(meetingID, item, doc, done) }
-	openFetched(p.Host, "handling.deliveries", request, func(r *response[protocol.Deliveries]) []fyne.CanvasObject {
-		all := r.value.Devices
+	request := protocol.ListDeliveries.At(meetingID, string(item), string(doc))
+	openFetched(p.Host, "handling.deliveries", request, func(r *pane.Remote[protocol.Deliveries]) []fyne.CanvasObject {
+		all := r.Value.Devices
 		objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
 		deleted := len(slices.DeleteFunc(slices.Clone(all), func(d protocol.Delivery) bool { return d.Deleted.IsZero() }))
 		switch {
@@ -69,11 +69,11 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 
 // OpenRegister opens the register of state secrets, newest entry first.
 func (p Pages) OpenRegister() {
-	openFetched(p.Host, "handling.register", p.Service.SecretRegister, func(r *response[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
-		if len(r.value.Entries) == 0 {
+	openFetched(p.Host, "handling.register", protocol.GetSecretRegister.At(), func(r *pane.Remote[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
+		if len(r.Value.Entries) == 0 {
 			objects = append(objects, help("handling.register_empty"))
 		}
-		for _, e := range slices.Backward(r.value.Entries) {
+		for _, e := range slices.Backward(r.Value.Entries) {
 			title := e.Title
 			if title == "" {
 				title = i18n.T("plain.hidden")
@@ -97,12 +97,10 @@ var problemKeys = map[string]string{protocol.LANDefaultRoute: "handling.lan_defa
 
 // OpenIndependentLAN opens the administrator's page for the independent LAN mode.
 func (p Pages) OpenIndependentLAN() {
-	openFetched(p.Host, "handling.lan", p.Service.IndependentLAN, func(r *response[protocol.IndependentLAN]) []fyne.CanvasObject {
-		status := r.value
+	openFetched(p.Host, "handling.lan", protocol.GetIndependentLAN.At(), func(r *pane.Remote[protocol.IndependentLAN]) []fyne.CanvasObject {
+		status := r.Value
 		declare := func() {
-			r.fetch(p.Host, func(done func(protocol.IndependentLAN, error)) {
-				p.Service.DeclareIndependentLAN(!status.Declared, done)
-			})
+			r.Load(p.Host, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: !status.Declared}), nil)
 		}
 		banner, label, effect := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil), i18n.T("handling.lan_declare"), i18n.T("handling.lan_declare_help")
 		if status.Declared {

@@ -22,7 +22,7 @@ type rulesPage struct {
 	Pages
 	title        string // of the document; empty for new files
 	saved, rules meeting.Handling
-	lan          response[protocol.IndependentLAN]
+	lan          pane.Remote[protocol.IndependentLAN]
 	save         func(meeting.Handling) error
 	saveErr      error
 }
@@ -50,8 +50,8 @@ func (p Pages) ChooseRules(onChosen func(meeting.Handling)) {
 }
 
 func (p *rulesPage) open() {
-	p.lan.fetch(p.Host, p.Service.IndependentLAN)
-	p.Host.Push(func() (any, bool) { return []any{p.rules, p.lan.changes, p.saveErr}, true }, p.build)
+	p.lan.Load(p.Host, protocol.GetIndependentLAN.At(), nil)
+	p.Host.Push(func() (any, bool) { return []any{p.rules, p.lan.Revision, p.saveErr}, true }, p.build)
 }
 
 func (p *rulesPage) isNew() bool { return p.title == "" }
@@ -128,7 +128,7 @@ func (p *rulesPage) buildGrade() []fyne.CanvasObject {
 	switch {
 	case p.saved.Grade != "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("handling.secret"), widget.StyleStrong), help("handling.secret_help")}
-	case !p.lan.value.IsActive():
+	case !p.lan.Value.IsActive():
 		return []fyne.CanvasObject{help("refusal.secret_needs_lan")}
 	}
 	return []fyne.CanvasObject{p.checkBox("handling.secret", p.rules.Grade != "", func(on bool) {

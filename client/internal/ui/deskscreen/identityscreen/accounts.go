@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
@@ -20,17 +19,17 @@ const maxAccountsListed = 50
 
 // accountsCard returns the card that opens the list of accounts, if there are any.
 func (p *pages) accountsCard() []fyne.CanvasObject {
-	if len(p.state.Accounts) == 0 {
+	if len(p.state.Value.Accounts) == 0 {
 		return nil
 	}
 	linked := 0
-	for _, a := range p.state.Accounts {
+	for _, a := range p.state.Value.Accounts {
 		if a.Person != "" {
 			linked++
 		}
 	}
 	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("identity.accounts"), ShowChevron: true,
-		Subtitle: i18n.T("identity.accounts_count", i18n.FormatNumber(linked), i18n.FormatNumber(len(p.state.Accounts)))}, p.openAccounts)}
+		Subtitle: i18n.T("identity.accounts_count", i18n.FormatNumber(linked), i18n.FormatNumber(len(p.state.Value.Accounts)))}, p.openAccounts)}
 }
 
 func describe(a protocol.DirectoryAccount) string {
@@ -39,9 +38,9 @@ func describe(a protocol.DirectoryAccount) string {
 
 func (p *pages) openAccounts() {
 	search := input.NewTextField("", i18n.T("identity.search"))
-	search.OnChanged = func(string) { p.redraw() }
-	p.push(func() fyne.CanvasObject {
-		found := text.FilterByName(p.state.Accounts, search.Text(), func(a protocol.DirectoryAccount) string { return a.Name + " " + describe(a) })
+	search.OnChanged = func(string) { p.host.Refresh() }
+	p.host.Push(func() (any, bool) { return []any{p.state.Revision, search.Text()}, true }, func() fyne.CanvasObject {
+		found := text.FilterByName(p.state.Value.Accounts, search.Text(), func(a protocol.DirectoryAccount) string { return a.Name + " " + describe(a) })
 		objects := []fyne.CanvasObject{secondary(i18n.T("identity.accounts_help")), search}
 		var additions []protocol.IdentityLink
 		for i, a := range found {
@@ -71,7 +70,11 @@ func (p *pages) confirmAdding(links []protocol.IdentityLink) {
 // changeLinks sends the changes in batches, and stops at the first error.
 func (p *pages) changeLinks(links ...protocol.IdentityLink) {
 	if n := min(len(links), protocol.MaxIdentityLinks); n > 0 {
-		p.send(session.ChangeIdentityLinks(links[:n]...), func() { p.changeLinks(links[n:]...) })
+		p.state.Load(p.host, protocol.ChangeIdentityLinks.With(protocol.IdentityLinks{Links: links[:n]}), func(_ protocol.IdentityProvider, err error) {
+			if err == nil {
+				p.changeLinks(links[n:]...)
+			}
+		})
 	}
 }
 
@@ -90,9 +93,9 @@ func accountCard(a protocol.DirectoryAccount) widget.CardData {
 
 func (p *pages) openAccount(id string) {
 	find := func() int {
-		return slices.IndexFunc(p.state.Accounts, func(a protocol.DirectoryAccount) bool { return a.ID == id })
+		return slices.IndexFunc(p.state.Value.Accounts, func(a protocol.DirectoryAccount) bool { return a.ID == id })
 	}
-	p.host.Push(func() (any, bool) { return p.revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.state.Accounts[find()]) })
+	p.host.Push(func() (any, bool) { return p.state.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.state.Value.Accounts[find()]) })
 }
 
 func (p *pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/protocol"
 )
 
@@ -29,31 +30,29 @@ func addSecretField(f *form.Form, labelKey string, isStored bool) field {
 
 // submit saves the settings and closes the form. fields has the inputs under the names by which the server refuses them.
 func (p *pages) submit(f *form.Form, settings protocol.IdentitySettings, fields map[string]field) {
-	done := f.BeginRequest(p.redraw)
-	p.service.IdentityProvider(session.SaveIdentitySettings(settings), func(state protocol.IdentityProvider, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail].Input != nil {
-				f.SetBusy(false)
-				f.ShowFieldError(fields[refusal.Detail].Input, i18n.T(fields[refusal.Detail].errorKey))
-				return
-			}
-			if err == nil {
-				p.state, p.lastErr = state, nil
-			}
-			done(err)
-		})
+	done := f.BeginRequest(nil)
+	pane.Fetch(p.host, protocol.SaveIdentitySettings.With(settings), func(state protocol.IdentityProvider, err error) {
+		if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail].Input != nil {
+			f.SetBusy(false)
+			f.ShowFieldError(fields[refusal.Detail].Input, i18n.T(fields[refusal.Detail].errorKey))
+			return
+		}
+		if err == nil {
+			p.state.Set(state)
+		}
+		done(err)
 	})
 }
 
 func (p *pages) openLDAPForm() {
-	old, f := p.state.Settings.LDAP, form.New(p.host, "identity-ldap")
+	old, f := p.state.Value.Settings.LDAP, form.New(p.host, "identity-ldap")
 	address := addField(f, "identity.ldap_url", "ldaps://dc1.hailam.gov.vn", old.URL, "identity.bad_ldap_url")
 	user := addField(f, "identity.ldap_user", "phonghop@hailam.gov.vn", old.User, "refusal.invalid")
 	password := addSecretField(f, "identity.ldap_password", old.URL != "")
 	base := addField(f, "identity.ldap_base", "OU=UBND,DC=hailam,DC=gov,DC=vn", old.BaseDN, "identity.bad_dn")
 	group := field{f.AddInput(i18n.T("identity.ldap_group"), "", old.Group, false, protocol.MaxIdentitySetting), "identity.bad_dn"}
 	f.Save = func() error {
-		in := p.state.Settings
+		in := p.state.Value.Settings
 		in.LDAP = protocol.LDAPSettings{URL: address.Value(), User: user.Value(), Password: password.Field.Text(), BaseDN: base.Value(), Group: group.Value()}
 		if in.LDAP.URL == old.URL {
 			in.LDAP.Certificate = old.Certificate
@@ -65,7 +64,7 @@ func (p *pages) openLDAPForm() {
 }
 
 func (p *pages) openOIDCForm() {
-	old, f := p.state.Settings.OIDC, form.New(p.host, "identity-oidc")
+	old, f := p.state.Value.Settings.OIDC, form.New(p.host, "identity-oidc")
 	issuer := addField(f, "identity.oidc_issuer", "https://sso.hailam.gov.vn", old.Issuer, "identity.bad_https_url")
 	client := addField(f, "identity.oidc_client", "", old.ClientID, "refusal.invalid")
 	secret := addSecretField(f, "identity.oidc_secret", old.Issuer != "")
@@ -74,7 +73,7 @@ func (p *pages) openOIDCForm() {
 	trust.Set(0, old.TrustEmail)
 	f.NonTextControlValues = func() any { return trust.Selected[0] }
 	f.Save = func() error {
-		in := p.state.Settings
+		in := p.state.Value.Settings
 		in.OIDC = protocol.OIDCSettings{Issuer: issuer.Value(), ClientID: client.Value(), ClientSecret: secret.Field.Text(), RoomURL: room.Value(), TrustEmail: trust.Selected[0]}
 		if in.OIDC.Issuer == old.Issuer {
 			in.OIDC.Certificate = old.Certificate

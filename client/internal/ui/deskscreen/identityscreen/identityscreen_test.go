@@ -1,7 +1,6 @@
 package identityscreen
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -36,7 +35,7 @@ var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 		},
 	}
 	h := desktest.NewHost(f)
-	return open(h, f), h
+	return open(h), h
 })
 
 func run(t *testing.T, test func(harness)) {
@@ -50,7 +49,7 @@ func TestTrustingPinsOnlyThatProvidersCertificate(t *testing.T) {
 		want := b.Fake.Identity.Settings
 		want.OIDC.Certificate = fingerprint
 		b.PressButton(i18n.T("mail.trust"))
-		b.AssertCalls(fmt.Sprint("PUT /v1/identity-provider ", want))
+		b.AssertCalls(uitest.Request{Call: protocol.SaveIdentitySettings.With(want).Call}.String())
 	})
 }
 
@@ -61,7 +60,7 @@ func TestFormShowsTheRefusedFieldAndKeepsTheOtherProvider(t *testing.T) {
 		b.UI.openLDAPForm()
 		b.TextFieldAt(0).SetText(want.LDAP.URL)
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls(fmt.Sprint("PUT /v1/identity-provider ", want))
+		b.AssertCalls(uitest.Request{Call: protocol.SaveIdentitySettings.With(want).Call}.String())
 		if respond(b, &session.Error{Code: protocol.CodeInvalid, Detail: "ldap.url"}); !b.ShowsText(i18n.T("identity.bad_ldap_url")) {
 			t.Error("the invalid address is not explained")
 		}
@@ -76,7 +75,7 @@ func TestAddingAllSkipsPossibleMatchesAndDisabledAccounts(t *testing.T) {
 		respond(b, nil)
 		b.TapCard("Do Khac Tuong")
 		b.PressButton(i18n.T("identity.link"))
-		b.AssertCalls("POST /v1/identity-provider/links {[{new }]}", "POST /v1/identity-provider/links {[{match chair}]}")
+		b.AssertCalls("POST /v1/identity-provider/links {Links:[{Account:new}]}", "POST /v1/identity-provider/links {Links:[{Account:match Person:chair}]}")
 	})
 }
 
@@ -84,7 +83,7 @@ func TestManyAccountsAreAddedInBatches(t *testing.T) {
 	run(t, func(b harness) {
 		b.UI.changeLinks(make([]protocol.IdentityLink, protocol.MaxIdentityLinks+1)...)
 		respond(b, nil)
-		if respond(b, nil); len(b.Fake.RecordedCalls) != 2 || b.Fake.RecordedCalls[1] != "POST /v1/identity-provider/links {[{ }]}" {
+		if respond(b, nil); len(b.Fake.RecordedCalls) != 2 || b.Fake.RecordedCalls[1] != "POST /v1/identity-provider/links {Links:[{}]}" {
 			t.Errorf("requests: %q", b.Fake.RecordedCalls)
 		}
 	})
@@ -92,8 +91,8 @@ func TestManyAccountsAreAddedInBatches(t *testing.T) {
 
 var openerByPage = map[string]func(harness){
 	"overview":  nil,
-	"ldap-form": func(b harness) { b.UI.state = protocol.IdentityProvider{}; b.UI.openLDAPForm() },
-	"oidc-form": func(b harness) { b.UI.state = protocol.IdentityProvider{}; b.UI.openOIDCForm() },
+	"ldap-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openLDAPForm() },
+	"oidc-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openOIDCForm() },
 	"accounts":  func(b harness) { b.UI.openAccounts() },
 	"account":   func(b harness) { b.UI.openAccount("match") },
 }

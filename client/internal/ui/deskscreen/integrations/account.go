@@ -9,7 +9,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -51,9 +50,9 @@ func lastUse(k protocol.APIKey) string {
 
 func (p *pages) openAccount(id string) {
 	find := func() int {
-		return slices.IndexFunc(p.all.Accounts, func(a protocol.ServiceAccount) bool { return a.ID == id })
+		return slices.IndexFunc(p.all.Value.Accounts, func(a protocol.ServiceAccount) bool { return a.ID == id })
 	}
-	p.host.Push(func() (any, bool) { return p.revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.all.Accounts[find()]) })
+	p.host.Push(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.all.Value.Accounts[find()]) })
 }
 
 func (p *pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
@@ -67,7 +66,7 @@ func (p *pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
 	objects = append(objects, checkedLines(labels(scopeKeyPrefix, a.Scopes))...)
 	objects = append(objects, row(button("common.edit", icons.Pencil, func() { p.openAccountForm(a) }),
 		button("integrations.log", icons.List, func() { signinlog.OpenFor(p.host, p.service, protocol.ServiceAccountLogPrefix+a.ID, a.Name) }),
-		p.deleteButton(a.Name, i18n.T("integrations.delete_account_help"), session.DeleteServiceAccount(a.ID))),
+		p.deleteButton(a.Name, i18n.T("integrations.delete_account_help"), protocol.DeleteServiceAccount.At(a.ID))),
 		widget.Divider(), heading(i18n.T("integrations.keys")))
 	for _, k := range slices.Backward(a.Keys) {
 		objects = append(objects, p.buildKey(a.ID, k)...)
@@ -87,14 +86,14 @@ func (p *pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject 
 	}
 	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {
 		p.confirm(i18n.T("integrations.revoke_ask", data.Title), i18n.T("integrations.revoke_help"), i18n.T("integrations.revoke_key"), func() {
-			p.send(session.RevokeAPIKey(account, k.ID), nil)
+			p.send(protocol.RevokeAPIKey.At(account, k.ID), nil)
 		})
 	})
 	return []fyne.CanvasObject{widget.NewCard(data, nil), row(revoke)}
 }
 
 func (p *pages) issueKey(account string) {
-	p.send(session.IssueAPIKey(account), func(key string) { p.showSecret(i18n.T("integrations.new_key"), key) })
+	p.send(protocol.IssueAPIKey.At(account), func(key string) { p.showSecret(i18n.T("integrations.new_key"), key) })
 }
 
 // errNothingSelected is shown if no scope or event type is selected.
@@ -110,7 +109,7 @@ func (p *pages) openAccountForm(old protocol.ServiceAccount) {
 		if len(settings.Scopes) == 0 {
 			return errNothingSelected
 		}
-		p.submit(f, session.SaveServiceAccount(id, settings), nil, func(string) {
+		p.submit(f, protocol.SaveServiceAccount.With(settings, id), nil, func(string) {
 			if old.ID == "" {
 				p.openAccount(id)
 				p.issueKey(id)

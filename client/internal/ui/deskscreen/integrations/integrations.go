@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/form"
@@ -22,114 +21,69 @@ import (
 )
 
 // Service is implemented by admin.RoomService.
-type Service interface {
-	signinlog.Service
-	Integrations(r session.IntegrationRequest, done func(protocol.Integrations, error))
-}
+type Service = signinlog.Service
 
 // pages holds what the list and the pages above it share.
 type pages struct {
 	host    *pane.Host
 	service Service
-
-	all      protocol.Integrations // without a secret
-	loaded   bool
-	pending  map[string]bool // the methods and paths of the requests in progress
-	lastErr  error
-	revision int // grows with every change of the fields above, to redraw
+	all     pane.Remote[protocol.Integrations] // without a secret
 }
 
 // Open shows the list of service accounts and webhooks.
 func Open(h *pane.Host, service Service) { open(h, service) }
 
 func open(h *pane.Host, service Service) *pages {
-	p := &pages{host: h, service: service, pending: map[string]bool{}}
-	p.reload()
-	p.push(p.buildList)
+	p := &pages{host: h, service: service}
+	p.send(protocol.ListIntegrations.At(), nil)
+	p.all.Push(p.buildList)
 	return p
 }
 
-func (p *pages) push(build func() fyne.CanvasObject) {
-	p.host.Push(func() (any, bool) { return p.revision, true }, build)
-}
-
-func (p *pages) reload() { p.send(session.ListIntegrations(), nil) }
-
-// send sends a request unless the same one is in progress. onSuccess, which may be nil, gets the secret of the response.
-func (p *pages) send(r session.IntegrationRequest, onSuccess func(secret string)) {
-	name := r.Method + r.Path
-	if p.pending[name] {
-		return
-	}
-	p.pending[name], p.lastErr = true, nil
-	p.redraw()
-	p.service.Integrations(r, func(all protocol.Integrations, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if delete(p.pending, name); err == nil {
-				p.store(all)
-			} else {
-				p.lastErr = err
-			}
-			if p.redraw(); err == nil && onSuccess != nil {
-				onSuccess(all.Secret)
-			}
-		})
+// send sends a request. onSuccess, which may be nil, gets the secret of the response.
+func (p *pages) send(r protocol.Request[protocol.Integrations], onSuccess func(secret string)) {
+	p.all.Load(p.host, r, func(all protocol.Integrations, err error) {
+		if p.all.Value.Secret = ""; err == nil && onSuccess != nil {
+			onSuccess(all.Secret)
+		}
 	})
 }
 
 // submit sends a form's request, and closes the form if it succeeds. onFailure reports whether it has shown the error.
-func (p *pages) submit(f *form.Form, r session.IntegrationRequest, onFailure func(error) bool, onSuccess func(secret string)) {
-	var response protocol.Integrations
-	done := f.BeginRequest(func() {
-		p.store(response)
-		p.redraw()
-		onSuccess(response.Secret)
+func (p *pages) submit(f *form.Form, r protocol.Request[protocol.Integrations], onFailure func(error) bool, onSuccess func(secret string)) {
+	var secret string
+	done := f.BeginRequest(func() { onSuccess(secret) })
+	pane.Fetch(p.host, r, func(all protocol.Integrations, err error) {
+		if err == nil {
+			secret, all.Secret = all.Secret, ""
+			p.all.Set(all)
+		}
+		if err == nil || onFailure == nil || !onFailure(err) {
+			done(err)
+		}
 	})
-	p.service.Integrations(r, func(all protocol.Integrations, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if response = all; err == nil || onFailure == nil || !onFailure(err) {
-				done(err)
-			}
-		})
-	})
-}
-
-func (p *pages) store(all protocol.Integrations) {
-	all.Secret = ""
-	p.all, p.loaded = all, true
-}
-
-func (p *pages) redraw() {
-	p.revision++
-	p.host.Refresh()
 }
 
 // layout returns a page. The state of the latest request is shown above the buttons, where it is always in view.
 func (p *pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	var notices []fyne.CanvasObject
-	if len(p.pending) > 0 {
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("integrations.working"), "", nil))
-	} else if p.lastErr != nil {
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), i18n.T("integrations.reload"), p.reload))
-	}
 	var footer fyne.CanvasObject
 	if len(buttons) > 0 {
 		footer = row(buttons...)
 	}
-	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, notices...), objects...)
+	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, p.all.Notices()...), objects...)
 }
 
 func (p *pages) buildList() fyne.CanvasObject {
-	if !p.loaded {
+	if !p.all.IsLoaded {
 		return p.layout(i18n.T("integrations.title"), nil)
 	}
 	objects := []fyne.CanvasObject{heading(i18n.T("integrations.accounts")), secondary(i18n.T("integrations.accounts_help"))}
-	for _, a := range p.all.Accounts {
+	for _, a := range p.all.Value.Accounts {
 		objects = append(objects, widget.NewCard(p.accountCard(a), func() { p.openAccount(a.ID) }))
 	}
 	objects = append(objects, row(button("integrations.add_account", icons.Plus, func() { p.openAccountForm(protocol.ServiceAccount{}) })),
 		widget.Divider(), heading(i18n.T("integrations.webhooks")), secondary(i18n.T("integrations.webhooks_help")))
-	for _, w := range p.all.Webhooks {
+	for _, w := range p.all.Value.Webhooks {
 		objects = append(objects, widget.NewCard(webhookCard(w), func() { p.openWebhook(w.ID) }))
 	}
 	objects = append(objects, row(button("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) })),
@@ -160,7 +114,7 @@ func (p *pages) confirm(title, help, yes string, onYes func()) {
 }
 
 // deleteButton returns a button that deletes what the page shows. The page then closes, because its model is gone.
-func (p *pages) deleteButton(name, help string, r session.IntegrationRequest) fyne.CanvasObject {
+func (p *pages) deleteButton(name, help string, r protocol.Request[protocol.Integrations]) fyne.CanvasObject {
 	return widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
 		p.confirm(i18n.T("integrations.delete_ask", name), help, i18n.T("integrations.delete_forever"), func() { p.send(r, nil) })
 	}).WithIcon(icons.Trash2)

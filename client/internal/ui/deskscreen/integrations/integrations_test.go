@@ -42,9 +42,10 @@ func run(t *testing.T, test func(harness)) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, test)
 }
 
-// lastRequest returns the method, the path and the body of the latest change.
+// lastRequest returns the method and the path of the latest request.
 func lastRequest(b harness) []string {
-	return strings.SplitN(b.Fake.RecordedCalls[len(b.Fake.RecordedCalls)-1], " ", 3)
+	last := b.Fake.Requests[len(b.Fake.Requests)-1]
+	return []string{last.Template.Method(), last.Path}
 }
 
 func respond(b harness, err error) { b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](err) }
@@ -69,14 +70,14 @@ func TestNewAccountShowsItsKeyOnce(t *testing.T) {
 		saved, list := lastRequest(b), &b.Fake.IntegrationList
 		list.Accounts = append(list.Accounts, protocol.ServiceAccount{ID: strings.TrimPrefix(saved[1], "/v1/service-accounts/")})
 		respond(b, nil)
-		b.AssertCalls("PUT "+saved[1]+" {Cổng thông tin [tasks:read]}", "POST "+saved[1]+"/keys <nil>")
+		b.AssertCalls("PUT /v1/service-accounts/ID {Name:Cổng thông tin Scopes:[tasks:read]}", "POST /v1/service-accounts/ID/keys")
 		list.Secret = sampleKey
 		respond(b, nil)
 		wantText(b, sampleKey)
 		if b.PressButton(i18n.T("integrations.copy")); input.ClipboardText() != sampleKey {
 			t.Errorf("the clipboard has %q", input.ClipboardText())
 		}
-		if b.PressButton(i18n.T("common.done")); b.ShowsText(sampleKey) || b.UI.all.Secret != "" {
+		if b.PressButton(i18n.T("common.done")); b.ShowsText(sampleKey) || b.UI.all.Value.Secret != "" {
 			t.Error("the key is kept after its page was closed")
 		}
 		wantText(b, i18n.T("integrations.keys"))
@@ -89,7 +90,7 @@ func TestRevokeKeyShowsFailure(t *testing.T) {
 		b.PressButton(i18n.T("integrations.revoke"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("integrations.revoke_key"))
-		b.AssertCalls("DELETE /v1/service-accounts/a/keys/x5tb6wne <nil>")
+		b.AssertCalls("DELETE /v1/service-accounts/a/keys/x5tb6wne")
 		respond(b, device.NewError("network"))
 		wantText(b, i18n.ErrorMessage(device.NewError("network")))
 	})
@@ -101,7 +102,7 @@ func TestDeletingClosesThePage(t *testing.T) {
 		wantText(b, i18n.T("integrations.owner_invalid"))
 		b.PressButton(i18n.T("common.delete"))
 		b.PressButton(i18n.T("integrations.delete_forever"))
-		b.AssertCalls("DELETE /v1/service-accounts/b <nil>")
+		b.AssertCalls("DELETE /v1/service-accounts/b")
 		b.Fake.IntegrationList.Accounts = nil
 		respond(b, nil)
 		wantText(b, i18n.T("integrations.accounts"))
@@ -145,7 +146,7 @@ func TestEveryScopeAndEventHasALabel(t *testing.T) {
 var openerByPage = map[string]func(harness){
 	"list":         nil,
 	"account":      func(b harness) { b.UI.openAccount("a") },
-	"account-form": func(b harness) { b.UI.openAccountForm(b.UI.all.Accounts[1]) },
+	"account-form": func(b harness) { b.UI.openAccountForm(b.UI.all.Value.Accounts[1]) },
 	"key":          func(b harness) { b.UI.showSecret(i18n.T("integrations.new_key"), sampleKey) },
 	"webhook":      func(b harness) { b.UI.openWebhook("w") },
 	"webhook-form": func(b harness) { b.UI.openWebhookForm(protocol.Webhook{}) },

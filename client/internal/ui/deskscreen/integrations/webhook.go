@@ -59,9 +59,9 @@ func webhookCard(w protocol.Webhook) widget.CardData {
 
 func (p *pages) openWebhook(id string) {
 	find := func() int {
-		return slices.IndexFunc(p.all.Webhooks, func(w protocol.Webhook) bool { return w.ID == id })
+		return slices.IndexFunc(p.all.Value.Webhooks, func(w protocol.Webhook) bool { return w.ID == id })
 	}
-	p.host.Push(func() (any, bool) { return p.revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildWebhook(p.all.Webhooks[find()]) })
+	p.host.Push(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildWebhook(p.all.Value.Webhooks[find()]) })
 }
 
 func (p *pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
@@ -79,13 +79,13 @@ func (p *pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 	}
 	replaceSecret := func() {
 		p.confirm(i18n.T("integrations.replace_secret_ask"), i18n.T("integrations.replace_secret_help"), i18n.T("integrations.replace_secret"), func() {
-			p.send(session.ReplaceWebhookSecret(w.ID), p.showWebhookSecret)
+			p.send(protocol.ReplaceWebhookSecret.At(w.ID), p.showWebhookSecret)
 		})
 	}
 	objects = slices.Concat(objects, []fyne.CanvasObject{widget.Divider(), form.NewControlLabel(i18n.T("integrations.events"))}, checkedLines(labels(eventKeyPrefix, w.Events)))
 	objects = append(objects, row(button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }), button("integrations.replace_secret", icons.KeyRound, replaceSecret),
-		p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), session.DeleteWebhook(w.ID))))
-	test := button("integrations.test", icons.Send, func() { p.send(session.SendWebhookTest(w.ID), nil) })
+		p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), protocol.DeleteWebhook.At(w.ID))))
+	test := button("integrations.test", icons.Send, func() { p.send(protocol.TestWebhook.At(w.ID), nil) })
 	return p.layout(i18n.T("integrations.webhook"), []fyne.CanvasObject{test}, objects...)
 }
 
@@ -114,14 +114,14 @@ func (p *pages) openWebhookForm(old protocol.Webhook) {
 		if len(settings.Events) == 0 {
 			return errNothingSelected
 		}
-		p.submit(f, session.SaveWebhook(id, settings), showURLError, func(secret string) {
+		p.submit(f, protocol.SaveWebhook.With(settings, id), showURLError, func(secret string) {
 			if old.ID != "" {
 				return
 			}
 			if p.openWebhook(id); secret != "" {
 				p.showWebhookSecret(secret)
 			} else { // an earlier attempt created the webhook, but its response was lost
-				p.send(session.ReplaceWebhookSecret(id), p.showWebhookSecret)
+				p.send(protocol.ReplaceWebhookSecret.At(id), p.showWebhookSecret)
 			}
 		})
 		return nil

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
@@ -23,11 +24,8 @@ import (
 
 // sendInvitationEmails sends invitation e-mails. The list then shows their delivery status.
 func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
-	inv.lastActionMessage = ""
-	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
-		inv.services.RoomAdmin.SendInvitations(id, request, done)
-	})
-	inv.host.Refresh()
+	inv.lastActionMessage, request.ID = "", cmp.Or(request.ID, uuid.NewString())
+	inv.loadStatus(protocol.MailInvitations.With(request, inv.meeting.ID), nil)
 }
 
 // confirmAndWithdrawInvitations withdraws all invitations after a confirmation.
@@ -43,22 +41,22 @@ func (inv *Pages) setNotice(message string) {
 
 // downloadPhoneList saves the participants' phone list on the device.
 func (inv *Pages) downloadPhoneList() {
-	inv.downloadFile(i18n.T("letters.phones_file"), inv.services.RoomAdmin.PhoneList, inv.setNotice)
+	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("letters.phones_file"), inv.setNotice)
 }
 
 // openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
 func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 	h := inv.host
 	find := func() (protocol.Invitee, bool) {
-		n := slices.IndexFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool { return p.Person == id })
+		n := slices.IndexFunc(inv.status.Value.People, func(p protocol.Invitee) bool { return p.Person == id })
 		if n < 0 {
 			return protocol.Invitee{}, false
 		}
-		return inv.emailDeliveryStatus.People[n], true
+		return inv.status.Value.People[n], true
 	}
 	h.Push(func() (any, bool) {
 		p, ok := find()
-		return []any{p, inv.emailDeliveryStatus.Text, inv.requestPending, device.ErrorCode(inv.lastErr)}, ok
+		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
@@ -70,25 +68,25 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		switch {
 		case inv.isCancelled():
 			key = "letters.send_cancel_one"
-		case inv.emailDeliveryStatus.Withdrawn && p.State != "":
+		case inv.status.Value.Withdrawn && p.State != "":
 			key, which.Withdraw = "letters.withdraw_again", true
 		case p.State != "":
 			key = "letters.send_again"
 		}
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
-		again.SetEnabled(!inv.requestPending)
+		again.SetEnabled(!inv.status.IsPending())
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy_one"), widget.ButtonOutlined, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
-		if inv.emailDeliveryStatus.Mail && (p.Mail != "" || p.State != "") {
+		if inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
 		if inv.services.Agenda.Meetings().CanAdminister {
 			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
-		if inv.lastErr != nil {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), "", nil))
+		if inv.status.Err != nil {
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
 		}
-		message := []fyne.CanvasObject{widget.NewText(i18n.T("letters.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.emailDeliveryStatus.Text), widget.StyleBody)}
+		message := []fyne.CanvasObject{widget.NewText(i18n.T("letters.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
 		return pane.WideLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), deskui.PanelsSideBySide(objects, message))
 	})
 }
@@ -120,16 +118,14 @@ func isMailServerError(code string) bool {
 func (inv *Pages) editContact(invitee protocol.Invitee) {
 	inv.latestContactEditNumber++
 	seq := inv.latestContactEditNumber
-	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
-		inv.host.Lifecycle.RunOnMainThread(func() {
-			if seq != inv.latestContactEditNumber || !inv.pageOpen {
-				return
-			}
-			if inv.lastErr = err; err == nil {
-				inv.openContactForm(invitee, found[invitee.Person])
-			}
-			inv.host.Refresh()
-		})
+	pane.Fetch(inv.host, protocol.ListContacts.At(), func(found protocol.Contacts, err error) {
+		if seq != inv.latestContactEditNumber || !inv.pageOpen {
+			return
+		}
+		if inv.status.Err = err; err == nil {
+			inv.openContactForm(invitee, found.Contacts[invitee.Person])
+		}
+		inv.host.Refresh()
 	})
 }
 
@@ -138,7 +134,8 @@ func (inv *Pages) openContactForm(invitee protocol.Invitee, current roster.Conta
 	f := form.New(h, "contact", string(invitee.Person))
 	mail, phone := deskui.AddContactInputs(f, current)
 	f.Save = func() error {
-		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.BeginRequest(func() { inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations) }))
+		contact := roster.Contact{Mail: mail.Value(), Phone: phone.Value()}
+		h.Send(protocol.SaveContact.With(contact, string(invitee.Person)).Call, f.BeginRequest(inv.reloadStatus))
 		return nil
 	}
 	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)

@@ -42,38 +42,30 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 	about := invitationFingerprint(v)
 	if about != inv.meetingDetailsAtLastRequest {
 		inv.meetingDetailsAtLastRequest = about
-		inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
+		inv.reloadStatus()
 	}
 }
 
-// requestAndStoreDeliveryStatus makes a server request and stores the e-mail delivery status from the response. The
-// call argument makes the request; it either fetches the status or sends the invitations.
-func (inv *Pages) requestAndStoreDeliveryStatus(call func(meetingID string, done func(protocol.Invitations, error))) {
-	h := inv.host
-	inv.latestRequestNumber++
-	seq := inv.latestRequestNumber
-	inv.requestPending, inv.lastErr = true, nil
-	call(inv.meeting.ID, func(found protocol.Invitations, err error) {
-		h.Lifecycle.RunOnMainThread(func() {
-			if seq != inv.latestRequestNumber {
-				return
-			}
-			inv.requestPending, inv.lastErr = false, err
-			if err == nil {
-				if !found.Mail {
-					found.Due = 0
-				}
-				inv.emailDeliveryStatus = found
-				inv.schedulePoll(seq)
-			}
-			h.Refresh()
-		})
+// loadStatus sends a request whose reply is the delivery status of the e-mails. onReply may be nil.
+func (inv *Pages) loadStatus(request protocol.Request[protocol.Invitations], onReply func(protocol.Invitations)) {
+	inv.status.Load(inv.host, request, func(found protocol.Invitations, err error) {
+		if err != nil {
+			return
+		}
+		if !inv.status.Value.Mail {
+			inv.status.Value.Due = 0
+		}
+		if inv.schedulePoll(inv.status.Revision); onReply != nil {
+			onReply(found)
+		}
 	})
 }
 
+func (inv *Pages) reloadStatus() { inv.loadStatus(protocol.ListInvitations.At(inv.meeting.ID), nil) }
+
 // schedulePoll schedules the next request for the e-mail delivery status. Polling continues only while the editor is
 // open and some e-mails are still queued.
-func (inv *Pages) schedulePoll(seq int) {
+func (inv *Pages) schedulePoll(revision int) {
 	if inv.countEmails("waiting") == 0 {
 		return
 	}
@@ -83,8 +75,8 @@ func (inv *Pages) schedulePoll(seq int) {
 	}
 	time.AfterFunc(after, func() {
 		inv.host.Lifecycle.RunOnMainThread(func() {
-			if seq == inv.latestRequestNumber && !inv.meeting.IsEditorClosedOrCovered {
-				inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
+			if revision == inv.status.Revision && !inv.meeting.IsEditorClosedOrCovered {
+				inv.reloadStatus()
 			}
 		})
 	})
@@ -97,7 +89,7 @@ var deliveryStates = []struct {
 }{{"refused", icons.TriangleAlert}, {"old", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"copied", icons.Copy}, {"withdrawn", icons.X}}
 
 func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
-	hasMailServer := inv.emailDeliveryStatus.Mail
+	hasMailServer := inv.status.Value.Mail
 	switch {
 	case invitee.State == protocol.EmailRefused:
 		return invitee.State
@@ -126,14 +118,14 @@ func (inv *Pages) stateLabel(state string) string {
 
 // title returns the title of the page that lists the invitees.
 func (inv *Pages) title() string {
-	if inv.isCancelled() || !inv.emailDeliveryStatus.Mail {
+	if inv.isCancelled() || !inv.status.Value.Mail {
 		return i18n.T("letters.notify")
 	}
 	return i18n.T("letters.title")
 }
 
 func (inv *Pages) countEmails(kind string) (n int) {
-	for _, p := range inv.emailDeliveryStatus.People {
+	for _, p := range inv.status.Value.People {
 		if inv.deliveryState(p) == kind {
 			n++
 		}
@@ -145,14 +137,14 @@ func (inv *Pages) countEmails(kind string) (n int) {
 func (inv *Pages) emailSummary() string {
 	switch old := inv.countEmails("old"); {
 	case inv.isCancelled():
-	case old > 0 && inv.emailDeliveryStatus.Due > old:
-		return i18n.JoinWithDots(i18n.N("letters.old_count", old), i18n.N("letters.due", inv.emailDeliveryStatus.Due))
+	case old > 0 && inv.status.Value.Due > old:
+		return i18n.JoinWithDots(i18n.N("letters.old_count", old), i18n.N("letters.due", inv.status.Value.Due))
 	case old > 0:
 		return i18n.N("letters.old_count", old)
-	case inv.emailDeliveryStatus.Withdrawn:
+	case inv.status.Value.Withdrawn:
 		return i18n.T("letters.kind.withdrawn")
-	case inv.emailDeliveryStatus.Due > 0:
-		return i18n.N("letters.due", inv.emailDeliveryStatus.Due)
+	case inv.status.Value.Due > 0:
+		return i18n.N("letters.due", inv.status.Value.Due)
 	}
 	var parts []string
 	for _, k := range deliveryStates {
@@ -166,23 +158,23 @@ func (inv *Pages) emailSummary() string {
 // EmailCard returns the card in the meeting overview that shows who has been invited, and who holds an old version. It
 // returns nil for a draft and after the meeting was held.
 func (inv *Pages) EmailCard() []fyne.CanvasObject {
-	if !inv.isAvailable() || !inv.emailDeliveryStatus.Mail && len(inv.emailDeliveryStatus.People) == 0 {
+	if !inv.isAvailable() || !inv.status.Value.Mail && len(inv.status.Value.People) == 0 {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: inv.title(), Subtitle: inv.emailSummary(), ShowChevron: true}, inv.OpenEmails)}
 }
 
 // EmailCardModel returns the data that the card depends on.
-func (inv *Pages) EmailCardModel() any { return []any{inv.emailDeliveryStatus, inv.isAvailable()} }
+func (inv *Pages) EmailCardModel() any { return []any{inv.status.Value, inv.isAvailable()} }
 
 // OpenEmails lists who received an e-mail, and who did not and why.
 func (inv *Pages) OpenEmails() {
 	h := inv.host
 	inv.pageOpen = true
-	inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations)
+	inv.reloadStatus()
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{inv.emailDeliveryStatus, inv.isCancelled(), inv.requestPending, device.ErrorCode(inv.lastErr), inv.lastActionMessage, i18n.CurrentLanguage()}, inv.buildEmailPage)
+		part.RebuildIfChanged([]any{inv.status.Value, inv.isCancelled(), inv.status.IsPending(), device.ErrorCode(inv.status.Err), inv.lastActionMessage, i18n.CurrentLanguage()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -198,7 +190,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if inv.isCancelled() {
 		objects = append(objects, widget.NewText(i18n.T("schedule.cancelled"), widget.StyleHeading))
-	} else if inv.emailDeliveryStatus.Due > 0 || inv.emailDeliveryStatus.Withdrawn || inv.countEmails("old") > 0 { // otherwise the list is enough
+	} else if inv.status.Value.Due > 0 || inv.status.Value.Withdrawn || inv.countEmails("old") > 0 { // otherwise the list is enough
 		objects = append(objects, widget.NewText(inv.emailSummary(), widget.StyleHeading))
 	}
 	objects = append(objects, inv.outdatedCopyBanners()...)
@@ -207,7 +199,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 		if n := inv.countEmails(k.key); n > 0 {
 			objects = append(objects, form.NewControlLabel(i18n.JoinWithDots(inv.stateLabel(k.key), i18n.FormatNumber(n))))
 		}
-		for _, p := range inv.emailDeliveryStatus.People {
+		for _, p := range inv.status.Value.People {
 			if inv.deliveryState(p) == k.key {
 				objects = append(objects, inv.emailRow(p, k.icon, mailError))
 			}
@@ -217,8 +209,8 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	switch {
 	case inv.lastActionMessage != "":
 		notices = append(notices, lastActionBanner(inv.lastActionMessage))
-	case inv.lastErr != nil:
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.requestAndStoreDeliveryStatus(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
+	case inv.status.Err != nil:
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), i18n.T("common.retry"), inv.reloadStatus))
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
@@ -228,7 +220,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 
 // mainButtons returns the buttons below the list that copy the short text and send the e-mails that are due.
 func (inv *Pages) mainButtons() []fyne.CanvasObject {
-	status := inv.emailDeliveryStatus
+	status := inv.status.Value
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
 	buttons = append(buttons, inv.retryAllButton()...)
 	if status.Due == 0 {
@@ -241,7 +233,7 @@ func (inv *Pages) mainButtons() []fyne.CanvasObject {
 		kind = widget.ButtonOutlined
 	}
 	send := widget.NewButton(label, kind, func() { inv.sendInvitationEmails(protocol.SendInvitations{}) }).WithIcon(icons.Send)
-	send.SetEnabled(!inv.requestPending)
+	send.SetEnabled(!inv.status.IsPending())
 	return append(buttons, send)
 }
 
@@ -251,11 +243,11 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	if inv.host.Save != nil {
 		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
-	if !inv.emailDeliveryStatus.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.emailDeliveryStatus.People, func(p protocol.Invitee) bool {
+	if !inv.status.Value.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.status.Value.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
 		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
-		withdraw.SetEnabled(!inv.requestPending)
+		withdraw.SetEnabled(!inv.status.IsPending())
 		buttons = append(buttons, withdraw)
 	}
 	if len(buttons) == 0 {
@@ -267,7 +259,7 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 // mailServerError returns the error code if the office's mail server is failing, or "" otherwise. Such a failure gives
 // every queued e-mail the same error code.
 func (inv *Pages) mailServerError() string {
-	for _, p := range inv.emailDeliveryStatus.People {
+	for _, p := range inv.status.Value.People {
 		if p.State == protocol.EmailQueued && isMailServerError(p.Code) {
 			return p.Code
 		}

@@ -35,7 +35,7 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 			done(nil)
 		}
 		b.PressButton(i18n.T("letters.phones"))
-		if saved != "danh-ba.xlsx phones of m" {
+		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved %q", saved)
 		}
 		b.TapCard("Lê Thu Hà")
@@ -47,7 +47,7 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 		}
 		b.TapCard("Đỗ Thị Lan")
 		b.PressButton(i18n.T("letters.withdraw_again"))
-		b.AssertCalls("e-mails of m to [ha]", "e-mails of m to [] withdrawn", "e-mails of m to [lan] withdrawn")
+		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[ha]}", "POST /v1/meetings/m/invitations {ID:ID Withdraw:true}", "POST /v1/meetings/m/invitations {ID:ID People:[lan] Withdraw:true}")
 	})
 }
 
@@ -61,7 +61,7 @@ func TestRetryAllFailedEmailsWithOneClick(t *testing.T) {
 		}}
 		b.UI.OpenEmails()
 		b.PressButton(i18n.N("letters.retry_all", 2))
-		b.AssertCalls("e-mails of m to [a b]")
+		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[a, b]}")
 	})
 }
 
@@ -97,6 +97,6 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		b.PressButton(i18n.T("letters.contact"))
 		b.TextFieldAt(1).SetText("0987654321")
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls("contact ha ha.le@hailam.gov.vn|0987654321")
+		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0987654321}")
 	})
 }

@@ -12,8 +12,8 @@ import (
 // retryAllButton returns a button that sends again every e-mail that was refused or waits after a failure. It returns
 // nothing if there is no such e-mail.
 func (inv *Pages) retryAllButton() []fyne.CanvasObject {
-	request := protocol.SendInvitations{Withdraw: inv.emailDeliveryStatus.Withdrawn}
-	for _, p := range inv.emailDeliveryStatus.People {
+	request := protocol.SendInvitations{Withdraw: inv.status.Value.Withdrawn}
+	for _, p := range inv.status.Value.People {
 		if p.Mail != "" && (p.State == protocol.EmailRefused || p.State == protocol.EmailQueued && p.Code != "") {
 			request.People = append(request.People, p.Person)
 		}
@@ -22,6 +22,6 @@ func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 		return nil
 	}
 	retry := widget.NewButton(i18n.N("letters.retry_all", len(request.People)), widget.ButtonOutlined, func() { inv.sendInvitationEmails(request) }).WithIcon(icons.RefreshCw)
-	retry.SetEnabled(!inv.requestPending)
+	retry.SetEnabled(!inv.status.IsPending())
 	return []fyne.CanvasObject{retry}
 }

@@ -9,5 +9,5 @@ type harness = desktest.Harness[*Pages]
 
 var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	m := desktest.NewSession(f)
-	return New(m, Services{Agenda: f, Reports: f, RoomAdmin: f}), m.Host
+	return New(m, Services{Agenda: f}), m.Host
 })

@@ -22,11 +22,9 @@ import (
 // PDF.
 type invitationTextPage struct {
 	*Pages
-	text                     string // "" until it is loaded
-	err                      error  // error of the last request
+	document                 pane.Remote[protocol.ReportText]
 	lastActionMessage        string // result of the last action
 	fingerprintAtLastRequest string // invitationFingerprint at the last request
-	latestRequestNumber      int    // used to ignore stale responses
 }
 
 // OpenInvitationText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
@@ -38,7 +36,7 @@ func (inv *Pages) OpenInvitationText() {
 			p.fingerprintAtLastRequest = current
 			p.load()
 		}
-		return []any{v.Form, p.text, device.ErrorCode(p.err), p.lastActionMessage}, v.Exists
+		return []any{v.Form, p.text(), device.ErrorCode(p.document.Err), p.lastActionMessage}, v.Exists
 	}, p.build)
 }
 
@@ -57,18 +55,10 @@ func invitationFingerprint(v admin.MeetingEditorView) string {
 }
 
 func (p *invitationTextPage) load() {
-	p.latestRequestNumber++
-	seq := p.latestRequestNumber
-	p.err = nil
-	p.services.Reports.GeneratedText(p.meeting.ID, protocol.ReportInvitation, "", func(t protocol.ReportText, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if seq == p.latestRequestNumber {
-				p.text, p.err = plainText(t), err
-				p.host.Refresh()
-			}
-		})
-	})
+	p.document.Load(p.host, protocol.GetReportText.At(p.meeting.ID, protocol.ReportInvitation), nil)
 }
+
+func (p *invitationTextPage) text() string { return plainText(p.document.Value) }
 
 // nationalHeading follows the issuer on every official document. It cannot be edited, so it is not a passage.
 const nationalHeading = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc"
@@ -105,14 +95,14 @@ func (p *invitationTextPage) notify(message string) {
 func (p *invitationTextPage) build() fyne.CanvasObject {
 	title, back := i18n.T("desk.invitation"), p.host.Back
 	switch {
-	case p.err != nil:
-		reason := i18n.ErrorMessage(p.err)
-		if device.ErrorCode(p.err) == session.CodeNetwork {
+	case p.document.Err != nil:
+		reason := i18n.ErrorMessage(p.document.Err)
+		if device.ErrorCode(p.document.Err) == session.CodeNetwork {
 			reason = i18n.T("desk.invitation_offline")
 		}
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
 		return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, retry)), widget.NewText(i18n.T("papers.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
-	case p.text == "":
+	case p.text() == "":
 		return pane.FormLayout(title, back, nil, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil))
 	}
 	var notices []fyne.CanvasObject
@@ -120,12 +110,12 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 		notices = append(notices, lastActionBanner(p.lastActionMessage))
 	}
 	return pane.WideLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
-		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text, widget.StyleBody)))
+		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text(), widget.StyleBody)))
 }
 
 func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.ButtonFilled, func() {
-		fyne.CurrentApp().Clipboard().SetContent(p.text)
+		fyne.CurrentApp().Clipboard().SetContent(p.text())
 		p.recordDocumentCopy()
 		p.notify(i18n.T("desk.copied"))
 	}).WithIcon(icons.Copy)}
@@ -139,14 +129,14 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 	add("papers.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
 	if !p.meeting.View.Form.Starts.IsZero() {
 		add("desk.invitation_ics", icons.Calendar, func() {
-			p.downloadFile(i18n.T("invitation.file"), p.services.RoomAdmin.CalendarEntry, func(result string) {
-				p.requestAndStoreDeliveryStatus(p.services.RoomAdmin.Invitations) // the server has recorded the download
+			p.download(protocol.GetMeetingCalendar.At(p.meeting.ID), i18n.T("invitation.file"), func(result string) {
+				p.reloadStatus() // the server has recorded the download
 				p.notify(result)
 			})
 		})
 	}
-	if !p.emailDeliveryStatus.Mail { // otherwise the button is on the e-mail page
-		add("letters.phones", icons.Download, func() { p.downloadFile(i18n.T("letters.phones_file"), p.services.RoomAdmin.PhoneList, p.notify) })
+	if !p.status.Value.Mail { // otherwise the button is on the e-mail page
+		add("letters.phones", icons.Download, func() { p.download(protocol.GetPhoneList.At(p.meeting.ID), i18n.T("letters.phones_file"), p.notify) })
 	}
 	return buttons
 }
@@ -154,13 +144,18 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 // downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
 func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
 	inv.recordDocumentCopy()
-	inv.services.Reports.GeneratedDocument(inv.meeting.ID, protocol.ReportInvitation, format, "", inv.fileSaver(notify))
+	inv.download(protocol.GetReport.At(inv.meeting.ID, protocol.ReportInvitation+"."+format), "", notify)
 }
 
-// downloadFile fetches a file of the meeting and saves it on the device.
-func (inv *Pages) downloadFile(name string, fetch func(meetingID string, done func(data []byte, err error)), notify func(text string)) {
-	save := inv.fileSaver(notify)
-	fetch(inv.meeting.ID, func(data []byte, err error) { save(session.File{Name: name, Data: data}, err) })
+// download saves a file on the device, and passes the outcome to notify. An empty name means the server's.
+func (inv *Pages) download(request protocol.Request[protocol.File], name string, notify func(text string)) {
+	inv.host.Download(request, name, func(err error) {
+		if err != nil {
+			notify(i18n.ErrorMessage(err))
+		} else {
+			notify("") // Host.Save has said where the file is
+		}
+	})
 }
 
 // lastActionBanner shows the result of a page's last action, which is either the confirmation of a copy or an error.
@@ -169,23 +164,4 @@ func lastActionBanner(message string) fyne.CanvasObject {
 		return widget.NewBanner(widget.BannerSuccess, message, "", nil)
 	}
 	return widget.NewBanner(widget.BannerError, message, "", nil)
-}
-
-// fileSaver returns a callback that saves a download on the device and passes the outcome to notify.
-func (inv *Pages) fileSaver(notify func(text string)) func(session.File, error) {
-	h := inv.host
-	onResult := h.Lifecycle.MainThreadCallback(func(err error) {
-		if err != nil {
-			notify(i18n.ErrorMessage(err))
-			return
-		}
-		notify("") // Host.Save has said where the file is
-	})
-	return func(file session.File, err error) {
-		if err != nil {
-			onResult(err)
-			return
-		}
-		h.Lifecycle.RunOnMainThread(func() { h.Save(file.Name, file.Data, onResult) })
-	}
 }

@@ -36,7 +36,7 @@ Nơi nhận:
 - Lưu: VT`
 
 func showInvitationOffline(b harness) {
-	b.Fake.GeneratedTextOverride = func(done func(protocol.ReportText, error)) { done(protocol.ReportText{}, device.NewError("network")) }
+	b.Fake.ErrToReturn = device.NewError("network")
 	b.UI.OpenInvitationText()
 }
 
@@ -46,7 +46,7 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.invitation_offline")) {
 			t.Fatal("the offline message is not shown")
 		}
-		b.Fake.GeneratedTextOverride = nil
+		b.Fake.ErrToReturn = nil
 		b.PressButton(i18n.T("common.retry"))
 		if !b.ShowsText(fakeServerInvitationText) {
 			t.Error("the invitation is not shown after the retry")
@@ -56,8 +56,7 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 
 func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		var requests []func(protocol.ReportText, error)
-		b.Fake.GeneratedTextOverride = func(done func(protocol.ReportText, error)) { requests = append(requests, done) }
+		b.Fake.HoldRequests = true
 		b.UI.OpenInvitationText()
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("common.loading")) {
@@ -65,11 +64,12 @@ func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
 		}
 		b.Fake.View.Form.Place = "Hội trường"
 		b.Host.Refresh()
+		requests := b.Fake.Requests
 		if len(requests) != 2 {
 			t.Fatalf("%d requests, want 2", len(requests))
 		}
-		requests[1](protocol.ReportText{Passages: []protocol.Passage{{Text: "new"}}}, nil)
-		requests[0](protocol.ReportText{Passages: []protocol.Passage{{Text: "stale"}}}, nil)
+		requests[1].Respond(protocol.ReportText{Passages: []protocol.Passage{{Text: "new"}}}, nil)
+		requests[0].Respond(protocol.ReportText{Passages: []protocol.Passage{{Text: "stale"}}}, nil)
 		if !b.ShowsText("new") {
 			t.Error("the response to the latest request is not shown")
 		}
@@ -89,15 +89,15 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			t.Errorf("copied: %q", got)
 		}
 		b.PressButton(i18n.T("papers.word"))
-		if saved != "giay-moi.docx invitation of m" {
+		if saved != "invitation.docx /v1/meetings/m/papers/invitation.docx" {
 			t.Errorf("saved: %q", saved)
 		}
 		b.PressButton(i18n.T("desk.invitation_ics"))
-		if saved != "giay-moi.ics entry of m" {
+		if saved != "giay-moi.ics /v1/meetings/m/calendar" {
 			t.Errorf("saved: %q", saved)
 		}
 		b.PressButton(i18n.T("letters.phones")) // shown here if the room has no mail server
-		if saved != "danh-ba.xlsx phones of m" {
+		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved: %q", saved)
 		}
 	})

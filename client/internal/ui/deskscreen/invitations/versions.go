@@ -53,7 +53,7 @@ func (inv *Pages) OutdatedBanner() []fyne.CanvasObject {
 // outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
 // After a cancellation only the short text can be taken again, so the other forms are omitted once that is current.
 func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
-	copies := inv.emailDeliveryStatus.Copies
+	copies := inv.status.Value.Copies
 	if inv.isCancelled() && slices.ContainsFunc(copies, func(c protocol.InvitationCopy) bool {
 		return c.Form == protocol.InvitationAsText && len(c.Changes) == 0
 	}) {
@@ -82,23 +82,18 @@ func textMessageFor(status protocol.Invitations, person meeting.PersonID) string
 // copyTextMessage copies the short text to the clipboard and records that. It copies at once, because browsers allow
 // that only during a click, and again if the server has recorded a newer text.
 func (inv *Pages) copyTextMessage(person meeting.PersonID) {
-	clipboard, copied := fyne.CurrentApp().Clipboard(), textMessageFor(inv.emailDeliveryStatus, person)
+	clipboard, copied := fyne.CurrentApp().Clipboard(), textMessageFor(inv.status.Value, person)
 	clipboard.SetContent(copied)
 	inv.lastActionMessage = i18n.T("desk.copied")
-	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
-		inv.services.RoomAdmin.RecordInvitationCopy(id, protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: person}, func(found protocol.Invitations, err error) {
-			if recorded := textMessageFor(found, person); err == nil && recorded != copied {
-				inv.host.Lifecycle.RunOnMainThread(func() { clipboard.SetContent(recorded) })
-			}
-			done(found, err)
-		})
+	taken := protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: person}
+	inv.loadStatus(protocol.AddInvitationCopy.With(taken, inv.meeting.ID), func(found protocol.Invitations) {
+		if recorded := textMessageFor(found, person); recorded != copied {
+			clipboard.SetContent(recorded)
+		}
 	})
-	inv.host.Refresh()
 }
 
 // recordDocumentCopy records that the user took the full invitation.
 func (inv *Pages) recordDocumentCopy() {
-	inv.requestAndStoreDeliveryStatus(func(id string, done func(protocol.Invitations, error)) {
-		inv.services.RoomAdmin.RecordInvitationCopy(id, protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, done)
-	})
+	inv.loadStatus(protocol.AddInvitationCopy.With(protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, inv.meeting.ID), nil)
 }

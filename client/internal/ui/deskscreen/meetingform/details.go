@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
@@ -31,7 +32,8 @@ func (d *DetailsForms) openDiscardForm() {
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
 	f.AddSuggestions(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
 	f.Save = func() error {
-		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.BeginRequest(func() { d.meeting.RefusalCode = "" }))
+		// Not queued while offline, because a colleague might edit the draft before the command arrives.
+		d.forms.host.Send(session.Command(d.meeting.ID, meeting.Discard{Reason: reason.Value()}), f.BeginRequest(func() { d.meeting.RefusalCode = "" }))
 		return nil
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),

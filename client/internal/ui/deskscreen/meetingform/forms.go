@@ -30,10 +30,7 @@ type MeetingAdmin interface {
 	CopyMeeting(meetingID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)
 	UpdateMeeting(meetingID string, f admin.MeetingForm) error
-	DiscardMeeting(meetingID, reason string, done func(error))
 	RestoreMeeting(meetingID string) error
-	CancelMeeting(meetingID, reason string, done func(error))
-	RescheduleMeeting(meetingID string, f admin.MeetingForm, reason string, done func(error))
 	ScheduleConflicts(meetingID, chairsFromID string, f admin.MeetingForm) []admin.ScheduleConflict
 }
 

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -110,7 +111,7 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f.Save = func() error {
 		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},
 			func() {
-				d.forms.services.MeetingAdmin.CancelMeeting(d.meeting.ID, reason.Value(), f.BeginRequest(onCancelled))
+				d.forms.host.Send(session.Command(d.meeting.ID, meeting.Cancel{Reason: reason.Value()}), f.BeginRequest(onCancelled))
 			})
 		return nil
 	}
@@ -135,7 +136,8 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 		case !m.Starts.IsZero() && !m.Starts.Equal(old.Starts) && m.Starts.Before(f.Now()):
 			f.ShowFieldError(x.firstDay, i18n.T("schedule.in_past"))
 		default:
-			d.forms.services.MeetingAdmin.RescheduleMeeting(d.meeting.ID, m, reason.Value(), f.BeginRequest(onRescheduled))
+			move := meeting.Reschedule{Place: m.Place, Starts: m.Starts, Ends: m.Ends, Reason: reason.Value()}
+			d.forms.host.Send(session.Command(d.meeting.ID, move), f.BeginRequest(onRescheduled))
 		}
 		return nil
 	}

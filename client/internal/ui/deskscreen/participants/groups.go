@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func groupOptions(groups []admin.Group) (options []dropdown.Option) {
@@ -39,7 +40,7 @@ func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Partici
 func (pp *Pages) confirmDeleteGroup(g admin.Group) {
 	pp.host.Confirm(widget.Confirmation{Title: i18n.T("groups.delete_ask", g.Name), HelpText: i18n.T("groups.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() {
-			pp.services.RoomAdmin.RemoveGroup(g.ID, pp.host.Lifecycle.MainThreadCallback(pp.meeting.ShowCommandResult))
+			pp.host.Send(protocol.DeleteGroup.At(string(g.ID)).Call, pp.meeting.ShowCommandResult)
 		})
 }
 

@@ -131,6 +131,6 @@ func TestSavedGroups(t *testing.T) {
 		b.PressButton(i18n.T("groups.save"))
 		b.TextFieldAt(0).SetText("Thường trực")
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls("participant anh [] true ", "remove group g", "save group Thường trực: [minh ha]")
+		b.AssertCalls("participant anh [] true ", "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")
 	})
 }

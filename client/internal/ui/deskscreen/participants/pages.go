@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // Services holds the feature services that the package uses.
@@ -41,8 +42,7 @@ type RoomAdmin interface {
 	Org() admin.OrgView
 	Groups() []admin.Group
 	SaveGroup(name string, participants []meeting.Participant, done func(error))
-	RemoveGroup(id roster.GroupID, done func(error))
-	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
+	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
 }
 
 // Pages opens the participant pages of one meeting. Use it only on the main goroutine.

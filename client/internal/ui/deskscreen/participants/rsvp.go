@@ -18,6 +18,7 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // InvitationReplySummary returns a one-line summary of the replies to the invitation.
@@ -241,7 +242,7 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 				return nil
 			}
 		}
-		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.BeginRequest(func() {
+		p.ID = pp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin}, f.BeginRequest(func() {
 			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)
 		}))

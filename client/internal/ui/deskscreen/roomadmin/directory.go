@@ -45,12 +45,10 @@ func (d *otherRoomPeopleSearch) update() {
 	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
 	if writing && !rp.serverHasOneRoom && !d.requestPending && typed != d.lastQuery {
 		d.requestPending, d.lastQuery = true, typed
-		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, err error) {
-			rp.host.Lifecycle.RunOnMainThread(func() {
-				d.requestPending, d.results = false, found
-				rp.serverHasOneRoom = device.ErrorCode(err) == protocol.CodeNotFound
-				d.update()
-			})
+		pane.Fetch(rp.host, protocol.SearchDirectory.At().Query("q", typed), func(found protocol.Directory, err error) {
+			d.requestPending, d.results = false, found.People
+			rp.serverHasOneRoom = device.ErrorCode(err) == protocol.CodeNotFound
+			d.update()
 		})
 	}
 	var offered []protocol.DirectoryPerson
@@ -83,5 +81,5 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 func (d *otherRoomPeopleSearch) addPersonToRoster(p roster.Person) {
 	here := d.fields.readPerson(p.ID)
 	p.Order, p.Admin, p.Roles = here.Order, here.Admin, here.Roles
-	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.BeginRequest(nil))
+	d.pages.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p}, d.fields.form.BeginRequest(nil))
 }

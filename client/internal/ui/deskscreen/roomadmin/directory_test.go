@@ -1,7 +1,7 @@
 package roomadmin
 
 import (
-	"slices"
+	"fmt"
 	"testing"
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
@@ -34,8 +34,8 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.PeopleOfOtherRooms = samplePeopleOfOtherRooms()
 		typeNewPersonName(b, "N")
-		if len(b.Fake.SearchQueries) != 0 {
-			t.Errorf("searched for a single letter: %q", b.Fake.SearchQueries)
+		if len(b.Fake.RequestsTo(protocol.SearchDirectory)) != 0 {
+			t.Errorf("searched for a single letter: %q", b.Fake.RequestsTo(protocol.SearchDirectory))
 		}
 		b.TextFieldAt(0).SetText("Ng")
 		if !b.ShowsText("Nguyễn Văn Lâm") || !b.ShowsText("Nguyễn Thị Nga") || b.ShowsText("Đỗ Văn Hưng") {
@@ -55,8 +55,8 @@ func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		typeNewPersonName(b, "Ng")
 		b.TextFieldAt(0).SetText("Nguyễn")
-		if !slices.Equal(b.Fake.SearchQueries, []string{"Ng"}) || b.ShowsText(i18n.T("desk.other_rooms")) {
-			t.Errorf("searches = %q", b.Fake.SearchQueries)
+		if fmt.Sprint(b.Fake.RequestsTo(protocol.SearchDirectory)) != "[GET /v1/directory?q=Ng]" || b.ShowsText(i18n.T("desk.other_rooms")) {
+			t.Errorf("searches = %q", b.Fake.RequestsTo(protocol.SearchDirectory))
 		}
 	})
 }

@@ -173,7 +173,7 @@ func TestImportUpdatesContacts(t *testing.T) {
 		b.PressButton(i18n.T("desk.paste_people"))
 		findPasteField(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
 		b.PressButton(i18n.N("desk.paste_reach", 1))
-		b.AssertCalls("contact ha ha@hailam.vn|0912345678")
+		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha@hailam.vn Phone:0912345678}")
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())

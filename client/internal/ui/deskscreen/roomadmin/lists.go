@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 func suggestionListTitle(list roster.ListName) string { return i18n.T("lists." + string(list)) }
@@ -86,9 +87,9 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 func (rp *Pages) resetSuggestionList(list roster.ListName) {
 	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", suggestionListTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(rp.roster().SuggestionEntries(list))
-		reset := func(done func(error)) { rp.services.RoomAdmin.ResetSuggestionList(list, done) }
+		reset := func(done func(error)) { rp.setList(list, protocol.SuggestionList{Defaults: true}, done) }
 		rp.runUndoableStep(&undoStep{description: i18n.T("lists.did_back", suggestionListTitle(list)), redo: reset,
-			undo: func(done func(error)) { rp.services.RoomAdmin.SetSuggestionList(list, before, done) }}, rp.history.showRefusal)
+			undo: func(done func(error)) { rp.setList(list, protocol.SuggestionList{Entries: before}, done) }}, rp.history.showRefusal)
 	})
 }
 
@@ -110,7 +111,7 @@ func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 func (rp *Pages) changeSuggestionList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
-			rp.services.RoomAdmin.SetSuggestionList(list, change(slices.Clone(rp.roster().SuggestionEntries(list))), done)
+			rp.setList(list, protocol.SuggestionList{Entries: change(slices.Clone(rp.roster().SuggestionEntries(list)))}, done)
 		}
 	}
 	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
@@ -169,13 +170,11 @@ func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 	e.set = func(want string, done func(error)) {
 		entries := slices.Clone(rp.roster().SuggestionEntries(list))
 		entries[slices.Index(entries, have)] = want
-		rp.services.RoomAdmin.SetSuggestionList(list, entries, func(err error) {
-			rp.host.Lifecycle.RunOnMainThread(func() {
-				if err == nil {
-					have = want
-				}
-				done(err)
-			})
+		rp.setList(list, protocol.SuggestionList{Entries: entries}, func(err error) {
+			if err == nil {
+				have = want
+			}
+			done(err)
 		})
 	}
 	line.Validate = func(text string) string {
@@ -248,4 +247,8 @@ func (rp *Pages) moveSuggestion(list roster.ListName, entry, before string, onRe
 		}
 	}
 	rp.changeSuggestionList(list, i18n.T("lists.did_move", entry), put(before), put(was), onResult)
+}
+
+func (rp *Pages) setList(name roster.ListName, list protocol.SuggestionList, done func(error)) {
+	rp.host.Send(protocol.SetSuggestionList.With(list, string(name)).Call, done)
 }

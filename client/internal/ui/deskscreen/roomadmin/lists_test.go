@@ -49,11 +49,11 @@ func TestEditSuggestionList(t *testing.T) {
 		b.PressButton(i18n.T("lists.back"))
 		b.PressButton(i18n.T("lists.back"))
 		took()
-		there := []string{"list places Phòng A|Phòng B|Hội trường|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
-			"list places Phòng A|Phòng B|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
-			"list places Phòng B|Phòng A|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
-			"list places Hội trường Thống Nhất|Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
-			"list places Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa", "reset places"}
+		there := []string{"PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+			"PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+			"PUT /v1/lists/places {Entries:[Phòng B, Phòng A, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+			"PUT /v1/lists/places {Entries:[Hội trường Thống Nhất, Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+			"PUT /v1/lists/places {Entries:[Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}", "PUT /v1/lists/places {Defaults:true}"}
 		b.AssertCalls(there...)
 		b.Fake.RecordedCalls = nil
 		for range there {
@@ -62,7 +62,7 @@ func TestEditSuggestionList(t *testing.T) {
 			took()
 		}
 		b.Host.Stack.Top().Undo()
-		b.AssertCalls(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
+		b.AssertCalls(there[4], there[3], there[2], there[1], there[0], "PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường]}")
 		b.Fake.RecordedCalls = nil
 		b.TapIconButton(i18n.T("common.redo"))
 		took()
@@ -77,7 +77,7 @@ func TestMoveEntryWithKeyboard(t *testing.T) {
 		b.UI.openSuggestionList(roster.ListOfPlaces)
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
-		b.AssertCalls("list places Phòng B|Phòng A|Hội trường")
+		b.AssertCalls("PUT /v1/lists/places {Entries:[Phòng B, Phòng A, Hội trường]}")
 		b.Fake.PendingCallbacks[0](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")
@@ -98,16 +98,16 @@ func TestConcurrentListEdits(t *testing.T) {
 		b.Host.Refresh()
 		b.TextFieldAt(0).SetText("Phòng BB")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB")
+		b.AssertCalls("PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng BB]}")
 		b.TextFieldAt(0).SetText("Phòng BBB") // before the response
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
+		b.AssertCalls("PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng BB]}", "PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng BBB]}")
 		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Stack.HandleEscape()
 		b.Host.Stack.Top().Undo()
 		b.Fake.PendingCallbacks[2](nil)
-		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
+		b.AssertCalls("PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng BB]}", "PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng BBB]}", "PUT /v1/lists/places {Entries:[Phòng 0, Phòng A, Phòng B]}")
 	})
 }
 

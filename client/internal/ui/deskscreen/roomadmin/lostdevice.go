@@ -20,38 +20,20 @@ type lostDevicePage struct {
 	person    meeting.PersonID
 	component *pane.Component
 
-	devices        []protocol.SignedInDevice
-	responseCount  int
-	requestPending bool
-	lastErr        error
+	devices pane.Remote[protocol.Devices]
 }
 
 func (rp *Pages) openLostDevice(person meeting.PersonID) {
 	l := &lostDevicePage{pages: rp, person: person, component: pane.NewSpaceFillingComponent()}
-	l.fetchDevices()
+	l.devices.Load(rp.host, protocol.ListPersonDevices.At(string(person)), nil)
 	l.refresh()
 	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
-}
-
-// fetchDevices loads the devices on which the person is signed in.
-func (l *lostDevicePage) fetchDevices() {
-	l.requestPending, l.lastErr = true, nil
-	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, err error) {
-		l.pages.host.Lifecycle.RunOnMainThread(func() {
-			l.requestPending, l.lastErr = false, err
-			l.responseCount++
-			if err == nil {
-				l.devices = found
-			}
-			l.pages.host.Stack.Refresh()
-		})
-	})
 }
 
 func (l *lostDevicePage) refresh() bool {
 	p, exists := l.pages.roster().Person(l.person)
 	if exists {
-		l.component.RebuildIfChanged([]any{p.Name, l.responseCount, l.requestPending, device.ErrorCode(l.lastErr), i18n.CurrentLanguage()}, func() fyne.CanvasObject {
+		l.component.RebuildIfChanged([]any{p.Name, l.devices.Revision, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
 			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(p.Name)...)...)
 		})
@@ -60,15 +42,10 @@ func (l *lostDevicePage) refresh() bool {
 }
 
 func (l *lostDevicePage) buildDeviceCards(name string) (out []fyne.CanvasObject) {
-	for _, d := range l.devices {
+	for _, d := range l.devices.Value.Devices {
 		out = append(out, l.buildDeviceCard(name, d))
 	}
-	switch {
-	case l.lastErr != nil:
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchDevices(); l.refresh() }))
-	case l.requestPending:
-		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case len(l.devices) == 0:
+	if out = append(out, l.devices.Status()...); len(out) == 0 {
 		out = append(out, widget.NewText(i18n.T("lost.none"), widget.StyleSecondary))
 	}
 	return out
@@ -101,16 +78,11 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 }
 
 func (l *lostDevicePage) reportLost(signIn string) {
-	l.requestPending = true
-	l.refresh()
-	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, signIn, func(err error) {
-		l.pages.host.Lifecycle.RunOnMainThread(func() {
-			if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
-				l.fetchDevices()
-			} else {
-				l.requestPending, l.lastErr = false, err
-			}
-			l.pages.host.Stack.Refresh()
-		})
+	l.pages.host.Send(protocol.ReportDeviceLost.At(string(l.person), signIn).Call, func(err error) {
+		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
+			l.devices.Reload()
+		} else {
+			l.devices.ShowError(err)
+		}
 	})
 }

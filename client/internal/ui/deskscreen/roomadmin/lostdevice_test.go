@@ -29,7 +29,9 @@ func TestLostDeviceIsReported(t *testing.T) {
 		b.PressButton(i18n.T("lost.report"))
 		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeDeleteEverything
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("devices of ha", "lost ha c", "devices of ha")
+		if b.AssertCalls("DELETE /v1/people/ha/devices/c"); len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
+			t.Error("the list was not reloaded")
+		}
 		b.TapCard("Máy tính bảng 12")
 		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")

@@ -24,25 +24,10 @@ type AgendaService interface{ Meetings() agenda.MeetingsView }
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	signinlog.Service
-	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
-	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
-	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
 	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
-	LockPerson(id meeting.PersonID, on bool, done func(error))
-	// FindPeople searches for people on the rosters of all rooms. It fails with the error code protocol.CodeNotFound if
-	// the server has no other rooms.
-	FindPeople(query string, done func(found []protocol.DirectoryPerson, err error))
-	SetPerson(p roster.Person, done func(error))
-	RemovePerson(id meeting.PersonID, done func(error))
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
-	SetRoomName(name string, done func(error))
 	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.BulkPINChangeProgress))
 	RetryPINHandouts(p admin.BulkPINChangeProgress, onProgress func(admin.BulkPINChangeProgress))
-	SetSuggestionList(list roster.ListName, entries []string, done func(error))
-	ResetSuggestionList(list roster.ListName, done func(error))
-	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error))
-	RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.SignInUnblockCode, err error))
-	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 }
 
 // Pages opens the room's pages. Changes made on them share one undo history. Use it only on the main goroutine.

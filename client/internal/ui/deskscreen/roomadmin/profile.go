@@ -7,8 +7,10 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // profile is a person on the roster together with their contact details.
@@ -26,16 +28,14 @@ func mergeProfile(current, from, to profile, ifUnchanged bool) profile {
 
 // fetchContacts loads the contact details of the roster and calls done with the error.
 func (rp *Pages) fetchContacts(done func(error)) {
-	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
-		rp.host.Lifecycle.RunOnMainThread(func() {
-			if err == nil {
-				rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
-				maps.Copy(rp.contactsByPerson, found)
-				rp.contactsVersion++
-			}
-			done(err)
-			rp.host.Refresh()
-		})
+	pane.Fetch(rp.host, protocol.ListContacts.At(), func(found protocol.Contacts, err error) {
+		if err == nil {
+			rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
+			maps.Copy(rp.contactsByPerson, found.Contacts)
+			rp.contactsVersion++
+		}
+		done(err)
+		rp.host.Refresh()
 	})
 }
 
@@ -54,18 +54,18 @@ func (rp *Pages) saveProfile(want profile, done func(error)) {
 		contact(nil)
 		return
 	}
-	rp.services.RoomAdmin.SetPerson(want.person, contact)
+	rp.host.Server.Send(protocol.SavePerson.With(want.person.WithExplicitRoles(), string(want.person.ID)).Call, nil, contact)
 }
 
 // setContact saves a person's contact details on the server.
 func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done func(error)) {
-	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.MainThreadCallback(func(err error) {
+	rp.host.Send(protocol.SaveContact.With(contact, string(id)).Call, func(err error) {
 		if err == nil && rp.contactsByPerson != nil {
 			rp.contactsByPerson[id] = contact
 			rp.contactsVersion++
 		}
 		done(err)
-	}))
+	})
 }
 
 func (rp *Pages) findPersonWithContact(id meeting.PersonID) (profile, bool) {

@@ -42,14 +42,14 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 				rp.host.Refresh()
 			})
 		}
-		remove := func() { rp.services.RoomAdmin.RemovePerson(id, onResult(func() {})) }
+		remove := func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) }
 		locked := rp.roster().Locked[id]
 		reset := func() {
 			pin := deskui.GeneratePIN()
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 		}
 		admit := func() {
-			rp.services.RoomAdmin.RequestAdmissionCode(id, func(a protocol.SignInUnblockCode, err error) {
+			pane.Fetch(rp.host, protocol.IssueAdmissionCode.At(string(id)), func(a protocol.SignInUnblockCode, err error) {
 				onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err)
 			})
 		}
@@ -60,7 +60,9 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonOutlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("desk.admit"), widget.ButtonOutlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
 			widget.NewButton(i18n.T("lost.title"), widget.ButtonOutlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
-			deskui.LockButton(rp.host, p.Name, locked, func() { rp.services.RoomAdmin.LockPerson(id, !locked, onResult(func() {})) }),
+			deskui.LockButton(rp.host, p.Name, locked, func() {
+				rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
+			}),
 			widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
 				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
@@ -158,7 +160,7 @@ func (rp *Pages) addToRoster() {
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
 	x.form.Save = func() error {
 		p, code := x.readPerson(""), pin.Value()
-		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()}, x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
@@ -185,7 +187,10 @@ func (rp *Pages) editRoomName() {
 	now := func() (string, bool) { return rp.roster().RoomName, true }
 	name, _ := now()
 	line := f.AddInput(i18n.T("desk.room_name"), "", name, true, roster.MaxName)
-	e := &formEditTracker[string]{pages: rp, base: name, current: now, set: rp.services.RoomAdmin.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
+	rename := func(name string, done func(error)) {
+		rp.host.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: name}).Call, done)
+	}
+	e := &formEditTracker[string]{pages: rp, base: name, current: now, set: rename, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now

@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // rosterPage is the table of the room's people. An administrator edits it in place.
@@ -326,10 +327,10 @@ func (x *rosterPage) confirmRemoval(rowIDs []string) {
 
 // remove removes people one at a time. It stops at the first refusal, and the remaining people stay selected.
 func (x *rosterPage) remove(people []meeting.PersonID) {
-	x.services.RoomAdmin.RemovePerson(people[0], x.host.Lifecycle.MainThreadCallback(func(err error) {
+	x.host.Send(protocol.RemovePerson.At(string(people[0])).Call, func(err error) {
 		if x.history.showRefusal(err); err == nil && len(people) > 1 {
 			x.remove(people[1:])
 		}
 		x.host.Refresh()
-	}))
+	})
 }

@@ -46,9 +46,9 @@ func TestRosterInlineEdits(t *testing.T) {
 		}
 		edit(1, " Phó Giám đốc ")
 		edit(5, "7")
-		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
+		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false")
+		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}", "PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}")
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) || !b.ShowsText("60") {
 			t.Error("a refused edit must show the error and the old value")
@@ -59,7 +59,7 @@ func TestRosterInlineEdits(t *testing.T) {
 			t.Error("an invalid address is not refused")
 		}
 		b.Host.Stack.Top().Undo()
-		b.AssertCalls("set person hung Đỗ Văn Hưng|Giám đốc|60|false")
+		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
 	})
 }
 

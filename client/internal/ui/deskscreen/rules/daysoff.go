@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // maxDaysTextLen is the maximum length of a list of days, in characters.
@@ -80,14 +81,14 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	}
 	tell("")
 	f.Save = func() error {
-		rp.service.SetDaysOff(y.Year, read(), f.BeginRequest(nil))
+		rp.host.Send(protocol.SaveDaysOff.With(read(), strconv.Itoa(y.Year)).Call, f.BeginRequest(nil))
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
 	if y.DaysOffEntered {
 		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.ButtonDestructive, func() {
 			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-				func() { rp.service.RemoveDaysOff(y.Year, f.BeginRequest(nil)) })
+				func() { rp.host.Send(protocol.DeleteDaysOff.At(strconv.Itoa(y.Year)).Call, f.BeginRequest(nil)) })
 		}).WithIcon(icons.Trash2))
 	}
 	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)

@@ -54,7 +54,7 @@ func TestEnterOfficialDaysOff(t *testing.T) {
 	fields[1].SetText("1/1, 12/2 - 14/2")
 	fields[2].SetText("24/2")
 	save()
-	want := "days off 2029 Thông báo số 3/TB-BNV [2029-01-01 2029-02-12 2029-02-13 2029-02-14] [2029-02-24]"
+	want := "PUT /v1/days-off/2029 {OfficialNotice:Thông báo số 3/TB-BNV DatesOff:[2029-01-01, 2029-02-12, 2029-02-13, 2029-02-14] ExtraWorkingDates:[2029-02-24]}"
 	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
 		t.Errorf("calls = %q", r.RecordedCalls)
 	}

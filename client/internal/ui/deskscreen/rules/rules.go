@@ -2,12 +2,14 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
@@ -22,16 +24,13 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // Service is implemented by admin.RoomService.
 type Service interface {
 	Rules() admin.RulesView
-	SetRule(r roster.Rule, done func(error))
 	RemoveRule(id roster.RuleID, done func(error))
-	SetDaysOff(year int, schedule workday.HolidaySchedule, done func(error))
-	RemoveDaysOff(year int, done func(error))
 }
 
 // Pages opens the pages for rules and days off. Use it only on the main goroutine.
@@ -276,13 +275,15 @@ func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *for
 // editRule opens the form for a rule. A rule without an ID is added as a new one.
 func (rp *Pages) editRule(r roster.Rule) {
 	x := newRuleFields(rp, r)
+	id := cmp.Or(r.ID, roster.RuleID(uuid.NewString())) // the same for every attempt, because a response may be lost
 	x.form.Save = func() error {
 		next, problem, message := x.readRule(r)
 		if problem != nil {
 			x.form.ShowFieldError(problem, message)
 			return nil
 		}
-		rp.service.SetRule(next, x.form.BeginRequest(nil))
+		next.ID = id
+		rp.host.Send(protocol.SaveVotingRule.With(next, string(id)).Call, x.form.BeginRequest(nil))
 		return nil
 	}
 	title := "rules.add"

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // sampleRules returns one committee rule and the built-in rules.
@@ -67,12 +68,13 @@ func TestAddAndEditRule(t *testing.T) {
 	x.standInRule.Tap(0)
 	x.form.Save = func() error {
 		next, _, _ := x.readRule(r.RoomRules.CustomRules[0].Rule)
-		b.Fake.SetRule(next, x.form.BeginRequest(nil))
+		b.Host.Send(protocol.SaveVotingRule.With(next, string(next.ID)).Call, x.form.BeginRequest(nil))
 		return nil
 	}
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()
-	want := `rule "r-1" 2 Quy chế mới|Quyết định số 12/2026/QĐ-UBND|2026-10-01|members {1 2 true} {2 3 false} "lost" false`
+	want := "PUT /v1/rules/r-1 {ID:r-1 Version:2 Name:Quy chế mới Source:Quyết định số 12/2026/QĐ-UBND Date:2026-10-01 Base:members " +
+		"Need:{Num:1 Den:2 More:true} Tie:lost Quorum:{Num:2 Den:3}}"
 	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
 		t.Errorf("calls = %q", r.RecordedCalls)
 	}

@@ -10,7 +10,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -19,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -27,8 +27,6 @@ import (
 // Service is implemented by admin.RoomService.
 type Service interface {
 	People() admin.PeopleView
-	Security(r session.SecurityRequest, done func(protocol.Security, error))
-	AccountListFile(done func([]byte, error))
 	SignInAgainToSetProfile(profile security.Profile)
 }
 
@@ -39,11 +37,8 @@ type page struct {
 	host    *pane.Host
 	service Service
 
-	settings     protocol.Security
-	loaded, busy bool
-	lastErr      error
+	settings     pane.Remote[protocol.Security]
 	devicesShown int
-	revision     int // grows with every change of the fields above, to redraw
 }
 
 // Open shows the page.
@@ -51,55 +46,26 @@ func Open(h *pane.Host, service Service) { open(h, service) }
 
 func open(h *pane.Host, service Service) *page {
 	p := &page{host: h, service: service, devicesShown: devicesPerBatch}
-	p.reload()
-	h.Push(func() (any, bool) { return p.revision, true }, p.build)
+	p.send(protocol.GetSecurity.At())
+	h.Push(func() (any, bool) { return []int{p.settings.Revision, p.devicesShown}, true }, p.build)
 	return p
 }
 
-func (p *page) reload() { p.send(session.ReadSecurity(), nil) }
-
-func (p *page) redraw() {
-	p.revision++
-	p.host.Refresh()
-}
-
-// send sends a request unless one is in progress. onDone, which may be nil, is called afterwards.
-func (p *page) send(r session.SecurityRequest, onDone func()) {
-	if p.busy {
-		return
-	}
-	p.busy, p.lastErr = true, nil
-	p.redraw()
-	p.service.Security(r, func(settings protocol.Security, err error) {
-		p.host.Lifecycle.RunOnMainThread(func() {
-			if p.busy, p.lastErr = false, err; err == nil {
-				p.settings, p.loaded = settings, true
-			}
-			if onDone != nil {
-				onDone()
-			}
-			p.redraw()
-		})
-	})
-}
+// send sends a request whose reply is the new settings.
+func (p *page) send(r protocol.Request[protocol.Security]) { p.settings.Load(p.host, r, nil) }
 
 func (p *page) build() fyne.CanvasObject {
-	var objects, notices []fyne.CanvasObject
-	if p.busy {
-		notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("integrations.working"), "", nil))
-	} else if p.lastErr != nil {
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil))
-	}
-	if p.loaded {
-		pending := slices.IndexFunc(p.settings.Devices, func(d protocol.DeviceApproval) bool { return d.Approved })
+	var objects []fyne.CanvasObject
+	if p.settings.IsLoaded {
+		pending := slices.IndexFunc(p.settings.Value.Devices, func(d protocol.DeviceApproval) bool { return d.Approved })
 		if pending < 0 {
-			pending = len(p.settings.Devices)
+			pending = len(p.settings.Value.Devices)
 		}
-		objects = slices.Concat(p.deviceSection(i18n.T("security.pending"), i18n.T("security.pending_help"), p.settings.Devices[:pending]), p.profileSection(),
-			p.accountSection(), p.deviceSection(i18n.T("security.approved"), i18n.T("security.approved_help"), p.settings.Devices[pending:]))
+		objects = slices.Concat(p.deviceSection(i18n.T("security.pending"), i18n.T("security.pending_help"), p.settings.Value.Devices[:pending]), p.profileSection(),
+			p.accountSection(), p.deviceSection(i18n.T("security.approved"), i18n.T("security.approved_help"), p.settings.Value.Devices[pending:]))
 	}
-	footer := row(button(i18n.T("integrations.reload"), icons.RefreshCw, p.reload))
-	return pane.FormLayout(i18n.T("security.title"), p.host.Back, pane.FooterWithNotices(footer, notices...), objects...)
+	footer := row(button(i18n.T("common.reload"), icons.RefreshCw, p.settings.Reload))
+	return pane.FormLayout(i18n.T("security.title"), p.host.Back, pane.FooterWithNotices(footer, p.settings.Notices()...), objects...)
 }
 
 // profileTexts returns the name of a profile and the description of its rules.
@@ -119,7 +85,7 @@ func (p *page) profileSection() []fyne.CanvasObject {
 	for _, profile := range security.Profiles() {
 		name, help := profileTexts(profile)
 		var action fyne.CanvasObject = widget.NewBanner(widget.BannerSuccess, i18n.T("security.current"), "", nil)
-		if profile != p.settings.Profile {
+		if profile != p.settings.Value.Profile {
 			action = row(widget.NewButton(i18n.T("security.choose", name), widget.ButtonOutlined, func() { p.confirmProfile(profile) }))
 		}
 		objects = append(objects, widget.NewPanel(widget.Column(8, heading(name), widget.NewText(help, widget.StyleSecondary), action)))
@@ -129,13 +95,13 @@ func (p *page) profileSection() []fyne.CanvasObject {
 
 func (p *page) confirmProfile(profile security.Profile) {
 	name, help := profileTexts(profile)
-	if profile.Policy().AdminSecondFactor && !p.settings.SecondFactor {
+	if profile.Policy().AdminSecondFactor && !p.settings.Value.SecondFactor {
 		help = i18n.T("security.needs_authenticator")
 	}
 	p.confirm(i18n.T("security.choose_ask", name), help, i18n.T("security.change"), func() {
-		p.send(session.SetProfile(profile), func() {
-			if device.ErrorCode(p.lastErr) == protocol.CodeSecondFactorRequired {
-				p.lastErr = nil
+		p.settings.Load(p.host, protocol.SetSecurityProfile.With(roster.SetProfile{Profile: profile}), func(_ protocol.Security, err error) {
+			if device.ErrorCode(err) == protocol.CodeSecondFactorRequired {
+				p.settings.Err = nil
 				p.service.SignInAgainToSetProfile(profile)
 			}
 		})
@@ -149,36 +115,24 @@ func (p *page) confirm(title, help, yes string, onYes func()) {
 func (p *page) accountSection() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{heading(i18n.T("security.accounts"))}
 	if p.host.Save != nil {
-		objects = append(objects, row(button(i18n.T("security.save_accounts"), icons.Download, p.saveAccountList)))
+		objects = append(objects, row(button(i18n.T("security.save_accounts"), icons.Download, func() {
+			p.host.Download(protocol.ListAccounts.At().AsCSV(), i18n.T("account_list.file"), p.settings.ShowError)
+		})))
 	}
-	if p.settings.SecondFactor {
-		objects = append(objects, widget.NewText(i18n.T("security.codes_left", p.settings.RecoveryCodesLeft), widget.StyleSecondary),
+	if p.settings.Value.SecondFactor {
+		objects = append(objects, widget.NewText(i18n.T("security.codes_left", p.settings.Value.RecoveryCodesLeft), widget.StyleSecondary),
 			row(button(i18n.T("security.new_codes"), icons.KeyRound, func() {
 				p.confirm(i18n.T("security.new_codes"), i18n.T("security.new_codes_help"), i18n.T("signin.continue"), func() {
-					p.send(session.ReplaceRecoveryCodes(), p.showRecoveryCodes)
+					p.settings.Load(p.host, protocol.ReplaceRecoveryCodes.At(), p.showRecoveryCodes)
 				})
 			})))
 	}
 	return objects
 }
 
-func (p *page) saveAccountList() {
-	done := p.host.Lifecycle.MainThreadCallback(func(err error) {
-		p.lastErr = err
-		p.redraw()
-	})
-	p.service.AccountListFile(func(data []byte, err error) {
-		if err != nil {
-			done(err)
-			return
-		}
-		p.host.Lifecycle.RunOnMainThread(func() { p.host.Save(i18n.T("account_list.file"), data, done) })
-	})
-}
-
-func (p *page) showRecoveryCodes() {
-	codes := strings.Join(p.settings.RecoveryCodes, "\n")
-	if p.settings.RecoveryCodes = nil; codes == "" {
+func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
+	codes := strings.Join(reply.RecoveryCodes, "\n")
+	if p.settings.Value.RecoveryCodes = nil; codes == "" {
 		return
 	}
 	footer := row(widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back), button(i18n.T("integrations.copy"), icons.Copy, func() { input.CopyText(codes) }))
@@ -188,7 +142,7 @@ func (p *page) showRecoveryCodes() {
 
 // deviceSection lists devices. The default profile ignores approvals, so it shows none.
 func (p *page) deviceSection(title, help string, devices []protocol.DeviceApproval) []fyne.CanvasObject {
-	if len(devices) == 0 || p.settings.Profile == security.Standard {
+	if len(devices) == 0 || p.settings.Value.Profile == security.Standard {
 		return nil
 	}
 	names := map[string]string{}
@@ -198,8 +152,8 @@ func (p *page) deviceSection(title, help string, devices []protocol.DeviceApprov
 	objects := []fyne.CanvasObject{heading(title), widget.NewText(help, widget.StyleSecondary)}
 	for _, d := range devices[:min(len(devices), p.devicesShown)] {
 		label := display.JoinWithDots(d.Code, names[d.Person])
-		remove := func() { p.send(session.RemoveDevice(d.ID), nil) }
-		buttons := row(widget.NewButton(i18n.T("security.approve"), widget.ButtonFilled, func() { p.send(session.ApproveDevice(d.ID), nil) }),
+		remove := func() { p.send(protocol.RejectDevice.At(d.ID)) }
+		buttons := row(widget.NewButton(i18n.T("security.approve"), widget.ButtonFilled, func() { p.send(protocol.ApproveDevice.At(d.ID)) }),
 			widget.NewButton(i18n.T("security.reject"), widget.ButtonOutlined, remove))
 		if d.Approved {
 			buttons = row(widget.NewButton(i18n.T("security.withdraw"), widget.ButtonOutlined, func() {
@@ -212,7 +166,7 @@ func (p *page) deviceSection(title, help string, devices []protocol.DeviceApprov
 	if len(devices) > p.devicesShown {
 		objects = append(objects, row(button(i18n.T("security.more"), icons.Plus, func() {
 			p.devicesShown += devicesPerBatch
-			p.redraw()
+			p.host.Refresh()
 		})))
 	}
 	return objects

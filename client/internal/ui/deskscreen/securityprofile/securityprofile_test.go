@@ -29,13 +29,13 @@ var suite = desktest.Suite[*page](func(f *desktest.Fake) (*page, *pane.Host) {
 
 func showStandard(b harness) {
 	b.Fake.SecuritySettings = protocol.Security{}
-	b.UI.reload()
+	b.UI.settings.Reload()
 }
 
 func TestApproveDevice(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
 		b.PressButton(i18n.T("security.approve"))
-		b.AssertCalls("PUT /v1/security/devices/new <nil>")
+		b.AssertCalls("PUT /v1/security/devices/new")
 	})
 }
 
@@ -45,7 +45,7 @@ func TestStricterProfileLeadsToSignInWithSecondFactor(t *testing.T) {
 		b.PressButton(i18n.T("security.choose", i18n.T("security.level2")))
 		b.PressButton(i18n.T("security.change"))
 		b.Fake.PendingCallbacks[0](device.NewError(protocol.CodeSecondFactorRequired))
-		b.AssertCalls("PUT /v1/security {level2}", "sign in again for level2")
+		b.AssertCalls("PUT /v1/security {Profile:level2}", "sign in again for level2")
 	})
 }
 

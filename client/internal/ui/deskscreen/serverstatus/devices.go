@@ -93,14 +93,14 @@ func (p *devicesPage) refresh() bool {
 		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
 	}
 	p.deviceList.SetRows(rows, false, true)
-	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.modelForRedraw()}, func() fyne.CanvasObject {
-		rest := s.devices.buildLoadingOrErrorView(func() { s.fetchDevices(); s.host.Refresh() })
+	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.Revision}, func() fyne.CanvasObject {
+		rest := s.devices.Status()
 		if len(rest) == 0 && len(found) == 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
 			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
-		} else if more := s.devices.value.More; more > 0 {
+		} else if more := s.devices.Value.More; more > 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 		}
 		if len(rest) == 0 {
@@ -119,7 +119,7 @@ func (p *devicesPage) refresh() bool {
 // filteredDevices returns the devices that match the filter. The search text must match the name of the device or of
 // its user.
 func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
-	all := p.screen.devices.value
+	all := p.screen.devices.Value
 	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
 		return p.filter.Selected() == filterOnline && !d.Online || p.filter.Selected() == filterProblems && !hasProblems(all.Program, d)
 	})
@@ -148,7 +148,7 @@ func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardDa
 	if d.Online {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipInSession))
 	}
-	for _, key := range deviceProblems(s.devices.value.Program, d) {
+	for _, key := range deviceProblems(s.devices.Value.Program, d) {
 		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
 	}
 	return data
@@ -181,23 +181,23 @@ func (s *Screen) openDeviceDetailsPage(id string) {
 	h := s.host
 	h.Push(func() (any, bool) {
 		d, ok := s.findDevice(id)
-		return []any{d, s.devices.modelForRedraw()}, ok
+		return []any{d, s.devices.Revision}, ok
 	}, func() fyne.CanvasObject {
 		d, _ := s.findDevice(id)
 		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
 		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary)}
-		for _, key := range deviceProblems(s.devices.value.Program, d) {
+		for _, key := range deviceProblems(s.devices.Value.Program, d) {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])), "", nil))
 		}
-		if s.devices.lastErr != nil {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.lastErr), "", nil))
+		if s.devices.Err != nil {
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.Err), "", nil))
 		}
 		return pane.FormLayout(i18n.T("machine.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
 	})
 }
 
 func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
-	all := s.devices.value.Devices
+	all := s.devices.Value.Devices
 	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.ID == id })
 	if at < 0 {
 		return protocol.DeviceState{}, false
@@ -237,29 +237,25 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 		return nil
 	}
 	h, title := s.host, deviceName(d)
-	person := meeting.PersonID(d.Person)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.ButtonOutlined, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), HelpText: i18n.T("machine.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
-				func() { s.service.SignOutDevice(person, d.ID, s.newDeviceActionCallback()) })
+				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
 		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
 	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-			func() { s.service.ReportDeviceLost(person, d.ID, s.newDeviceActionCallback()) })
+			func() { h.Send(protocol.ReportDeviceLost.At(d.Person, d.ID).Call, s.onDeviceAction) })
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
-// newDeviceActionCallback returns a callback that reloads the device list after an action on a device. The callback
-// treats a "not found" error as success, because that error means that the device has already signed out.
-func (s *Screen) newDeviceActionCallback() func(err error) {
-	return s.host.Lifecycle.MainThreadCallback(func(err error) {
-		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
-			s.fetchDevices()
-		} else {
-			s.devices.lastErr = err
-		}
-		s.host.Refresh()
-	})
+// onDeviceAction reloads the device list after an action on a device. It treats a "not found" error as success, because
+// that error means that the device has already signed out.
+func (s *Screen) onDeviceAction(err error) {
+	if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
+		s.devices.Reload()
+	} else {
+		s.devices.ShowError(err)
+	}
 }

@@ -14,12 +14,12 @@ import (
 // buildHealthCheckCards shows the server's overall health, followed by the health checks that report errors or
 // warnings. The remaining checks are collapsed into one expandable row.
 func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
-	if !s.healthReport.loaded {
+	if !s.healthReport.IsLoaded {
 		return nil
 	}
 	by := map[string][]protocol.HealthCheck{}
 	hasTechnicalDetails := false
-	for _, c := range s.healthReport.value.Checks {
+	for _, c := range s.healthReport.Value.Checks {
 		if plain := withoutTechnicalDetails(c); plain != c && !s.showTechnicalDetails {
 			c, hasTechnicalDetails = plain, hasTechnicalDetails || s.showPassedChecks || c.State == protocol.HealthCheckBad || c.State == protocol.HealthCheckWarning
 		}
@@ -33,7 +33,7 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 	case len(warnings) > 0:
 		out = append(out, widget.NewText(i18n.N("machine.warning", len(warnings)), widget.StyleHeading))
 	default:
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.healthReport.value.Checked))}, nil))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.healthReport.Value.Checked))}, nil))
 	}
 	for _, c := range bad {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join("\n", c.Summary, c.Advice), "", nil))

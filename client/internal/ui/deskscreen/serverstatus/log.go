@@ -31,8 +31,8 @@ func (s *Screen) openServerLogPage() {
 			cards[i] = sortable.Row{ID: strconv.Itoa(i), Card: logEntryCard(l)}
 		}
 		rows.SetRows(cards, false, true)
-		if !part.RebuildIfChanged([]any{s.serverLog.modelForRedraw(), len(lines), copied}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.serverLog.value.Since)), widget.StyleSecondary), only}
+		if !part.RebuildIfChanged([]any{s.serverLog.Revision, len(lines), copied}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.serverLog.Value.Since)), widget.StyleSecondary), only}
 			if len(lines) == 0 {
 				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
 			}
@@ -57,7 +57,7 @@ func (s *Screen) openServerLogPage() {
 }
 
 func (s *Screen) logLines(onlyErrors bool) (out []protocol.LogEntry) {
-	for _, l := range s.serverLog.value.Lines {
+	for _, l := range s.serverLog.Value.Lines {
 		if l.Error || !onlyErrors {
 			out = append(out, l)
 		}
@@ -80,8 +80,8 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 // logText returns the log as plain text, to be sent to support.
 func (s *Screen) logText() string {
 	var b strings.Builder
-	b.WriteString(s.devices.value.Program + "\n")
-	for _, l := range s.serverLog.value.Lines {
+	b.WriteString(s.devices.Value.Program + "\n")
+	for _, l := range s.serverLog.Value.Lines {
 		kind := "warning"
 		if l.Error {
 			kind = "error"

@@ -20,13 +20,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// MailService is the part of Service for the mail settings.
-type MailService interface {
-	MailSettings(done func(protocol.MailSettings, error))
-	SaveMailSettings(in protocol.MailSettings, done func(protocol.MailSettings, error))
-	SendTestMail(to string, done func(protocol.MailTestResult, error))
-}
-
 const (
 	submissionPort = 587 // RFC 6409
 	maxHostName    = 253
@@ -35,28 +28,25 @@ const (
 // mailPage shows the mail settings and the result of the latest test message.
 type mailPage struct {
 	host     *pane.Host
-	service  MailService
-	settings asyncResult[protocol.MailSettings]
-	test     asyncResult[protocol.MailTestResult]
+	settings pane.Remote[protocol.MailSettings]
+	test     pane.Remote[protocol.MailTestResult]
 	testTo   string
 }
 
-func (s *Screen) openMailPage() { (&mailPage{host: s.host, service: s.service}).open() }
+func (s *Screen) openMailPage() { (&mailPage{host: s.host}).open() }
 
 func (p *mailPage) open() {
-	p.fetch()
+	p.settings.Load(p.host, protocol.GetMailSettings.At(), nil)
 	p.host.Push(func() (any, bool) {
-		return []any{p.settings.modelForRedraw(), p.settings.value, p.test.modelForRedraw()}, true
+		return []any{p.settings.Revision, p.test.Revision}, true
 	}, p.build)
 }
 
-func (p *mailPage) fetch() { p.settings.fetch(p.host, p.service.MailSettings) }
-
 func (p *mailPage) build() fyne.CanvasObject {
-	objects, now := p.settings.buildLoadingOrErrorView(func() { p.fetch(); p.host.Refresh() }), p.settings.value
+	objects, now := p.settings.Status(), p.settings.Value
 	var buttons []fyne.CanvasObject
 	switch {
-	case !p.settings.loaded:
+	case !p.settings.IsLoaded:
 	case now.Host == "":
 		objects = append(objects, widget.NewText(i18n.T("mail.none"), widget.StyleBody))
 		buttons = append(buttons, widget.NewButton(i18n.T("mail.set_up"), widget.ButtonFilled, p.openSettingsForm))
@@ -64,7 +54,7 @@ func (p *mailPage) build() fyne.CanvasObject {
 		objects = slices.Concat(objects, p.buildTestResult(), []fyne.CanvasObject{
 			widget.NewText(now.Host+":"+strconv.Itoa(now.Port), widget.StyleHeading), widget.NewText(i18n.T("mail.from")+": "+now.From, widget.StyleBody)})
 		test := widget.NewButton(i18n.T("mail.test"), widget.ButtonFilled, p.openTestForm).WithIcon(icons.Send)
-		test.SetEnabled(!p.test.requestPending)
+		test.SetEnabled(!p.test.IsPending())
 		buttons = append(buttons, test)
 		if now.Fixed {
 			objects = append(objects, widget.NewText(i18n.T("mail.fixed"), widget.StyleSecondary))
@@ -77,13 +67,13 @@ func (p *mailPage) build() fyne.CanvasObject {
 }
 
 func (p *mailPage) buildTestResult() []fyne.CanvasObject {
-	result := p.test.value
+	result := p.test.Value
 	switch {
-	case p.test.requestPending:
+	case p.test.IsPending():
 		return []fyne.CanvasObject{widget.NewText(i18n.T("mail.testing"), widget.StyleSecondary)}
-	case p.test.lastErr != nil:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.test.lastErr), "", nil)}
-	case !p.test.loaded:
+	case p.test.Err != nil:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.test.Err), "", nil)}
+	case !p.test.IsLoaded:
 		return nil
 	case result.Code == "":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("mail.test_sent", p.testTo), "", nil)}
@@ -95,7 +85,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	if result.ServerReply != "" {
 		out = append(out, widget.NewText(result.ServerReply, widget.StyleSecondary))
 	}
-	if trusting := p.settings.value; result.Certificate != "" && !trusting.Fixed {
+	if trusting := p.settings.Value; result.Certificate != "" && !trusting.Fixed {
 		trusting.Certificate = result.Certificate
 		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonOutlined, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
@@ -104,26 +94,20 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 }
 
 func (p *mailPage) sendTest() {
-	to := p.testTo
-	p.test.fetch(p.host, func(done func(protocol.MailTestResult, error)) { p.service.SendTestMail(to, done) })
-	p.host.Refresh()
+	p.test.Load(p.host, protocol.SendTestMail.With(protocol.MailTest{To: p.testTo}), nil)
 }
 
 func (p *mailPage) saveAndTest(settings protocol.MailSettings) {
-	p.settings.fetch(p.host, func(done func(protocol.MailSettings, error)) {
-		p.service.SaveMailSettings(settings, func(saved protocol.MailSettings, err error) {
-			if done(saved, err); err == nil {
-				p.host.Lifecycle.RunOnMainThread(p.sendTest)
-			}
-		})
+	p.settings.Load(p.host, protocol.SaveMailSettings.With(settings), func(_ protocol.MailSettings, err error) {
+		if err == nil {
+			p.sendTest()
+		}
 	})
 }
 
 func (p *mailPage) confirmTurningOff() {
 	p.host.Confirm(widget.Confirmation{Title: i18n.T("mail.turn_off_ask"), HelpText: i18n.T("mail.turn_off_help"), YesLabel: i18n.T("mail.turn_off"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
-		p.settings.fetch(p.host, func(done func(protocol.MailSettings, error)) {
-			p.service.SaveMailSettings(protocol.MailSettings{}, done)
-		})
+		p.settings.Load(p.host, protocol.SaveMailSettings.With(protocol.MailSettings{}), nil)
 	})
 }
 
@@ -140,7 +124,7 @@ func addAddressInput(f *form.Form, label, value string) *form.Input {
 
 func (p *mailPage) openTestForm() {
 	f := form.New(p.host, "mail-test")
-	to := addAddressInput(f, i18n.T("mail.test_to"), cmp.Or(p.testTo, p.settings.value.From))
+	to := addAddressInput(f, i18n.T("mail.test_to"), cmp.Or(p.testTo, p.settings.Value.From))
 	f.Save = func() error {
 		f.BeginRequest(func() { p.testTo = to.Value(); p.sendTest() })(nil)
 		return nil
@@ -149,7 +133,7 @@ func (p *mailPage) openTestForm() {
 }
 
 func (p *mailPage) openSettingsForm() {
-	old, f := p.settings.value, form.New(p.host, "mail-settings")
+	old, f := p.settings.Value, form.New(p.host, "mail-settings")
 	host := f.AddInput(i18n.T("mail.host"), "smtp.hailam.gov.vn", old.Host, true, maxHostName)
 	port := f.AddInput(i18n.T("mail.port"), "", strconv.Itoa(cmp.Or(old.Port, submissionPort)), true, 5)
 	from := addAddressInput(f, i18n.T("mail.from"), old.From)
@@ -168,10 +152,11 @@ func (p *mailPage) openSettingsForm() {
 		if in.Host == old.Host {
 			in.Certificate = old.Certificate
 		}
-		done := f.BeginRequest(func() { p.test.loaded, p.test.lastErr = false, nil; p.fetch() })
-		p.service.SaveMailSettings(in, func(_ protocol.MailSettings, err error) {
+		done := f.BeginRequest(func() { p.test.Clear(); p.settings.Reload() })
+		p.host.Send(protocol.SaveMailSettings.With(in).Call, func(err error) {
 			if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail] != nil {
-				p.host.Lifecycle.RunOnMainThread(func() { f.SetBusy(false); f.ShowFieldError(fields[refusal.Detail], i18n.T(messages[refusal.Detail])) })
+				f.SetBusy(false)
+				f.ShowFieldError(fields[refusal.Detail], i18n.T(messages[refusal.Detail]))
 				return
 			}
 			done(err)

@@ -16,7 +16,7 @@ var sampleCertificate = strings.Repeat("9f86d081", 8)
 
 func openSampleMailPage(b harness) *mailPage {
 	b.Fake.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 587, From: "vp@hailam.gov.vn", User: "vp"}
-	p := &mailPage{host: b.Host, service: b.Fake, testTo: b.Fake.Mail.From}
+	p := &mailPage{host: b.Host, testTo: b.Fake.Mail.From}
 	p.open()
 	return p
 }
@@ -47,7 +47,8 @@ func TestSetUpMailServer(t *testing.T) {
 		b.TextFieldAt(0).SetText("mail.hailam.gov.vn")
 		b.PressButton(i18n.T("common.save"))
 		r.PendingCallbacks[1](nil)
-		b.AssertCalls("all devices", "save mail mail hailam:465 vp@hailam.gov.vn vp/ secret ", "save mail mail.hailam.gov.vn:465 vp@hailam.gov.vn vp/ secret ")
+		b.AssertCalls("PUT /v1/mail {Host:mail hailam Port:465 From:vp@hailam.gov.vn User:vp Password: secret}",
+			"PUT /v1/mail {Host:mail.hailam.gov.vn Port:465 From:vp@hailam.gov.vn User:vp Password: secret}")
 		if !b.ShowsText("mail.hailam.gov.vn:465") {
 			t.Error("the saved settings are not shown")
 		}
@@ -68,7 +69,9 @@ func TestTrustMailCertificateAndTestAgain(t *testing.T) {
 		r.MailTest = protocol.MailTestResult{}
 		r.PendingCallbacks[1](nil)
 		r.PendingCallbacks[2](nil)
-		b.AssertCalls("all devices", "test mail vp@hailam.gov.vn", "save mail mail.hailam.gov.vn:587 vp@hailam.gov.vn vp/ "+sampleCertificate, "test mail vp@hailam.gov.vn")
+		b.AssertCalls("POST /v1/mail/test {To:vp@hailam.gov.vn}",
+			"PUT /v1/mail {Host:mail.hailam.gov.vn Port:587 From:vp@hailam.gov.vn User:vp Certificate:"+sampleCertificate+"}",
+			"POST /v1/mail/test {To:vp@hailam.gov.vn}")
 		if !b.ShowsText(i18n.T("mail.test_sent", "vp@hailam.gov.vn")) {
 			t.Error("the success is not shown")
 		}

@@ -3,6 +3,7 @@
 package serverstatus
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -10,7 +11,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/identityscreen"
@@ -22,70 +22,14 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
 // Service is implemented by admin.RoomService.
 type Service interface {
-	integrations.Service
-	identityscreen.Service
 	securityprofile.Service
-	MailService
-	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
-	AllDevices(done func(found protocol.AllDevices, err error))
-	HealthReport(language string, done func(found protocol.HealthReport, err error))
-	SignOutDevice(person meeting.PersonID, device string, done func(error))
-	ServerLog(done func(found protocol.ServerLog, err error))
-	SignatureTrust(done func(protocol.SignatureTrust, error))
 	AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error))
-	RemoveSignatureTrust(id string, done func(protocol.SignatureTrust, error))
-}
-
-// asyncResult holds the result and the progress of a request to the server.
-type asyncResult[T any] struct {
-	value          T
-	loaded         bool
-	requestPending bool
-	lastErr        error
-	requestSeq     int // used to ignore stale responses
-}
-
-func (a *asyncResult[T]) fetch(h *pane.Host, request func(done func(found T, err error))) {
-	a.requestSeq++
-	seq := a.requestSeq
-	a.requestPending, a.lastErr = true, nil
-	request(func(found T, err error) {
-		h.Lifecycle.RunOnMainThread(func() {
-			if seq != a.requestSeq {
-				return
-			}
-			a.requestPending, a.lastErr = false, err
-			if err == nil {
-				a.value, a.loaded = found, true
-			}
-			h.Refresh()
-		})
-	})
-}
-
-// modelForRedraw returns a value that changes whenever a request starts or a response arrives. The screen redraws when
-// this value changes.
-func (a *asyncResult[T]) modelForRedraw() any {
-	return []any{a.requestSeq, a.requestPending, device.ErrorCode(a.lastErr)}
-}
-
-// buildLoadingOrErrorView returns an error banner with a retry button, or a loading message. It returns nil once the
-// result has loaded.
-func (a *asyncResult[T]) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
-	switch {
-	case a.lastErr != nil:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(a.lastErr), i18n.T("common.retry"), retry)}
-	case !a.loaded:
-		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
-	}
-	return nil
 }
 
 // Screen shows the server's health and log and the room's devices. It is meant for occasional use by an
@@ -93,27 +37,25 @@ func (a *asyncResult[T]) buildLoadingOrErrorView(retry func()) []fyne.CanvasObje
 type Screen struct {
 	// PickTrustFiles lets the user choose certificates and revocation lists. The caller of New must set it.
 	PickTrustFiles func(onChosen func([]admin.File))
-	// Handling serves the page for the independent LAN mode. The caller of New must set it.
-	Handling handling.Service
 
 	host             *pane.Host
 	service          Service
 	onLeave          func()
 	component        *pane.Component
-	healthReport     asyncResult[protocol.HealthReport]
+	healthReport     pane.Remote[protocol.HealthReport]
 	healthLanguage   i18n.Language // language of the health report
 	showPassedChecks bool          // passed checks are listed too
 	// showTechnicalDetails shows the commands and paths in the health checks.
 	showTechnicalDetails bool
-	devices              asyncResult[protocol.AllDevices]
-	serverLog            asyncResult[protocol.ServerLog]
+	devices              pane.Remote[protocol.AllDevices]
+	serverLog            pane.Remote[protocol.ServerLog]
 }
 
 // New creates the screen. onLeave is called when the user leaves the screen. The save function saves a file on the
 // device; see pane.Host.Save. The caller must call Close, and must call all methods on the main goroutine.
-func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent()}
-	s.host = pane.NewScreenContext(nil, s.Refresh)
+	s.host = pane.NewHost(server, nil, s.Refresh)
 	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
 	s.fetchAll()
 	s.Refresh()
@@ -131,34 +73,28 @@ func (s *Screen) Close() { s.host.Close() }
 
 func (s *Screen) fetchAll() {
 	s.fetchHealth()
-	s.fetchDevices()
-	s.fetchLog()
+	s.devices.Load(s.host, protocol.ListDevices.At(), nil)
+	s.serverLog.Load(s.host, protocol.GetServerLog.At(), nil)
 }
 
 func (s *Screen) fetchHealth() {
 	s.healthLanguage = i18n.CurrentLanguage()
-	s.healthReport.fetch(s.host, func(done func(protocol.HealthReport, error)) {
-		s.service.HealthReport(string(s.healthLanguage), done)
-	})
+	s.healthReport.Load(s.host, protocol.GetHealthReport.At().Query("lang", string(s.healthLanguage)), nil)
 }
-
-func (s *Screen) fetchDevices() { s.devices.fetch(s.host, s.service.AllDevices) }
-
-func (s *Screen) fetchLog() { s.serverLog.fetch(s.host, s.service.ServerLog) }
 
 // Refresh redraws what has changed. Call it after every change of models, language or theme.
 func (s *Screen) Refresh() {
 	if s.healthLanguage != i18n.CurrentLanguage() {
 		s.fetchHealth()
 	}
-	s.component.RebuildIfChanged([]any{s.healthReport.modelForRedraw(), s.showPassedChecks, s.showTechnicalDetails, s.devices.modelForRedraw(), s.serverLog.modelForRedraw()}, s.build)
+	s.component.RebuildIfChanged([]any{s.healthReport.Revision, s.showPassedChecks, s.showTechnicalDetails, s.devices.Revision, s.serverLog.Revision}, s.build)
 	s.host.Stack.Refresh()
 }
 
 func (s *Screen) build() fyne.CanvasObject {
 	h := s.host
 	again := func() { s.fetchAll(); h.Refresh() }
-	objects := slices.Concat(s.buildLoadingOrErrorView(again), s.buildHealthCheckCards(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
+	objects := slices.Concat(s.status(again), s.buildHealthCheckCards(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.T("trust.title"), Subtitle: i18n.T("trust.summary"), ShowChevron: true}, s.openTrustPage),
@@ -166,41 +102,39 @@ func (s *Screen) build() fyne.CanvasObject {
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.T("integrations.title"), Subtitle: i18n.T("integrations.summary"), ShowChevron: true},
 			func() { integrations.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("identity.title"), Subtitle: i18n.T("identity.summary"), ShowChevron: true},
-			func() { identityscreen.Open(h, s.service) }),
+			func() { identityscreen.Open(h) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Lock}, Title: i18n.T("security.title"), Subtitle: i18n.T("security.summary"), ShowChevron: true},
 			func() { securityprofile.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.WifiOff}, Title: i18n.T("handling.lan"), Subtitle: i18n.T("handling.lan_summary"), ShowChevron: true},
-			func() { handling.Pages{Host: h, Service: s.Handling}.OpenIndependentLAN() }),
+			func() { handling.Pages{Host: h}.OpenIndependentLAN() }),
 	}, s.logCard())
-	if s.devices.loaded {
-		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))
+	if s.devices.IsLoaded {
+		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.Value.Program)), widget.StyleSecondary))
 	}
 	check := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, again).WithIcon(icons.RefreshCw)
-	if s.healthReport.requestPending {
+	if s.healthReport.IsPending() {
 		check = widget.NewButton(i18n.T("machine.checking"), widget.ButtonOutlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
 	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.NewWrappingRow(theme.Gap, check), objects...)
 }
 
-// buildLoadingOrErrorView returns one loading or error message for the whole screen. The requests for health, log and
-// devices all fail when the server is unreachable, and one message is enough for them.
-func (s *Screen) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	for _, rest := range [][]fyne.CanvasObject{s.serverLog.buildLoadingOrErrorView(retry), s.devices.buildLoadingOrErrorView(retry), s.healthReport.buildLoadingOrErrorView(retry)} {
-		if len(rest) > 0 {
-			out = rest
-		}
+// status returns one loading or error message for the whole screen. The requests for health, log and devices all fail
+// when the server is unreachable, and one message is enough for them.
+func (s *Screen) status(retry func()) []fyne.CanvasObject {
+	if err := cmp.Or(s.healthReport.Err, s.devices.Err, s.serverLog.Err); err != nil {
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), i18n.T("common.retry"), retry)}
 	}
-	return out
+	all := slices.Concat(s.healthReport.Status(), s.devices.Status(), s.serverLog.Status())
+	return all[:min(len(all), 1)]
 }
 
 // devicesCard returns the card with the device counts, which opens the device list.
 func (s *Screen) devicesCard() []fyne.CanvasObject {
-	if !s.devices.loaded {
+	if !s.devices.IsLoaded {
 		return nil
 	}
-	all := s.devices.value
+	all := s.devices.Value
 	online, signedIn, needAttention := 0, all.More, 0
 	for _, d := range all.Devices {
 		if d.Wipe == "" {
@@ -223,17 +157,17 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 
 // logCard returns the card with the time of the server's last warning or error.
 func (s *Screen) logCard() []fyne.CanvasObject {
-	if !s.serverLog.loaded {
+	if !s.serverLog.IsLoaded {
 		return nil
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), ShowChevron: true}
-	if lines := s.serverLog.value.Lines; len(lines) == 0 {
+	if lines := s.serverLog.Value.Lines; len(lines) == 0 {
 		data.Badge = widget.Badge{ShowsCheckMark: true}
-		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.serverLog.value.Since))
+		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.serverLog.Value.Since))
 		data.ShowChevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
-	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.serverLog.value.Lines[0].At))
+	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.serverLog.Value.Lines[0].At))
 	return []fyne.CanvasObject{widget.NewCard(data, s.openServerLogPage)}
 }
 

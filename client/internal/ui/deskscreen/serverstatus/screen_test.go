@@ -91,7 +91,9 @@ func TestSignOutDevice(t *testing.T) {
 		b.PressButton(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
 		r.PendingCallbacks[0](nil)
-		b.AssertCalls("all devices", "sign out ha c", "all devices")
+		if b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in"); len(r.RequestsTo(protocol.ListDevices)) != 2 {
+			t.Error("the list was not reloaded")
+		}
 		if b.ShowsText("Máy tính bảng 12") {
 			t.Error("the signed-out device is still listed")
 		}
@@ -99,7 +101,7 @@ func TestSignOutDevice(t *testing.T) {
 		b.PressButton(i18n.T("machine.lose"))
 		b.PressButton(i18n.T("lost.report"))
 		r.PendingCallbacks[1](device.NewError("storage_full"))
-		if b.AssertCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
+		if b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in", "DELETE /v1/people/hung/devices/e"); !b.ShowsText(i18n.Refusal("storage_full")) {
 			t.Error("the refusal is not shown")
 		}
 	})
@@ -139,7 +141,7 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 		}
 		b.TextFieldAt(0).SetText("")
 		b.PressButton(i18n.T("sign_ins.more"))
-		if b.AssertCalls("all devices"); !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
+		if len(b.Fake.RequestsTo(protocol.ListDevices)) != 1 || !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
 			t.Error("the list ends early")
 		}
 	})

@@ -24,7 +24,9 @@ func TestScreenshots(t *testing.T) {
 		return r
 	}, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, nil)
 	suite.TakeScreenshot(t, "machine-checking", fakeWithProblems, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
-		b.UI.healthReport.loaded, b.UI.healthReport.requestPending = false, true
+		b.Fake.HoldRequests = true
+		b.UI.healthReport.Clear()
+		b.UI.fetchHealth()
 		b.Host.Refresh()
 	})
 	suite.TakeScreenshot(t, "machine-devices", fakeWithProblems, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, devices)

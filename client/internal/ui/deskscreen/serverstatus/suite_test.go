@@ -8,6 +8,6 @@ import (
 type harness = desktest.Harness[*Screen]
 
 var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
-	s := New(f, func() {}, nil)
+	s := New(f, f, func() {}, nil)
 	return s, s.host
 })

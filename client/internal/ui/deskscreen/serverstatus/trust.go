@@ -24,7 +24,7 @@ import (
 // trustPage lists the certificates and revocation lists that the room checks PDF signatures against.
 type trustPage struct {
 	screen *Screen
-	trust  asyncResult[protocol.SignatureTrust]
+	trust  pane.Remote[protocol.SignatureTrust]
 
 	isSaving     bool
 	wasSaved     bool
@@ -35,16 +35,14 @@ type trustPage struct {
 
 func (s *Screen) openTrustPage() {
 	p := &trustPage{screen: s}
-	p.fetch()
-	s.host.Push(func() (any, bool) { return []any{p.trust.modelForRedraw(), p.changeNumber, p.isSaving}, true }, p.build)
+	p.trust.Load(s.host, protocol.GetSignatureTrust.At(), nil)
+	s.host.Push(func() (any, bool) { return []any{p.trust.Revision, p.changeNumber, p.isSaving}, true }, p.build)
 }
-
-func (p *trustPage) fetch() { p.trust.fetch(p.screen.host, p.screen.service.SignatureTrust) }
 
 func (p *trustPage) build() fyne.CanvasObject {
 	h := p.screen.host
-	objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("trust.help"), widget.StyleSecondary)}, p.trust.buildLoadingOrErrorView(func() { p.fetch(); h.Refresh() })...)
-	if !p.trust.loaded {
+	objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("trust.help"), widget.StyleSecondary)}, p.trust.Status()...)
+	if !p.trust.IsLoaded {
 		return pane.FormLayout(i18n.T("trust.title"), h.Back, nil, objects...)
 	}
 	objects = slices.Concat(p.buildResultBanner(), objects,
@@ -88,7 +86,7 @@ func trustErrorText(err error) string {
 
 func (p *trustPage) buildSection(kind, title, emptyText string) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-	for _, e := range p.trust.value.Entries {
+	for _, e := range p.trust.Value.Entries {
 		if e.Kind == kind {
 			out = append(out, widget.NewCard(p.entryCard(e), func() { p.openEntry(e) }))
 		}
@@ -137,7 +135,7 @@ func (p *trustPage) openEntry(e protocol.TrustEntry) {
 		remove := widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("trust.remove_ask", e.Name), HelpText: effect, YesLabel: i18n.T("trust.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 				h.Back()
-				p.screen.service.RemoveSignatureTrust(e.ID, p.beginChange("", nil))
+				pane.Fetch(h, protocol.RemoveSignatureTrust.At(e.ID), p.beginChange("", nil))
 			})
 		}).WithIcon(icons.Trash2)
 		return pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, remove), objects...)
@@ -165,7 +163,7 @@ func (p *trustPage) beginChange(fileName string, remaining []admin.File) func(pr
 			p.isSaving, p.wasSaved, p.failedFile, p.changeErr = false, err == nil, fileName, err
 			p.changeNumber++
 			if err == nil {
-				p.trust.value = entries
+				p.trust.Set(entries)
 				p.addFiles(remaining)
 			}
 			h.Refresh()

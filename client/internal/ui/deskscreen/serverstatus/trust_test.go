@@ -47,7 +47,7 @@ func TestAddTrustFiles(t *testing.T) {
 		r.Trust.Entries = sampleTrustEntries()
 		r.PendingCallbacks[0](nil)
 		r.PendingCallbacks[1](&session.Error{Code: protocol.CodeInvalid, Detail: protocol.TrustRejectedOlder})
-		b.AssertCalls("all devices", "add trust ca.cer", "add trust old.CRL")
+		b.AssertCalls("add trust ca.cer", "add trust old.CRL")
 		if !b.ShowsText(governmentCA) || !b.ShowsText("old.CRL: "+i18n.T("trust.rejected_older")) {
 			t.Error("the added certificate or the reason for the rejection is not shown")
 		}
@@ -65,11 +65,11 @@ func TestRemoveTrustEntry(t *testing.T) {
 		b.Host.Back()
 		b.TapCard(governmentCA)
 		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls("all devices")
+		b.AssertCalls()
 		b.PressButton(i18n.T("trust.remove"))
 		r.Trust.Entries = nil
 		r.PendingCallbacks[0](nil)
-		if b.AssertCalls("all devices", "remove trust "+sampleTrustEntries()[0].ID); b.ShowsText(governmentCA) || !b.ShowsText(i18n.T("trust.saved")) {
+		if b.AssertCalls("DELETE /v1/signature-trust/" + sampleTrustEntries()[0].ID); b.ShowsText(governmentCA) || !b.ShowsText(i18n.T("trust.saved")) {
 			t.Error("the removal is not shown")
 		}
 	})

@@ -3,14 +3,11 @@ package signinlog
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
@@ -27,8 +24,6 @@ import (
 // Service is implemented by admin.RoomService.
 type Service interface {
 	People() admin.PeopleView
-	SignIns(q admin.SignInQuery, done func(found protocol.SignInLog, err error))
-	SignInsCSV(q admin.SignInQuery, done func(data []byte, err error))
 }
 
 // selectablePeriodsInDays lists the time periods by which the log can be filtered. Each period is a number of days
@@ -47,11 +42,9 @@ type signInLogPage struct {
 	footer            *pane.Component
 	component         *pane.Component
 
-	records             []protocol.SignInRecord
-	nextPageCursor      int64
-	latestRequestNumber int // used to ignore stale responses
-	requestPending      bool
-	lastErr             error
+	records []protocol.SignInRecord         // of all pages so far
+	log     pane.Remote[protocol.SignInLog] // the latest page
+	saveErr error
 }
 
 // Open shows the sign-in log, initially for the last seven days.
@@ -64,42 +57,27 @@ func OpenFor(h *pane.Host, service Service, id, name string) {
 	l.refusedOnlyOption = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
 	l.periodOptions.OnChange, l.refusedOnlyOption.OnChange = l.reload, l.reload
 	l.fetchNextPage()
-	l.refresh()
 	h.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
-func (l *signInLogPage) buildQuery() admin.SignInQuery {
-	q := admin.SignInQuery{Person: string(l.personFilter), Refused: l.refusedOnlyOption.Selected[0], Before: l.nextPageCursor}
-	if days := selectablePeriodsInDays[l.periodOptions.SelectedIndex()]; days > 0 {
-		q.From = l.host.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 1-days).Format(time.DateOnly)
-	}
-	return q
+func (l *signInLogPage) query() protocol.Request[protocol.SignInLog] {
+	return protocol.ListSignIns.At().Query("person", string(l.personFilter)).Flag("refused", l.refusedOnlyOption.Selected[0]).
+		Query("from", deskui.FirstOfLastDays(l.host.Now(), selectablePeriodsInDays[l.periodOptions.SelectedIndex()]))
 }
 
 // reload fetches the log again, starting from the newest record.
 func (l *signInLogPage) reload() {
-	l.records, l.nextPageCursor = nil, 0
+	l.records, l.log.Value.Next = nil, 0
 	l.fetchNextPage()
-	l.refresh()
 }
 
 // fetchNextPage loads the next page of records.
 func (l *signInLogPage) fetchNextPage() {
-	l.latestRequestNumber++
-	seq := l.latestRequestNumber
-	l.requestPending, l.lastErr = true, nil
-	l.service.SignIns(l.buildQuery(), func(found protocol.SignInLog, err error) {
-		l.host.Lifecycle.RunOnMainThread(func() {
-			if seq != l.latestRequestNumber {
-				return
-			}
-			l.requestPending, l.lastErr = false, err
-			if err == nil {
-				l.records, l.nextPageCursor = append(slices.Clip(l.records), found.SignIns...), found.Next
-			}
-			l.host.Stack.Refresh()
-		})
+	l.saveErr = nil
+	l.log.Load(l.host, l.query().Number("before", l.log.Value.Next), func(page protocol.SignInLog, _ error) {
+		l.records = append(l.records, page.SignIns...)
 	})
+	l.refresh()
 }
 
 func (l *signInLogPage) refresh() bool {
@@ -108,7 +86,7 @@ func (l *signInLogPage) refresh() bool {
 		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
 	}
 	l.recordList.SetRows(cards, false, true)
-	l.footer.RebuildIfChanged([]any{len(l.records), l.latestRequestNumber, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
+	l.footer.RebuildIfChanged([]any{len(l.records), l.log.Revision, l.saveErr}, l.buildFooter)
 	whole := l.component.RebuildIfChanged([]any{l.personFilter, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 		of := cmp.Or(l.filterName, i18n.T("sign_ins.everybody"))
 		if p, ok := l.service.People().Person(l.personFilter); ok {
@@ -143,14 +121,16 @@ func (l *signInLogPage) pickPerson() {
 // buildFooter builds the "more" button or a loading, error or empty message.
 func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
-	case l.lastErr != nil:
-		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchNextPage(); l.refresh() })
-	case l.requestPending:
+	case l.saveErr != nil:
+		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.saveErr), i18n.T("common.retry"), l.export)
+	case l.log.Err != nil:
+		return l.log.Status()[0]
+	case l.log.IsPending():
 		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 	case len(l.records) == 0:
 		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
-	case l.nextPageCursor > 0:
-		return widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { l.fetchNextPage(); l.refresh() })
+	case l.log.Value.Next > 0:
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, l.fetchNextPage)
 	}
 	return nil
 }
@@ -205,19 +185,8 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 
 // export saves the log, with the current filters, as a table on the device.
 func (l *signInLogPage) export() {
-	q := l.buildQuery()
-	q.Before = 0
-	l.service.SignInsCSV(q, func(data []byte, err error) {
-		l.host.Lifecycle.RunOnMainThread(func() {
-			if err != nil {
-				l.lastErr = err
-				l.host.Stack.Refresh()
-				return
-			}
-			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.MainThreadCallback(func(err error) {
-				l.lastErr = err
-				l.host.Stack.Refresh()
-			}))
-		})
+	l.host.Download(l.query().AsCSV(), i18n.T("sign_ins.file"), func(err error) {
+		l.saveErr = err
+		l.refresh()
 	})
 }

@@ -37,7 +37,7 @@ func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + da
 
 // filters returns the choice of period, and of body and unit if the room has any.
 func (s *Screen) filters() []fyne.CanvasObject {
-	structure := s.service.Organization()
+	structure := s.service.Org().Room.Org
 	out := []fyne.CanvasObject{s.periodFilter()}
 	var bodies []org.BodyID
 	for _, body := range structure.SortedBodies() {

@@ -6,21 +6,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by statistics.Service.
-type Service interface {
-	Organization() org.State
-	Fetch(q protocol.StatisticsQuery, done func(protocol.Statistics, error))
-	FetchFile(q protocol.StatisticsQuery, format string, done func([]byte, error))
-}
+// Service is implemented by admin.RoomService.
+type Service interface{ Org() admin.OrgView }
 
 // Sizes at 100 % scale.
 const pageWidth, minFilterWidth, minTileWidth = 1100, 230, 130
@@ -36,19 +32,17 @@ type Screen struct {
 	query    protocol.StatisticsQuery
 	topic    int // index into topics
 	rowLimit int
-	// figures is nil while they are loading, and after fetchErr.
-	figures           *protocol.Statistics
-	fetchErr, saveErr error
-	isSaving          bool
-	requestNumber     int // used to ignore stale responses
-	version           int // increases whenever the page must be rebuilt
+	figures  pane.Remote[protocol.Statistics]
+	saveErr  error
+	isSaving bool
+	version  int // increases whenever the page must be rebuilt
 }
 
 // New creates the screen, which starts with the current year. onLeave is called when the user leaves it. save may be
 // nil; see pane.Host.Save. The caller must call Close.
-func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
-	s.host = pane.NewScreenContext(nil, s.Refresh)
+	s.host = pane.NewHost(server, nil, s.Refresh)
 	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
 	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
 	s.fetch()
@@ -66,7 +60,7 @@ func (s *Screen) Close() { s.host.Close() }
 
 // Refresh applies a change of language or text size.
 func (s *Screen) Refresh() {
-	s.component.RebuildIfChanged(s.version, s.build)
+	s.component.RebuildIfChanged([]int{s.version, s.figures.Revision}, s.build)
 	s.host.Stack.Refresh()
 }
 
@@ -77,21 +71,13 @@ func (s *Screen) redraw() {
 
 // fetch loads the figures for the current query. It hides the old ones, which would not match the filters.
 func (s *Screen) fetch() {
-	s.requestNumber++
-	number := s.requestNumber
-	s.figures, s.fetchErr, s.saveErr, s.rowLimit = nil, nil, nil, rowsPerPage
-	s.redraw()
-	s.service.Fetch(s.query, func(figures protocol.Statistics, err error) {
-		s.host.Lifecycle.RunOnMainThread(func() {
-			if number != s.requestNumber {
-				return
-			}
-			if s.fetchErr = err; err == nil {
-				s.figures = &figures
-			}
-			s.redraw()
-		})
-	})
+	s.saveErr, s.rowLimit = nil, rowsPerPage
+	s.figures.Clear()
+	s.figures.Load(s.host, withQuery(protocol.GetStatistics.At(), s.query), nil)
+}
+
+func withQuery[Reply any](r protocol.Request[Reply], q protocol.StatisticsQuery) protocol.Request[Reply] {
+	return r.Query("from", string(q.From)).Query("until", string(q.Until)).Query("body", string(q.Body)).Query("unit", string(q.Unit))
 }
 
 func (s *Screen) save(format string) {
@@ -105,22 +91,18 @@ func (s *Screen) save(format string) {
 	}
 	s.isSaving, s.saveErr = true, nil
 	s.redraw()
-	s.service.FetchFile(s.query, format, func(data []byte, err error) {
-		s.host.Lifecycle.RunOnMainThread(func() {
-			if finish(err); err == nil {
-				s.host.Save(name, data, s.host.Lifecycle.MainThreadCallback(finish))
-			}
-		})
+	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("form", format), func(file protocol.File, err error) {
+		if finish(err); err == nil {
+			s.host.Save(name, file.Data, s.host.Lifecycle.MainThreadCallback(finish))
+		}
 	})
 }
 
 func (s *Screen) build() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, s.filters()...)}
-	switch f := s.figures; {
-	case s.fetchErr != nil:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.fetchErr), i18n.T("common.retry"), s.fetch))
-	case f == nil:
-		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	switch f := &s.figures.Value; {
+	case !s.figures.IsLoaded:
+		objects = append(objects, s.figures.Status()...)
 	case len(f.Meetings) == 0 && f.Opinions == protocol.VoteCounts{}:
 		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), scopeText(f), nil))
 	default:

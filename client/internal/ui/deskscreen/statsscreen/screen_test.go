@@ -18,41 +18,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fakeService holds the requests for figures until the test answers them.
-type fakeService struct {
-	queries []protocol.StatisticsQuery
-	answers []func(protocol.Statistics, error)
-	fileErr error
-	saved   string
-}
+type harness = desktest.Harness[*Screen]
 
-func (*fakeService) Organization() org.State {
-	return org.State{Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}},
+var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
+	f.HoldRequests = true
+	f.Units.Room.Org = org.State{Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}},
 		Units: map[org.UnitID]org.Unit{"office": {ID: "office", Name: "Văn phòng HĐND và UBND"}}}
-}
-
-func (f *fakeService) Fetch(q protocol.StatisticsQuery, done func(protocol.Statistics, error)) {
-	f.queries, f.answers = append(f.queries, q), append(f.answers, done)
-}
-
-func (f *fakeService) FetchFile(_ protocol.StatisticsQuery, format string, done func([]byte, error)) {
-	done([]byte(format), f.fileErr)
-}
-
-type testScreen struct {
-	*Screen
-	fake *fakeService
-}
-
-type harness = desktest.Harness[testScreen]
-
-var suite = desktest.Suite[testScreen](func(*desktest.Fake) (testScreen, *pane.Host) {
-	f := &fakeService{}
-	s := New(f, func() {}, func(name string, data []byte, done func(error)) {
-		f.saved = name + ": " + string(data)
-		done(nil)
-	})
-	return testScreen{s, f}, s.host
+	s := New(f, f, func() {}, f.Save)
+	return s, s.host
 })
 
 func sampleFigures() protocol.Statistics {
@@ -78,7 +51,7 @@ func sampleFigures() protocol.Statistics {
 func showTopic(topic int) func(harness) {
 	return func(b harness) {
 		b.UI.query.Period, b.UI.topic = calendarPeriod(b.Host.Now(), monthsPerYear, 0), topic
-		b.UI.fake.answers[0](sampleFigures(), nil)
+		b.Fake.Requests[0].Respond(sampleFigures(), nil)
 	}
 }
 
@@ -102,13 +75,13 @@ func TestFiltersFetchAgainAndIgnoreOlderAnswers(t *testing.T) {
 			b.OpenDropDown(i18n.T(pick[0]))
 			b.PickOption(pick[1])
 		}
-		f := b.UI.fake
-		want := protocol.StatisticsQuery{Period: org.Period{From: "2025-01-01", Until: "2025-12-31"}, Body: "committee", Unit: "office"}
-		if len(f.queries) != 4 || f.queries[3] != want {
-			t.Fatalf("queries: %+v", f.queries)
+		f := b.Fake
+		want := "GET /v1/statistics?from=2025-01-01&until=2025-12-31&body=committee&unit=office"
+		if len(f.Requests) != 4 || f.Requests[3].String() != want {
+			t.Fatalf("queries: %+v", f.Requests)
 		}
-		f.answers[3](protocol.Statistics{}, nil)
-		f.answers[0](sampleFigures(), nil)
+		f.Requests[3].Respond(protocol.Statistics{}, nil)
+		f.Requests[0].Respond(sampleFigures(), nil)
 		if !b.ShowsText(i18n.T("stats.none")) {
 			t.Error("an older answer has replaced the latest one")
 		}
@@ -122,12 +95,12 @@ func TestOwnPeriodIsValidated(t *testing.T) {
 		b.TextFieldAt(0).SetText("15/3/2026")
 		b.TextFieldAt(1).SetText("14/3/2026")
 		b.PressButton(i18n.T("stats.show"))
-		if len(b.UI.fake.queries) != 1 {
+		if len(b.Fake.Requests) != 1 {
 			t.Fatal("a period that ends before it starts was requested")
 		}
 		b.TextFieldAt(1).SetText("30/6/2026")
 		b.PressButton(i18n.T("stats.show"))
-		if q := b.UI.fake.queries; len(q) != 2 || q[1].Period != (org.Period{From: "2026-03-15", Until: "2026-06-30"}) {
+		if q := b.Fake.Requests; len(q) != 2 || q[1].Query("from") != "2026-03-15" || q[1].Query("until") != "2026-06-30" {
 			t.Fatalf("queries: %+v", q)
 		}
 		if got := desktest.FindAll[*dropdown.DropDown](b.Canvas)[0].Text(); got != "15/03/2026 - 30/06/2026" {
@@ -138,20 +111,22 @@ func TestOwnPeriodIsValidated(t *testing.T) {
 
 func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 	run(t, func(b harness) {
-		f, unavailable := b.UI.fake, &session.Error{Code: protocol.CodeUnavailable}
-		f.answers[0](protocol.Statistics{}, unavailable)
+		f, unavailable := b.Fake, &session.Error{Code: protocol.CodeUnavailable}
+		f.Requests[0].Respond(protocol.Statistics{}, unavailable)
 		b.UI.query.Period = sampleFigures().Period
 		b.PressButton(i18n.T("common.retry"))
-		f.answers[1](sampleFigures(), nil)
-		for _, f.fileErr = range []error{unavailable, nil} {
+		f.Requests[1].Respond(sampleFigures(), nil)
+		for _, fileErr := range []error{unavailable, nil} {
 			b.PressButton(i18n.T("stats.export"))
 			b.PickOption(i18n.T("stats.pdf"))
-			if failed := f.fileErr != nil; b.ShowsText(i18n.ErrorMessage(unavailable)) != failed || (f.saved == "") != failed {
-				t.Errorf("with the error %v, saved %q", f.fileErr, f.saved)
+			request := f.Requests[len(f.Requests)-1]
+			request.Respond(protocol.File{Data: []byte(request.Query("form"))}, fileErr)
+			if failed := fileErr != nil; b.ShowsText(i18n.ErrorMessage(unavailable)) != failed || (f.SavedFile == "") != failed {
+				t.Errorf("with the error %v, saved %q", fileErr, f.SavedFile)
 			}
 		}
-		if f.saved != "thong-ke_2026-01-01_2026-12-31.pdf: pdf" {
-			t.Errorf("saved %q", f.saved)
+		if f.SavedFile != "thong-ke_2026-01-01_2026-12-31.pdf: pdf" {
+			t.Errorf("saved %q", f.SavedFile)
 		}
 	})
 }
@@ -162,7 +137,7 @@ func TestLongChartGrowsOnRequest(t *testing.T) {
 		for i := range rowsPerPage {
 			figures.People = append(figures.People, protocol.PersonFigures{Name: fmt.Sprint(i), Speeches: 1})
 		}
-		b.UI.fake.answers[0](figures, nil)
+		b.Fake.Requests[0].Respond(figures, nil)
 		b.OpenDropDown("")
 		b.PickOption(i18n.T("stats.speaking"))
 		bars := func() int { return len(desktest.FindAll[*chart.StackedBar](b.Canvas)) }

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -143,7 +144,7 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 			belongs := func(id meeting.PersonID) bool { return v.Room.Org.BelongsTo(id, unit, c.dayOf(m)) }
 			choose = func() {
 				deskui.PickPeople(c.host, i18n.T("units.name_attendees"), v.Room, belongs, named, func(people []meeting.PersonID) {
-					c.service.AnswerUnitInvitation(m.ID, meeting.NameAttendees{Unit: unit, People: people}, p.onResult(func() {
+					c.host.Send(session.Command(m.ID, meeting.NameAttendees{Unit: unit, People: people}), p.onResult(func() {
 						m.Invitations[unit] = people
 						c.version++
 					}))

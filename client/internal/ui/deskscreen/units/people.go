@@ -187,7 +187,9 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.PersonID) fyne.CanvasObject {
 	name, locked := v.Room.People[id].Name, v.Room.Locked[id]
 	return widget.NewWrappingRow(theme.Gap,
-		deskui.LockButton(up.host, name, locked, func() { up.service.LockPerson(id, !locked, f.BeginRequest(nil)) }),
+		deskui.LockButton(up.host, name, locked, func() {
+			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginRequest(nil))
+		}),
 		button("desk.new_pin", icons.KeyRound, func() {
 			up.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", 1), HelpText: i18n.T("desk.new_pin_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel")}, func() {
 				pin := deskui.GeneratePIN()

@@ -29,14 +29,11 @@ import (
 type Service interface {
 	Org() admin.OrgView
 	ChangeOrg(c org.Change, done func(error))
-	LockPerson(id meeting.PersonID, on bool, done func(error))
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
-	ExportOrg(done func([]byte, error))
 	PreviewImport(file admin.File, done func(protocol.ImportPreview, error))
 	ApplyImport(preview protocol.ImportPreview, done func(error))
 	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
-	AnswerUnitInvitation(meetingID string, c meeting.NameAttendees, done func(error))
 }
 
 // Links connects the pages to the rest of the secretary's screen.

@@ -92,7 +92,7 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 		b.PressCell("Phòng Kinh tế", 0)
 		b.PressCell("Đỗ Văn Em", 0)
 		b.PressButton(i18n.T("accounts.unlock"))
-		b.AssertCalls("lock em false")
+		b.AssertCalls("PUT /v1/people/em/lock {}")
 	})
 }
 
@@ -116,6 +116,7 @@ func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
 		b.TapCard("Phiên họp thường kỳ tháng 11")
 		b.TickRows("Vũ Thị Chi")
 		b.PressButton(i18n.T("common.done"))
+		f.PendingCallbacks[0](nil)
 		if b.ShowsText(i18n.T("units.not_named")) || !b.ShowsText("Giao ban phòng") {
 			t.Error("the answer or the list is not shown")
 		}
@@ -126,7 +127,7 @@ func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
 		}
 		b.OpenDropDown(i18n.T("units.role"))
 		b.PickOption(i18n.T("units.hosts"))
-		b.AssertCalls(`meetings of economy as ""`, "name for economy at next: [chi]", `meetings of economy as "hosts"`)
+		b.AssertCalls(`meetings of economy as ""`, "POST /v1/meetings/next/commands NameAttendees{Unit:economy People:[chi]}", `meetings of economy as "hosts"`)
 	})
 }
 

@@ -17,9 +17,7 @@ import (
 )
 
 func (p *page) exportWorkbook() {
-	p.service.ExportOrg(func(data []byte, err error) {
-		p.onResult(func() { p.host.Save(i18n.T("units.file"), data, p.onResult(nil)) })(err)
-	})
+	p.host.Download(protocol.ExportOrg.At(), i18n.T("units.file"), p.onResult(nil))
 }
 
 func (p *page) importWorkbook() {

@@ -16,6 +16,8 @@ type Host struct {
 	Lifecycle *Lifecycle
 	// Refresh updates the whole screen from its models.
 	Refresh func()
+	// Server sends the screen's requests. It may be nil if the screen makes none.
+	Server Sender
 	// Drafts stores unsaved form input. It may be nil if the screen has no forms.
 	Drafts DraftStore
 	// Save lets the user save a file, and says where it is. It calls done with the result, on any goroutine, but not
@@ -29,10 +31,10 @@ type Host struct {
 	OpenForm interface{ Flush() bool }
 }
 
-// NewScreenContext creates the Host for a screen. The refresh function must update the whole screen from its models.
+// NewHost creates the Host for a screen. The refresh function must update the whole screen from its models.
 // The caller must call Close.
-func NewScreenContext(drafts DraftStore, refresh func()) *Host {
-	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Drafts: drafts, Now: time.Now}
+func NewHost(server Sender, drafts DraftStore, refresh func()) *Host {
+	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Server: server, Drafts: drafts, Now: time.Now}
 }
 
 // Close saves the valid input of an open autosaving form and ends the lifecycle.

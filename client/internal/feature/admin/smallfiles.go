@@ -12,14 +12,6 @@ import (
 // TrustFileExtensions lists the usual extensions of certificates and revocation lists.
 var TrustFileExtensions = []string{".cer", ".crt", ".der", ".pem", ".p7b", ".crl"}
 
-// SignatureTrust fetches the certificates and revocation lists that the room checks PDF signatures against. done is
-// called once, on any goroutine.
-func (svc *RoomService) SignatureTrust(done func(protocol.SignatureTrust, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignatureTrust, error) {
-		return s.SignatureTrust(ctx)
-	})
-}
-
 // AddSignatureTrust uploads a file with certificates or revocation lists. done is called once, on any goroutine, with all
 // entries. If the server rejects the file, the error is a *session.Error whose Detail is a protocol.TrustRejected constant.
 func (svc *RoomService) AddSignatureTrust(file File, done func(protocol.SignatureTrust, error)) {
@@ -28,15 +20,19 @@ func (svc *RoomService) AddSignatureTrust(file File, done func(protocol.Signatur
 		if err != nil {
 			return protocol.SignatureTrust{}, err
 		}
-		return s.AddSignatureTrust(ctx, data)
+		return session.Fetch(ctx, s, protocol.AddSignatureTrust.With(protocol.File{Data: data}))
 	})
 }
 
-// RemoveSignatureTrust deletes a certificate or a revocation list. done is called once, on any goroutine, with the
-// remaining entries.
-func (svc *RoomService) RemoveSignatureTrust(id string, done func(protocol.SignatureTrust, error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignatureTrust, error) {
-		return s.RemoveSignatureTrust(ctx, id)
+// SaveTemplate uploads a DOCX template for a kind of generated document, shared by all secretaries. done is called
+// once, on any goroutine.
+func (svc *RoomService) SaveTemplate(kind string, file File, done func(error)) {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		data, err := readSmallFile(file, protocol.MaxTemplate, device.CodeTemplateTooLarge)
+		if err != nil {
+			return err
+		}
+		return s.Send(ctx, protocol.SaveTemplate.With(protocol.File{Data: data}, kind).Query("name", file.Name).Call, nil)
 	})
 }
 

@@ -1,0 +1,57 @@
+package screentest
+
+import (
+	"fmt"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+// Send implements pane.Sender, and answers at once. It records changes and downloads in RecordedCommands, and answers
+// them with CommandErr. A downloaded file holds the request's path.
+func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
+	request := uitest.Request{Call: call, Reply: reply, Done: done}
+	switch reply.(type) {
+	case *protocol.File:
+		request.Respond(protocol.File{Name: request.LastSegment(), Data: []byte(call.Path)}, f.recordCommand("%s", request))
+	case *protocol.ReportTemplates:
+		request.Respond(protocol.ReportTemplates{Templates: f.TemplateRows}, nil)
+	case *protocol.NumberRegister:
+		request.Respond(f.Official.register(request.Query("year")))
+	case *protocol.TaskStats:
+		request.Respond(protocol.TaskStats{Stats: SampleTaskStats}, f.CommandErr)
+	case *protocol.TaskCalendar:
+		if request.Is(protocol.ReplaceTaskCalendar) && f.CommandErr == nil {
+			f.calendarRenewalCount++
+			f.CalendarPath = fmt.Sprintf("/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewalCount)
+		}
+		request.Respond(protocol.TaskCalendar{Path: f.CalendarPath}, f.CommandErr)
+	case *protocol.ReportText:
+		if request.Is(protocol.GetReportText) {
+			request.Respond(f.ReportText, nil)
+		} else {
+			request.Respond(f.ReportText, f.recordCommand("%s", request))
+		}
+	default:
+		request.Respond(nil, f.recordCommand("%s", request))
+	}
+}
+
+// CalendarURL puts a sample address before the path.
+func (*Fake) CalendarURL(feed protocol.TaskCalendar) string {
+	if feed.Path == "" {
+		return ""
+	}
+	return "https://192.168.1.10:8443" + feed.Path
+}
+
+// SeatCards returns the request without the room's address.
+func (*Fake) SeatCards(id string) protocol.Request[protocol.File] {
+	return protocol.GetSeatCards.At(id)
+}
+
+// SaveTemplate records the call.
+func (f *Fake) SaveTemplate(kind string, file admin.File, done func(error)) {
+	done(f.recordCommand("keep %s for %s", file.Name, kind))
+}
