@@ -58,7 +58,8 @@ func routeStore() shell.ScreenLocationStore { return tabRouteStore{} }
 
 // Load implements shell.ScreenLocationStore.
 func (tabRouteStore) Load() (route shell.SavedScreenLocation, ok bool) {
-	return route, json.Unmarshal([]byte(readSessionStorage(routeStorageKey)), &route) == nil
+	ok = json.Unmarshal([]byte(readSessionStorage(routeStorageKey)), &route) == nil
+	return route, ok
 }
 
 // Save implements shell.ScreenLocationStore.

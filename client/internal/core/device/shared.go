@@ -83,7 +83,8 @@ func (d *Device) fetchCacheKey(ctx context.Context, server *session.Server) (key
 
 func loadCacheKeyRecord(area *cache.Area) (r cacheKeyRecord, ok bool) {
 	data, ok := area.LoadRecord(cacheKeyRecordName)
-	return r, ok && json.Unmarshal(data, &r) == nil
+	ok = ok && json.Unmarshal(data, &r) == nil
+	return r, ok
 }
 
 func (r cacheKeyRecord) matches(secret []byte) bool {

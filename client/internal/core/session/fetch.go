@@ -129,7 +129,8 @@ func (s *Session) DocumentInfo(ctx context.Context, r DocumentRef) (info protoco
 	if err != nil {
 		return info, err
 	}
-	return info, s.decodeDocumentPart(documentInfoPart(r), data, &info)
+	err = s.decodeDocumentPart(documentInfoPart(r), data, &info)
+	return info, err
 }
 
 // RefreshDocumentInfo is like DocumentInfo but always asks the server, and replaces the cached copy.
@@ -138,7 +139,8 @@ func (s *Session) RefreshDocumentInfo(ctx context.Context, r DocumentRef) (info 
 	if err != nil {
 		return info, err
 	}
-	return info, s.decodeDocumentPart(documentInfoPart(r), data, &info)
+	err = s.decodeDocumentPart(documentInfoPart(r), data, &info)
+	return info, err
 }
 
 // CachedDocumentInfo is like DocumentInfo but reads only the cache.
@@ -147,7 +149,8 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 	if !ok {
 		return info, false
 	}
-	return info, documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
+	ok = documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
+	return info, ok
 }
 
 // PageText returns a page's words and their positions. A confidential document has none.
@@ -159,7 +162,8 @@ func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t prot
 	if err != nil {
 		return t, err
 	}
-	return t, s.decodeDocumentPart(pageTextPart(r, page), data, &t)
+	err = s.decodeDocumentPart(pageTextPart(r, page), data, &t)
+	return t, err
 }
 
 // CachedPageText is like PageText but reads only the cache, and returns the raw JSON of a protocol.PageText.
@@ -174,13 +178,15 @@ func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) 
 	if err != nil {
 		return m, err
 	}
-	return m, s.decodeDocumentPart(anchorMapPart(r, oldHash), data, &m)
+	err = s.decodeDocumentPart(anchorMapPart(r, oldHash), data, &m)
+	return m, err
 }
 
 // CachedAnchorMap is like AnchorMap but reads only the cache.
 func (s *Session) CachedAnchorMap(r DocumentRef, oldHash string) (m reanchor.Map, ok bool) {
 	data, ok := s.readCachedDocumentPart(anchorMapPart(r, oldHash))
-	return m, ok && json.Unmarshal(data, &m) == nil
+	ok = ok && json.Unmarshal(data, &m) == nil
+	return m, ok
 }
 
 func (s *Session) decodeDocumentPart(p documentPart, data []byte, out any) error {

@@ -79,7 +79,8 @@ func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 // loadBallot loads one ballot record. It returns false if the record is unreadable.
 func loadBallot(area *cache.Area, name string) (r ballotRecord, ok bool) {
 	data, ok := area.LoadRecord(name)
-	return r, ok && json.Unmarshal(data, &r) == nil && ballotRecordPrefix+r.Name() == name
+	ok = ok && json.Unmarshal(data, &r) == nil && ballotRecordPrefix+r.Name() == name
+	return r, ok
 }
 
 // ballotRecords returns a copy of the device's ballot records.
