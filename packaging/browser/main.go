@@ -46,9 +46,9 @@ func main() {
 
 // fileInfo describes a compressed file.
 type fileInfo struct {
-	Hash    string `json:"hash"`  // SHA-256 of the content, hex
-	Bytes   int    `json:"bytes"` // uncompressed
-	Quality int    `json:"quality"`
+	Hash              string `json:"hash"` // SHA-256 of the content, hex
+	UncompressedBytes int    `json:"uncompressed_bytes"`
+	Quality           int    `json:"quality"`
 }
 
 // buildInfo is the content of built.json.
@@ -123,7 +123,7 @@ func copyCompressed(from, to string, quality int, previous fileInfo) (fileInfo, 
 // writeCompressed writes data to path.br and path.gz, unless the previous build wrote the same.
 func writeCompressed(path string, data []byte, quality int, previous fileInfo) (fileInfo, error) {
 	sum := sha256.Sum256(data)
-	info := fileInfo{Hash: hex.EncodeToString(sum[:]), Bytes: len(data), Quality: quality}
+	info := fileInfo{Hash: hex.EncodeToString(sum[:]), UncompressedBytes: len(data), Quality: quality}
 	if info == previous {
 		_, err := fmt.Printf("%s: unchanged\n", filepath.Base(path))
 		return info, err

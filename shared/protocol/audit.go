@@ -19,11 +19,11 @@ type AuditRecord struct {
 	Person      string    `json:"person,omitempty"` // empty if the name is unknown, or if the server acted
 	Name        string    `json:"name,omitempty"`   // the name at that time
 	Device      Device    `json:"device,omitzero"`
-	From        string    `json:"from,omitempty"`  // network location, such as SignInFromLocalNetwork
-	Unencrypted bool      `json:"clear,omitempty"` // the connection was plain HTTP
-	Code        string    `json:"code,omitempty"`  // refusal code
-	Times       int       `json:"times,omitempty"` // how many occurrences this line stands for; 0 means 1
-	By          string    `json:"by,omitempty"`    // name of the actor, if it was someone else
+	From        string    `json:"from,omitempty"`        // network location, such as SignInFromLocalNetwork
+	Unencrypted bool      `json:"unencrypted,omitempty"` // the connection was plain HTTP
+	Code        string    `json:"code,omitempty"`        // refusal code
+	Times       int       `json:"times,omitempty"`       // how many occurrences this line stands for; 0 means 1
+	By          string    `json:"by,omitempty"`          // name of the actor, if it was someone else
 
 	Address  string        `json:"address,omitempty"` // the client's IP address
 	Category AuditCategory `json:"category,omitempty"`
@@ -32,7 +32,7 @@ type AuditRecord struct {
 	Meeting  string        `json:"meeting,omitempty"` // meeting ID
 	Detail   string        `json:"detail,omitempty"`
 	// ReportID and DeviceTime are set if a device reported the action. DeviceTime is from the device's clock.
-	ReportID   string    `json:"report,omitempty"`
+	ReportID   string    `json:"report_id,omitempty"`
 	DeviceTime time.Time `json:"device_time,omitzero"`
 	// Hash is the head of the hash chain after this record, in hexadecimal.
 	Hash string `json:"hash,omitempty"`

@@ -130,20 +130,20 @@ type Presence struct {
 	Following bool `json:"following,omitempty"`
 	// FollowerCount and Independent count the people (not devices) who follow the presenter and who read on their own.
 	// They are set in PresenceKindFollowerCount messages.
-	FollowerCount          int `json:"follow,omitempty"`
-	IndependentReaderCount int `json:"apart,omitempty"`
+	FollowerCount          int `json:"follower_count,omitempty"`
+	IndependentReaderCount int `json:"independent_reader_count,omitempty"`
 	// These fields are set in PresenceKindPresenterViewport messages. They identify the page and its visible part. Top
 	// and Height are fractions (0 to 1) of the page height.
 	Document       string  `json:"document,omitempty"`
 	Version        int     `json:"version,omitempty"`
 	Page           int     `json:"page,omitempty"`
-	ViewportTop    float64 `json:"top,omitempty"`
-	ViewportHeight float64 `json:"height,omitempty"`
+	ViewportTop    float64 `json:"viewport_top,omitempty"`
+	ViewportHeight float64 `json:"viewport_height,omitempty"`
 	// X and Y are the pointer's position in a PresenceKindLaserPointer message, in points (1/72 inch). Off is true
 	// when the pointer has left the page.
 	X               float64 `json:"x,omitempty"`
 	Y               float64 `json:"y,omitempty"`
-	PointerLeftPage bool    `json:"off,omitempty"`
+	PointerLeftPage bool    `json:"pointer_left_page,omitempty"`
 	// Strokes is set in PresenceKindLiveStrokes messages.
 	Strokes []LiveStroke `json:"strokes,omitempty"`
 }
@@ -151,7 +151,7 @@ type Presence struct {
 // LiveStroke is a segment of a stroke in progress.
 type LiveStroke struct {
 	ID       string `json:"id"`
-	AuthorID string `json:"by,omitempty"` // set by the server
+	AuthorID string `json:"author_id,omitempty"` // set by the server
 	Page     int    `json:"page"`
 	Version  int    `json:"version"`
 	Tool     string `json:"tool"`
@@ -159,9 +159,9 @@ type LiveStroke struct {
 	Width    int    `json:"width"`
 	// FirstPointIndex is the number of points of the stroke that precede this segment. The receiver needs this offset
 	// because earlier segments may have been lost.
-	FirstPointIndex int `json:"from,omitempty"`
+	FirstPointIndex int `json:"first_point_index,omitempty"`
 	// PackedPoints holds at most MaxLivePoints points, packed by package ink.
-	PackedPoints string `json:"ink"`
+	PackedPoints string `json:"packed_points"`
 }
 
 // MaxLivePoints is the maximum number of points in a LiveStroke.

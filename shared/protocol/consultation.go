@@ -19,7 +19,7 @@ type ConsultationStatus struct {
 	// ReportedIn is the ID of the meeting on whose agenda the result was put.
 	ReportedIn string `json:"reported_in,omitempty"`
 	// SummaryHash and SummaryTitle identify the issued summary that is in force, if any.
-	SummaryHash  string `json:"summary,omitempty"`
+	SummaryHash  string `json:"summary_hash,omitempty"`
 	SummaryTitle string `json:"summary_title,omitempty"`
 }
 

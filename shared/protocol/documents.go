@@ -31,9 +31,9 @@ type (
 		Pages int    `json:"pages"`
 		Bytes int64  `json:"bytes"`
 		// MissingGlyphs is true if some characters render incorrectly because their font is not embedded.
-		MissingGlyphs bool `json:"lacks_letters,omitempty"`
+		MissingGlyphs bool `json:"missing_glyphs,omitempty"`
 		// SubstitutedFonts lists the fonts that the server lacks and replaced with others.
-		SubstitutedFonts []string `json:"replaced,omitempty"`
+		SubstitutedFonts []string `json:"substituted_fonts,omitempty"`
 		// LegacyTextConverted is true if text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.
 		LegacyTextConverted bool `json:"legacy_text_converted,omitempty"`
 		// MissingText lists the first 5 places of the uploaded file whose words or numbers are not all in the converted
@@ -89,13 +89,13 @@ type (
 		At time.Time `json:"at,omitzero"`
 		// Trusted is true if the certificate was issued by a CA that the room trusts, and no revocation affects the
 		// signature.
-		Trusted bool `json:"known,omitempty"`
+		Trusted bool `json:"trusted,omitempty"`
 		// Expired is true if the certificate was outside its validity period at signing time.
 		Expired bool `json:"expired,omitempty"`
 		// RevokedAt is when the certificate or one of its issuers was revoked, or zero.
-		RevokedAt time.Time `json:"revoked,omitzero"`
+		RevokedAt time.Time `json:"revoked_at,omitzero"`
 		// RevocationListDate is when the list that the certificate was checked against was issued, or zero if the room has none.
-		RevocationListDate time.Time `json:"list_date,omitzero"`
+		RevocationListDate time.Time `json:"revocation_list_date,omitzero"`
 	}
 
 	// OutlineEntry is an entry in the document's own table of contents.
@@ -139,7 +139,7 @@ type (
 		Bold  bool       `json:"bold,omitempty"` // the whole line is bold
 		// CustomEncoding is true if the font uses its own encoding, so the extracted text does not match what is
 		// displayed.
-		CustomEncoding bool `json:"coded,omitempty"`
+		CustomEncoding bool `json:"custom_encoding,omitempty"`
 	}
 
 	// TextWord is a word with its bounding box: left, top, right and bottom, in points from the page's top left

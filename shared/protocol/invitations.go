@@ -81,11 +81,11 @@ type (
 		Name        string          `json:"name"`
 		Mail        string          `json:"mail,omitempty"` // address for the next e-mail
 		Phone       string          `json:"phone,omitempty"`
-		State       string          `json:"state,omitempty"` // state of the last e-mail, such as EmailQueued
-		At          time.Time       `json:"at,omitzero"`     // when State was reached
-		Outdated    bool            `json:"old,omitempty"`   // the person holds an old version; see Changes
-		Code        string          `json:"code,omitempty"`  // why it was refused or is still queued, such as MailNoMailbox
-		ServerReply string          `json:"said,omitempty"`  // the mail server's reply text
+		State       string          `json:"state,omitempty"`        // state of the last e-mail, such as EmailQueued
+		At          time.Time       `json:"at,omitzero"`            // when State was reached
+		Outdated    bool            `json:"outdated,omitempty"`     // the person holds an old version; see Changes
+		Code        string          `json:"code,omitempty"`         // why it was refused or is still queued, such as MailNoMailbox
+		ServerReply string          `json:"server_reply,omitempty"` // the mail server's reply text
 		// Changes lists what has changed since the version that the person holds, such as ChangedTime.
 		Changes []string `json:"changes,omitempty"`
 		// Copy is the form in which the person holds the invitation, if no e-mail has reached them.

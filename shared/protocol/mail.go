@@ -38,7 +38,7 @@ type (
 	// MailTestResult is the response of POST /v1/mail/test. It is empty if the mail server accepted the message.
 	MailTestResult struct {
 		Code        string `json:"code,omitempty"` // such as MailNoServer
-		ServerReply string `json:"said,omitempty"`
+		ServerReply string `json:"server_reply,omitempty"`
 		// Certificate identifies the certificate that was not trusted, as in MailSettings.
 		Certificate string `json:"certificate,omitempty"`
 	}

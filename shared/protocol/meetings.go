@@ -18,8 +18,8 @@ type (
 	// Meetings is the response of GET /v1/meetings.
 	Meetings struct {
 		Meetings           []MeetingSummary    `json:"meetings"`
-		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
-		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
+		SubmissionRequests []SubmissionRequest `json:"submission_requests,omitempty"`
+		TakeoverCandidates []TakeoverCandidate `json:"takeover_candidates,omitempty"`
 		// OthersConsultations is like TakeoverCandidates, for consultations.
 		OthersConsultations []TakeoverCandidate `json:"others_consultations,omitempty"`
 		// NonMeetings lists the entries that have a Purpose.
@@ -30,9 +30,9 @@ type (
 		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
 		// at most MaxOtherRoomMeetings entries.
-		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
+		OtherRooms  []OtherRoomMeeting `json:"other_rooms,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
-		Maintenance *MaintenanceAlerts `json:"upkeep,omitempty"`
+		Maintenance *MaintenanceAlerts `json:"maintenance,omitempty"`
 		// Recalled lists the hashes of the files that this device must delete, and then confirm.
 		Recalled []string `json:"recalled,omitempty"`
 	}
@@ -112,10 +112,10 @@ type (
 		// Since is the start time of the meeting's current sitting (session). If no sitting is in progress, it is the
 		// end time of the last sitting. It is zero before the first sitting.
 		Since time.Time `json:"since,omitzero"`
-		Roles []string  `json:"functions,omitempty"` // the caller's roles
+		Roles []string  `json:"roles,omitempty"` // the caller's roles
 		// RSVP is the caller's reply to the invitation, as a meeting.RSVPReply value. It is RSVPPending if the caller
 		// has not replied yet, and empty if no reply is expected.
-		RSVP string `json:"answer,omitempty"`
+		RSVP string `json:"rsvp,omitempty"`
 		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to
 		// the meeting's secretaries.
 		TakenOver TakenOver `json:"taken_over,omitzero"`

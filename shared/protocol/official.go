@@ -39,7 +39,7 @@ type OfficialStatus struct {
 
 // OfficialNotice is an entry of MeetingSummary.Official: a document that waits for the person, or was issued recently.
 type OfficialNotice struct {
-	Kind official.Kind `json:"paper"`
+	Kind official.Kind `json:"kind"`
 	Item string        `json:"item,omitempty"`
 	Step official.Step `json:"step"`
 	// State, Returned, Number and Symbol describe the version in force for official.StepRead, and otherwise the newest.
@@ -98,7 +98,7 @@ type NumberRegister struct {
 
 // RegisterEntry is one number of the register.
 type RegisterEntry struct {
-	Kind official.Kind `json:"paper"`
+	Kind official.Kind `json:"kind"`
 	official.Number
 	Symbol string         `json:"symbol,omitempty"`
 	State  official.State `json:"state"`

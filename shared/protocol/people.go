@@ -40,7 +40,7 @@ type (
 	// Address is the server host:port to print; it defaults to the address that received the request.
 	PINHandoutRequest struct {
 		Address  string       `json:"address,omitempty"`
-		Handouts []PINHandout `json:"slips"`
+		Handouts []PINHandout `json:"handouts"`
 	}
 
 	// PINHandout is one person's new PIN.
@@ -78,7 +78,7 @@ type (
 		ID      string    `json:"id"` // session ID
 		Device  Device    `json:"device"`
 		Since   time.Time `json:"since"`
-		Current bool      `json:"here,omitempty"` // the device that made the request
+		Current bool      `json:"current,omitempty"` // the device that made the request
 		Wipe    string    `json:"wipe,omitempty"`
 	}
 

@@ -48,7 +48,7 @@ type Message struct {
 	Version int `json:"version,omitempty"`
 
 	// These fields are set in "hello" messages.
-	ClientID string `json:"client,omitempty"` // the client's random ID, which persists across restarts
+	ClientID string `json:"client_id,omitempty"` // the client's random ID, which persists across restarts
 	Program  string `json:"program,omitempty"`
 
 	// These fields are set in "welcome" messages.
@@ -59,19 +59,19 @@ type Message struct {
 	// that this client used to connect.
 	Address string `json:"address,omitempty"`
 	// StandbyAddress is the host:port of the server that takes over the room if this one fails.
-	StandbyAddress string `json:"spare,omitempty"`
+	StandbyAddress string `json:"standby_address,omitempty"`
 	// RenderVersion increases when the server's page rendering or text extraction improves.
-	RenderVersion int `json:"edition,omitempty"`
+	RenderVersion int `json:"render_version,omitempty"`
 
 	// StreamPositions lists stream positions. It is set in "hello", "subscribe" and "unsubscribe" messages.
-	StreamPositions []Position `json:"streams,omitempty"`
+	StreamPositions []Position `json:"stream_positions,omitempty"`
 
 	// Command is the command's ID in "command", "done" and "refused" messages. In an "event" message, it identifies the
 	// command that caused the event.
 	Command string `json:"command,omitempty"`
 	// PreviousCommandID is set in a "command" message. It is the ID of the client's previous command, if that command
 	// is still unanswered. The server must execute the previous command first.
-	PreviousCommandID string `json:"after,omitempty"`
+	PreviousCommandID string `json:"previous_command_id,omitempty"`
 
 	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "dropped" messages.
 	Stream string `json:"stream,omitempty"`
@@ -83,11 +83,11 @@ type Message struct {
 	// PreviousEpochEnd is set if the client and the server have different epochs. An epoch identifies one history of
 	// the event log and changes, for example, after a restore from a backup. Before is the last position of the
 	// previous epoch that the server's log still contains.
-	PreviousEpochEnd *Position `json:"before,omitempty"`
+	PreviousEpochEnd *Position `json:"previous_epoch_end,omitempty"`
 
 	// PositionsAfterCommand is set in a "done" message. It holds the positions that the event streams reached after
 	// the command was executed.
-	PositionsAfterCommand []Position `json:"positions,omitempty"`
+	PositionsAfterCommand []Position `json:"positions_after_command,omitempty"`
 
 	// These fields are set in "event" messages.
 	At  time.Time `json:"at,omitzero"`

@@ -39,13 +39,13 @@ const (
 
 // ReportTemplates lists an office's custom templates.
 type ReportTemplates struct {
-	Templates []ReportTemplate `json:"forms"`
+	Templates []ReportTemplate `json:"templates"`
 }
 
 // ReportTemplate is an office's custom template for one report kind.
 type ReportTemplate struct {
-	ReportKind   string    `json:"paper"`
+	ReportKind   string    `json:"report_kind"`
 	Name         string    `json:"name"` // file name
-	UploadedAt   time.Time `json:"at"`
-	UploaderName string    `json:"by,omitempty"` // name of the uploader
+	UploadedAt   time.Time `json:"uploaded_at"`
+	UploaderName string    `json:"uploader_name,omitempty"` // name of the uploader
 }

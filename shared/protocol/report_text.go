@@ -17,9 +17,9 @@ type ReportText struct {
 	Passages []Passage `json:"passages"`
 	// PassagesWithDeletedSource holds manually edited passages that were generated from meeting data that no longer
 	// exists. These passages are not printed.
-	PassagesWithDeletedSource []Passage `json:"gone,omitempty"`
+	PassagesWithDeletedSource []Passage `json:"passages_with_deleted_source,omitempty"`
 	// MayEdit is true if the caller may edit the text.
-	MayEdit bool `json:"may_change,omitempty"`
+	MayEdit bool `json:"may_edit,omitempty"`
 }
 
 // Passage returns the passage with the given ID. The ID may also name the empty place after a passage where text can be
@@ -49,26 +49,26 @@ func (t ReportText) CountToReview() int {
 type Passage struct {
 	ID string `json:"id"`
 	// Style is the kind of block: "text", "heading", …
-	Style string `json:"as"`
+	Style string `json:"style"`
 	Text  string `json:"text"` // empty if the passage was deleted
 	// ETag identifies the current content of the passage. A client must send this value with an edit, so that the
 	// server can detect a conflicting edit.
-	ETag string `json:"mark"`
+	ETag string `json:"etag"`
 	// CanAppend is true if text can be added after the passage.
-	CanAppend bool `json:"more,omitempty"`
+	CanAppend bool `json:"can_append,omitempty"`
 	// By and At record the last edit. They are omitted for unedited text.
 	By string    `json:"by,omitempty"`
 	At time.Time `json:"at,omitzero"`
 	// GeneratedText is the generated text that the manual edit replaces. SourceChanged is true if the generated text
 	// has changed since the edit.
-	GeneratedText string `json:"source,omitempty"`
-	SourceChanged bool   `json:"news,omitempty"`
+	GeneratedText string `json:"generated_text,omitempty"`
+	SourceChanged bool   `json:"source_changed,omitempty"`
 }
 
 // PassageChange replaces the text of a passage or, with Undo, restores the generated text.
 type PassageChange struct {
 	ID   string `json:"id"`
-	ETag string `json:"mark"`
+	ETag string `json:"etag"`
 	Text string `json:"text,omitempty"`
 	Undo bool   `json:"undo,omitempty"`
 	// Unreviewed keeps the passage's SourceChanged flag. Without it, the change confirms that the user has read the

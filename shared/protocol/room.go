@@ -68,9 +68,9 @@ type (
 	LogEntry struct {
 		At      time.Time `json:"at"`
 		Error   bool      `json:"error,omitempty"` // false for a warning
-		Message string    `json:"says"`
-		Details string    `json:"more,omitempty"`
-		Count   int       `json:"times"` // number of repeats; At is the latest
+		Message string    `json:"message"`
+		Details string    `json:"details,omitempty"`
+		Count   int       `json:"count"` // number of repeats; At is the latest
 	}
 
 	// HealthReport is the response of GET /v1/health-report.
@@ -83,8 +83,8 @@ type (
 	// HealthCheck is the result of one check.
 	HealthCheck struct {
 		ID      string `json:"id"`
-		State   string `json:"state"`        // one of the Check constants
-		Summary string `json:"says"`         // one sentence on the current state
-		Advice  string `json:"do,omitempty"` // suggested fix, if any
+		State   string `json:"state"`            // one of the Check constants
+		Summary string `json:"summary"`          // one sentence on the current state
+		Advice  string `json:"advice,omitempty"` // suggested fix, if any
 	}
 )

@@ -27,7 +27,7 @@ type (
 		// Next is the "from" value for the next page of results, or 0 if there is none.
 		Next int `json:"next,omitempty"`
 		// Unsearched lists the documents that could not be searched completely.
-		Unsearched []UnsearchedDocument `json:"unseen,omitempty"`
+		Unsearched []UnsearchedDocument `json:"unsearched,omitempty"`
 		// Own holds the hits in the caller's own notes, questions and opinions, at most MaxHits.
 		Own []MeetingHit `json:"own,omitempty"`
 	}

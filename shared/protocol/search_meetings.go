@@ -47,7 +47,7 @@ type (
 		Meeting MeetingSummary `json:"meeting"`
 		// Hits holds the first hits in the meeting, exact matches first. Among equally exact hits, those in document pages
 		// come last.
-		Hits []MeetingHit `json:"places,omitempty"`
+		Hits []MeetingHit `json:"hits,omitempty"`
 		// Pages is the number of document pages that contain the phrase.
 		Pages int `json:"pages,omitempty"`
 	}
@@ -63,7 +63,7 @@ type (
 		Document string `json:"document,omitempty"`
 		// Official and Hash are set instead of Document for a hit in an issued official document. Item is then empty,
 		// except for the minutes of a restricted item.
-		Official official.Kind `json:"paper,omitempty"`
+		Official official.Kind `json:"official,omitempty"`
 		Hash     string        `json:"hash,omitempty"`
 		Version  int           `json:"version,omitempty"`
 		Page     int           `json:"page,omitempty"` // 1-based

@@ -74,8 +74,8 @@ type (
 // PINReset reports that a secretary set a person's PIN.
 type PINReset struct {
 	At          time.Time `json:"at"`
-	SecretaryID string    `json:"by"`   // the secretary's id
-	Name        string    `json:"name"` // the secretary's name at that time
+	SecretaryID string    `json:"secretary_id"` // the secretary's id
+	Name        string    `json:"name"`         // the secretary's name at that time
 }
 
 // SignInUnblockCode is the response of POST /v1/people/{person}/admission. It holds a 9-digit code that lets a blocked

@@ -106,7 +106,7 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 			}
 		}
 	}
-	who := map[string][]string{"giver": {"chair", "clerk"}, "lead": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
+	who := map[string][]string{"assigner": {"chair", "clerk"}, "assignee": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
 	for _, row := range specRows(t, "Task command") {
 		if row[0] == "task.give" {
 			continue // depends on the room's meetings

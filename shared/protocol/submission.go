@@ -9,12 +9,12 @@ type (
 		Meeting      string       `json:"meeting"`
 		Item         string       `json:"item"`
 		Title        string       `json:"title"` // item title
-		MeetingTitle string       `json:"of"`
+		MeetingTitle string       `json:"meeting_title"`
 		Starts       time.Time    `json:"starts,omitzero"`
 		Due          string       `json:"due"`               // due date, as 2006-01-02 in Vietnam time
 		Awaited      bool         `json:"awaited,omitempty"` // a submission is still expected
 		Reminded     time.Time    `json:"reminded,omitzero"`
-		Submissions  []Submission `json:"papers,omitempty"` // the caller's own, oldest first
+		Submissions  []Submission `json:"submissions,omitempty"` // the caller's own, oldest first
 	}
 
 	// Submission is a file that the caller submitted.

@@ -22,7 +22,7 @@ const (
 type (
 	// TaskStats holds statistics on the tasks that the caller may review.
 	TaskStats struct {
-		Stats []task.Stats `json:"figures"`
+		Stats []task.Stats `json:"stats"`
 	}
 	// TaskCalendar holds the server-relative URL of the calendar feed of the caller's due dates. Path is empty if
 	// there is no feed.

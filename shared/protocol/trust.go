@@ -24,9 +24,9 @@ type TrustEntry struct {
 	Issuer string `json:"issuer,omitempty"` // of a certificate
 	// ValidFrom and ValidUntil are a certificate's validity period. For a list, they are when it was issued and when its
 	// next edition is due; the latter may be zero.
-	ValidFrom    time.Time `json:"from"`
-	ValidUntil   time.Time `json:"until,omitzero"`
-	RevokedCount int       `json:"revoked,omitempty"` // certificates in a list
+	ValidFrom    time.Time `json:"valid_from"`
+	ValidUntil   time.Time `json:"valid_until,omitzero"`
+	RevokedCount int       `json:"revoked_count,omitempty"` // certificates in a list
 	// FromFolder means that the entry is a file in the server's "authorities" folder, which clients cannot remove.
 	FromFolder bool `json:"from_folder,omitempty"`
 }

@@ -75,7 +75,7 @@ type ImportPreview struct {
 // ImportRow is one row of a workbook. It describes a person, a person's position, or only a unit.
 type ImportRow struct {
 	// Number is the row's number in the sheet, from 1.
-	Number int `json:"row"`
+	Number int `json:"number"`
 	// Person is the person to add if NewPerson is set. Otherwise it has the name, title and unit as written in the row,
 	// and the ID of the person, if any, whom a valid row names.
 	Person roster.Person `json:"person,omitzero"`

@@ -25,7 +25,7 @@ type (
 		Mine *poll.Ballot `json:"mine,omitempty"`
 		// Connected lists the people who may see the agenda item and have a device connected. The server sends this
 		// list only to the person who runs the vote.
-		Connected []poll.PersonID `json:"here,omitempty"`
+		Connected []poll.PersonID `json:"connected,omitempty"`
 		// Result is sent to whoever runs the vote after the tally, and to the item's audience after the announcement.
 		Result *poll.Result `json:"result,omitempty"`
 		Digest string       `json:"digest,omitempty"`
@@ -34,7 +34,7 @@ type (
 		Choices map[poll.PersonID]poll.Ballot `json:"choices,omitempty"`
 		// BallotsReceived is the number of secret ballots that the server has received. The server sends it only to the
 		// person who runs the vote.
-		BallotsReceived int `json:"in_box,omitempty"`
+		BallotsReceived int `json:"ballots_received,omitempty"`
 	}
 
 	// CredentialRequest is the body of POST …/votes/{vote}/credential: a
@@ -61,7 +61,7 @@ type (
 	// BallotResponse confirms that a SecretBallot is stored durably and will be included in the tally.
 	BallotResponse struct {
 		// Duplicate is true if the ballot had already been received.
-		Duplicate bool `json:"again,omitempty"`
+		Duplicate bool `json:"duplicate,omitempty"`
 	}
 
 	// BallotList is the response of GET …/votes/{vote}/ballots. It has everything needed to recount a secret vote.

@@ -65,7 +65,7 @@ func FuzzImport(f *testing.F) {
 		f.Add(bytes.ReplaceAll(saved, []byte(`"m1"`), []byte("null")))
 		f.Add(saved[:len(saved)/2])
 	}
-	f.Add([]byte(`{"format":1,"reducer":[1,1],"person":"member","streams":[{"stream":"item/m1/i1","snapshot":null}]}`))
+	f.Add([]byte(`{"format_version":1,"reducer_versions":[1,1],"person":"member","streams":[{"stream":"item/m1/i1","snapshot":null}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, order := range []func(*client) error{
 			func(c *client) error { return errOf(c.Import(data)) },

@@ -18,7 +18,7 @@ import (
 const storageFormatVersion = 1
 
 type savedOutbox struct {
-	FormatVersion int              `json:"format"`
+	FormatVersion int              `json:"format_version"`
 	Person        meeting.PersonID `json:"person"`
 	Pending       []savedCommand   `json:"pending"`
 }
@@ -30,20 +30,20 @@ type savedCommand struct {
 	Body      json.RawMessage     `json:"body"`
 	Acked     bool                `json:"acked,omitempty"`
 	Positions []protocol.Position `json:"positions,omitempty"`
-	Completed bool                `json:"settled,omitempty"`
+	Completed bool                `json:"completed,omitempty"`
 }
 
 type savedState struct {
-	FormatVersion       int              `json:"format"`
-	ReducerVersions     [2]int           `json:"reducer"` // versions for the roster and for meetings
-	NotesReducerVersion int              `json:"notes"`   // reducer version for notes; on a mismatch they are fetched again
-	TasksReducerVersion int              `json:"tasks,omitempty"`
+	FormatVersion       int              `json:"format_version"`
+	ReducerVersions     [2]int           `json:"reducer_versions"`      // versions for the roster and for meetings
+	NotesReducerVersion int              `json:"notes_reducer_version"` // reducer version for notes; on a mismatch they are fetched again
+	TasksReducerVersion int              `json:"tasks_reducer_version,omitempty"`
 	Person              meeting.PersonID `json:"person"`
 	Room                string           `json:"room"`
 	Streams             []savedStream    `json:"streams"`
 	// CommandsToResubmitByMeeting maps a meeting ID to the commands that must be submitted again to re-create notes
 	// that the server lost.
-	CommandsToResubmitByMeeting map[string][]json.RawMessage `json:"lapsed,omitempty"`
+	CommandsToResubmitByMeeting map[string][]json.RawMessage `json:"commands_to_resubmit_by_meeting,omitempty"`
 }
 
 type savedStream struct {

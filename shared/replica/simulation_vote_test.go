@@ -102,7 +102,7 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	case 14, 15:
 		return meeting.AnnounceVote{Item: item, Vote: vote}
 	case 16:
-		return pick(sim, []meeting.Command{meeting.EnterManualTally{Item: item, Vote: vote, Figures: figures}, meeting.CorrectManualTally{Item: item, Vote: vote, Figures: figures, Reason: "đếm lại"}})
+		return pick(sim, []meeting.Command{meeting.EnterManualTally{Item: item, Vote: vote, Tally: figures}, meeting.CorrectManualTally{Item: item, Vote: vote, Tally: figures, Reason: "đếm lại"}})
 	default:
 		return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}, Remark: ""}}
 	}
@@ -127,12 +127,12 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 				return meeting.AnnounceVote{Item: item, Vote: v.ID}
 			case meeting.Announced:
 				if v.Cause == meeting.ClosedByManualTally && sim.rnd.IntN(2) == 0 {
-					return meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: poll.ManualTally{Counts: []int{0, 0, 0}, Chairman: -1}, Reason: "đếm lại"}
+					return meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: poll.ManualTally{Counts: []int{0, 0, 0}, Chairman: -1}, Reason: "đếm lại"}
 				}
 			case meeting.Prepared, meeting.QuestionDisplayed:
 				if sim.rnd.IntN(2) == 0 {
 					return pick(sim, []meeting.Command{meeting.OpenVote{Item: item, Vote: v.ID}, meeting.OpenVote{Item: item, Vote: v.ID},
-						meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}})
+						meeting.EnterManualTally{Item: item, Vote: v.ID, Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}})
 				}
 			case meeting.PollClosed, meeting.Cancelled:
 			}

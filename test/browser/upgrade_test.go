@@ -113,7 +113,7 @@ func modifiedWebClient(t *testing.T) (dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	built["hash"], built["bytes"] = hex.EncodeToString(sum[:]), len(program)
+	built["hash"], built["uncompressed_bytes"] = hex.EncodeToString(sum[:]), len(program)
 	if description, err = json.Marshal(built); err != nil {
 		t.Fatal(err)
 	}

@@ -33,7 +33,7 @@ type VisibleElement struct {
 	Kind       string // the widget's type, or "line" for a line of text
 	Text       string // its visible text
 	X, Y, W, H int
-	Focused    bool `json:"held"` // it or a descendant has the keyboard focus
+	Focused    bool `json:"focused"` // it or a descendant has the keyboard focus
 }
 
 // Centre returns the point to click.

@@ -18,9 +18,9 @@ import (
 // deviceJoinPlan describes new devices that join a meeting. They are simulated in a separate low-priority process, so
 // that they take no CPU time from the connected devices. Real devices have their own CPUs.
 type deviceJoinPlan struct {
-	ServerAddr string        `json:"at"`
-	MeetingID  string        `json:"meeting"` // "" when the target is the baseline server
-	Duration   time.Duration `json:"over"`
+	ServerAddr string        `json:"server_addr"`
+	MeetingID  string        `json:"meeting_id"` // "" when the target is the baseline server
+	Duration   time.Duration `json:"duration"`
 	People     []joiningUser `json:"people"`
 }
 
@@ -31,7 +31,7 @@ type joiningUser struct {
 
 // deviceJoinResult is the outcome of an deviceJoinPlan.
 type deviceJoinResult struct {
-	Elapsed time.Duration `json:"took"`
+	Elapsed time.Duration `json:"elapsed"`
 	Err     string        `json:"err,omitempty"`
 }
 

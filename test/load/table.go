@@ -32,12 +32,12 @@ func (f Measurement) String() string {
 // ResultRow is one line of the results table. It compares a measurement of our server with a target value, or with
 // another program measured in this benchmark run.
 type ResultRow struct {
-	Benchmark    string      `json:"work"`
-	OurResult    Measurement `json:"ours"`
-	ComparedWith string      `json:"beside"` // describes OtherResult
-	OtherResult  Measurement `json:"other"`
+	Benchmark    string      `json:"benchmark"`
+	OurResult    Measurement `json:"our_result"`
+	ComparedWith string      `json:"compared_with"` // describes OtherResult
+	OtherResult  Measurement `json:"other_result"`
 	Ratio        float64     `json:"ratio"`
-	MaxRatio     float64     `json:"most,omitempty"` // 0 means no target
+	MaxRatio     float64     `json:"max_ratio,omitempty"` // 0 means no target
 }
 
 // newRow returns a Row that compares two measurements. Both must have the same unit.
@@ -51,12 +51,12 @@ func newRow(label string, ours Measurement, comparedWith string, other Measureme
 
 // ResultTable holds the results of a run.
 type ResultTable struct {
-	MeasuredAt      time.Time         `json:"at"`
+	MeasuredAt      time.Time         `json:"measured_at"`
 	Commit          string            `json:"commit"`
 	Machine         Machine           `json:"machine"`
 	Versions        map[string]string `json:"versions"`
 	Rows            []ResultRow       `json:"rows"`
-	MissingPrograms []string          `json:"missing,omitempty"` // what was not measured, and why
+	MissingPrograms []string          `json:"missing_programs,omitempty"` // what was not measured, and why
 }
 
 // Machine describes the benchmark host.
@@ -64,7 +64,7 @@ type Machine struct {
 	Processor                string  `json:"processor"`
 	Cores                    int     `json:"cores"`
 	System                   string  `json:"system"`
-	CoresUsedByOtherPrograms float64 `json:"busy"` // cores used by other programs at the start; negative if unknown
+	CoresUsedByOtherPrograms float64 `json:"cores_used_by_other_programs"` // cores used by other programs at the start; negative if unknown
 }
 
 // writeJSON writes the table as indented JSON.

@@ -90,7 +90,7 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 	}
 	leaves := func() bool {
 		rooms, _ := d.Device.DeviceCache().LoadRecord("rooms")
-		return bytes.Contains(rooms, []byte(`"leave":true`))
+		return bytes.Contains(rooms, []byte(`"sign_out_pending":true`))
 	}
 	if !leaves() {
 		t.Error("no sign-out is pending for the server")
@@ -110,7 +110,7 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	area := two.Device.CurrentLogin().UserCache
 	unsent := session.OutboxRecordName + "/two"
-	done := `{"format":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"settled":true}]}`
+	done := `{"format_version":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"completed":true}]}`
 	for name, data := range map[string]string{unsent: "a wish", session.OutboxRecordName + "/three": done} {
 		if err := area.SaveRecord(name, []byte(data)); err != nil {
 			t.Fatal(err)

@@ -87,7 +87,7 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
 	isolated := t.newRoomConnectedThrough(t.primary.server, nil)
 	isolated.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
-	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "brief": jsonObject{"title": "Thử"}}) == nil {
+	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "details": jsonObject{"title": "Thử"}}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
 	t.reportAcksAsViolations(since, t.deviceByOnlyReachableHost[t.primary].clientID, t.primary.name, "its host was cut off")

@@ -105,7 +105,7 @@ func (rc *minimalProtocolClient) enqueue(a userAction) []byte {
 	return rc.encode(w)
 }
 
-// encode returns the message for a command. The message's "after" field contains the ID of the previous unanswered
+// encode returns the message for a command. The message's "previous_command_id" field contains the ID of the previous unanswered
 // command [C6].
 func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
@@ -116,7 +116,7 @@ func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 			break
 		}
 		if private(o) == private(cmd) {
-			m["after"] = o.id
+			m["previous_command_id"] = o.id
 		}
 	}
 	rc.mu.Unlock()

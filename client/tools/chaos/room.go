@@ -203,12 +203,12 @@ func (tr *testRoom) prepareMeeting() error {
 	for i, p := range tr.people[1:] {
 		part := jsonObject{"person": p.id, "name": "", "member": true}
 		if i == 0 {
-			part["functions"] = []string{"chair"}
+			part["roles"] = []string{"chair"}
 		}
 		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
 	}
 	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
-		steps = append(steps, step{tr.secretary(), "item.add", jsonObject{"id": id, "type": "vote", "brief": jsonObject{"title": "Nội dung " + id}}})
+		steps = append(steps, step{tr.secretary(), "item.add", jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}}})
 	}
 	for _, id := range []string{sharedDocumentID, clearedDocumentID} {
 		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
@@ -216,8 +216,8 @@ func (tr *testRoom) prepareMeeting() error {
 	plan := func(ahead bool, mode string) jsonObject {
 		rule := jsonObject{"set": "own", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
 		options := []jsonObject{{"key": "agree", "side": "for"}, {"key": "disagree", "side": "against"}}
-		return jsonObject{"question": "Thông qua?", "electors": "members", "ahead": ahead,
-			"poll": jsonObject{"method": "approve", "mode": mode, "changes": mode != "secret", "options": options, "rule": rule}}
+		return jsonObject{"question": "Thông qua?", "electors": "members", "in_advance": ahead,
+			"poll": jsonObject{"method": "approve", "mode": mode, "allow_changes": mode != "secret", "options": options, "rule": rule}}
 	}
 	steps = append(steps,
 		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItemID, "vote": "v-1", "plan": plan(false, "live")}},
@@ -264,7 +264,7 @@ func (tr *testRoom) dial(p person, client, url string, streams ...string) (*webs
 	for _, s := range streams {
 		at = append(at, jsonObject{"stream": s})
 	}
-	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client": client, "program": "faults", "streams": at}); err != nil {
+	if err := ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client_id": client, "program": "faults", "stream_positions": at}); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
 	return ws, nil

@@ -315,8 +315,8 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	token := a.signIn("p-lam")
 	for i, command := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
-		`{"kind":"participant.set","data":{"participant":{"person":"p-lam","functions":["chair"]}}}`,
-		`{"kind":"item.add","data":{"id":"i-1","type":"other","brief":{"title":"Báo cáo"}}}`,
+		`{"kind":"participant.set","data":{"participant":{"person":"p-lam","roles":["chair"]}}}`,
+		`{"kind":"item.add","data":{"id":"i-1","type":"other","details":{"title":"Báo cáo"}}}`,
 		`{"kind":"meeting.publish"}`,
 	} {
 		b.expectResponse(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(command)}, nil)

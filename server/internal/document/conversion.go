@@ -22,13 +22,13 @@ type Conversion struct {
 // ConversionWarnings describes how a converted document may differ from the uploaded file.
 type ConversionWarnings struct {
 	// ReplacedFonts lists fonts of the original file that were substituted. Line breaks may differ as a result.
-	ReplacedFonts []string `json:"replaced,omitempty"`
+	ReplacedFonts []string `json:"replaced_fonts,omitempty"`
 	// LegacyTextConverted means that text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.
-	LegacyTextConverted bool `json:"legacyTextConverted,omitempty"`
+	LegacyTextConverted bool `json:"legacy_text_converted,omitempty"`
 	// MissingText lists the first MaxMissingText places whose words or numbers are not all in the PDF.
 	// MissingTextCount is the number of all such places.
-	MissingText      []textcheck.Loss `json:"missingText,omitempty"`
-	MissingTextCount int              `json:"missingTextCount,omitempty"`
+	MissingText      []textcheck.Loss `json:"missing_text,omitempty"`
+	MissingTextCount int              `json:"missing_text_count,omitempty"`
 }
 
 // MaxMissingText limits ConversionWarnings.MissingText.

@@ -24,8 +24,8 @@ const (
 
 // PageContent holds the facts about a page that distinguish a scan from a typed page.
 type PageContent struct {
-	ImageCoverage    float64 `json:"imageCoverage,omitempty"` // the fraction of the page that images cover, 0 to 1
-	HasInvisibleText bool    `json:"invisibleText,omitempty"` // most text is not drawn, as in a text layer from OCR
+	ImageCoverage    float64 `json:"image_coverage,omitempty"`     // the fraction of the page that images cover, 0 to 1
+	HasInvisibleText bool    `json:"has_invisible_text,omitempty"` // most text is not drawn, as in a text layer from OCR
 }
 
 const (

@@ -13,16 +13,16 @@ import (
 type Signature struct {
 	State SignatureState `json:"state"`
 	// SignerName and SignerUnit come from the certificate's subject and may be empty. Issuer is the CA that issued it.
-	SignerName string `json:"name,omitempty"`
-	SignerUnit string `json:"unit,omitempty"`
+	SignerName string `json:"signer_name,omitempty"`
+	SignerUnit string `json:"signer_unit,omitempty"`
 	Issuer     string `json:"issuer,omitempty"`
 	// SignedAt is the signing time according to the signer's clock, or zero if absent.
-	SignedAt time.Time `json:"at,omitzero"`
+	SignedAt time.Time `json:"signed_at,omitzero"`
 	// Expired means that SignedAt is outside the certificate's validity period.
 	Expired bool `json:"expired,omitempty"`
 	// Certificates holds the signer's certificate and then those of its issuers, in DER, at most MaxChainBytes in all. It
 	// is empty unless the signer's key is known to have made the signature.
-	Certificates [][]byte `json:"chain,omitempty"`
+	Certificates [][]byte `json:"certificates,omitempty"`
 	// Result is what the room knows about the certificate now. It is never stored, and is zero until Service.CheckTrust
 	// fills it in.
 	trust.Result `json:"-"`

@@ -33,18 +33,18 @@ type OutlineEntry struct {
 // Info is the metadata of a document.
 type Info struct {
 	Title     string         `json:"title,omitempty"` // from the file's metadata, NFC; often empty or wrong
-	PageSizes []Size         `json:"sizes"`           // one per page, in order
+	PageSizes []Size         `json:"page_sizes"`      // one per page, in order
 	Outline   []OutlineEntry `json:"outline,omitempty"`
 	// NoCopy means that the author forbids copying text from the document.
-	NoCopy bool `json:"noCopy,omitempty"`
+	NoCopy bool `json:"no_copy,omitempty"`
 	// MissingGlyphs means that some characters render incorrectly because their font is not embedded.
-	MissingGlyphs bool `json:"lacksLetters,omitempty"`
+	MissingGlyphs bool `json:"missing_glyphs,omitempty"`
 	// ConversionWarnings is set by the Service if the document was converted from another format.
 	ConversionWarnings
 	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
 	// SignatureVersion is the version of the verification that found Signatures. The Service sets it, not the Renderer.
-	SignatureVersion int `json:"signatureVersion,omitempty"`
+	SignatureVersion int `json:"signature_version,omitempty"`
 }
 
 // PageCount returns the number of pages.
@@ -68,8 +68,8 @@ func (b Box) Union(o Box) Box {
 
 // Word is a run of characters without a space between them, in NFC.
 type Word struct {
-	Text string `json:"t"`
-	Box  Box    `json:"b"`
+	Text string `json:"text"`
+	Box  Box    `json:"box"`
 }
 
 // Line is a row of words on the same baseline, in reading order.
@@ -78,12 +78,12 @@ type Line struct {
 	Bold  bool   `json:"bold,omitempty"` // the whole line is bold
 	// LegacyEncoded means that the font has its own encoding, as pre-Unicode Vietnamese fonts do, so the extracted
 	// text differs from what is displayed.
-	LegacyEncoded bool `json:"coded,omitempty"`
+	LegacyEncoded bool `json:"legacy_encoded,omitempty"`
 }
 
 // Link is an area of a page that links to another page or to a URI.
 type Link struct {
-	Box  Box    `json:"b"`
+	Box  Box    `json:"box"`
 	Page int    `json:"page,omitempty"` // 1-based; 0 for an external link
 	URI  string `json:"uri,omitempty"`  // http, https or mailto, at most MaxURIRunes
 }
@@ -104,8 +104,8 @@ func (l Line) Box() Box {
 // MaxRunesPerPage runes.
 type Text struct {
 	Lines     []Line `json:"lines"`
-	Truncated bool   `json:"cut,omitempty"`   // the page exceeded the limits
-	Links     []Link `json:"links,omitempty"` // at most MaxLinks
+	Truncated bool   `json:"truncated,omitempty"` // the page exceeded the limits
+	Links     []Link `json:"links,omitempty"`     // at most MaxLinks
 	// RendererVersion is the version that extracted the text. The Service sets it, not the Renderer.
 	RendererVersion int `json:"-"`
 	// Content is set by the Renderer, and is not stored. The Service derives Scan from it.

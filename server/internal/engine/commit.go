@@ -71,7 +71,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		return
 	}
 	if actor.isOutOfOrder(c) {
-		c.OnResult(CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "after"})
+		c.OnResult(CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "previous_command_id"})
 		return
 	}
 	at := actor.eventTime()

@@ -26,7 +26,7 @@ type officialSummary struct {
 	Number  official.Number `json:"number,omitzero"`
 	Symbol  string          `json:"symbol,omitempty"`
 	// MailedAt is when the version was issued, if it is sent by e-mail.
-	MailedAt time.Time `json:"mailed,omitzero"`
+	MailedAt time.Time `json:"mailed_at,omitzero"`
 }
 
 func officialSummaries(s meeting.State) (out []officialSummary) {

@@ -18,25 +18,25 @@ import (
 // rebuilt, or the comparison fails.
 type meetingSummaryBody struct {
 	protocol.MeetingSummary
-	RolesByPerson map[string][]string `json:"people"` // roles by person
+	RolesByPerson map[string][]string `json:"roles_by_person"` // roles by person
 	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
-	RSVPByPerson map[string]string `json:"answers,omitempty"`
+	RSVPByPerson map[string]string `json:"rsvp_by_person,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
 	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
 	// ConclusionNotices has the next steps for conclusions that await approval.
 	ConclusionNotices []officialNoticeGroup `json:"conclusion_notices,omitempty"`
 	// AnswerByPerson maps the ID of a member who was asked in a consultation to that member's Consultation.Answer.
-	AnswerByPerson map[string]string `json:"consulted,omitempty"`
+	AnswerByPerson map[string]string `json:"answer_by_person,omitempty"`
 	// WasSubmitted is true for a consultation that its leaders may see although it may be a draft.
-	WasSubmitted bool `json:"submitted,omitempty"`
+	WasSubmitted bool `json:"was_submitted,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
-	HasPendingVote bool `json:"due,omitempty"`
+	HasPendingVote bool `json:"has_pending_vote,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
-	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
+	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"submission_requests,omitempty"`
 	// Official lists the numbered and the issued versions of official documents.
 	Official []officialSummary `json:"official,omitempty"`
 	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
-	OfficialAtByPerson map[string]time.Time `json:"official_times,omitempty"`
+	OfficialAtByPerson map[string]time.Time `json:"official_at_by_person,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	Preparers       preparers                        `json:"preparers,omitzero"`

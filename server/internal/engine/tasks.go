@@ -104,7 +104,7 @@ func (t *Tasks) executeOnce(ctx context.Context, c TaskCommand, resolved resolve
 		before := c.Key
 		before.CommandID = c.AfterCommandID
 		if _, found, err := t.store.receipt(ctx, tasksLogOwner, before); err != nil || !found {
-			return Receipt{Code: protocol.CodeUnavailable, RefusalSubject: "after"}, nil
+			return Receipt{Code: protocol.CodeUnavailable, RefusalSubject: "previous_command_id"}, nil
 		}
 	}
 	return t.execute(ctx, c.Key, resolved)

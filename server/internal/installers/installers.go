@@ -60,10 +60,10 @@ type Installer struct {
 	System     string    `json:"system"`
 	Name       string    `json:"name"` // file name, in ASCII
 	MediaType  string    `json:"media_type"`
-	SizeBytes  int64     `json:"bytes"`
+	SizeBytes  int64     `json:"size_bytes"`
 	SHA256     string    `json:"sha256"` // of the uploaded file, in hexadecimal
-	UploadedAt time.Time `json:"at"`
-	BlobHash   string    `json:"blob"`
+	UploadedAt time.Time `json:"uploaded_at"`
+	BlobHash   string    `json:"blob_hash"`
 }
 
 // BlobStore holds the content of the files. *blob.Store and *blob.Cache implement it.

@@ -112,7 +112,7 @@ func (st step) isDoneIn(s meeting.State) bool {
 }
 
 // apiNameByField maps the fields that the domain names in refusals to those of NewMeeting.
-var apiNameByField = map[string]string{"starts, ends": "starts_at, ends_at", "type": "kind", "functions": "role"}
+var apiNameByField = map[string]string{"starts, ends": "starts_at, ends_at", "type": "kind", "roles": "role"}
 
 // describeRefusal makes a refusal name the field of the request.
 func (st step) describeRefusal(err error) error {

@@ -72,7 +72,7 @@ func TestVotesAndOpinions(t *testing.T) {
 	r.prepareVote("fee", "failed", meeting.TemplateResolution)
 	r.runVote(chair, "fee", "failed", "12.")
 	r.prepareVote("fee", "hands", meeting.TemplateResolution)
-	r.do(chair, meeting.EnterManualTally{Item: "fee", Vote: "hands", Figures: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}}, meeting.AnnounceVote{Item: "fee", Vote: "hands"})
+	r.do(chair, meeting.EnterManualTally{Item: "fee", Vote: "hands", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}}, meeting.AnnounceVote{Item: "fee", Vote: "hands"})
 	r.prepareVote("fee", "cancelled", meeting.TemplateResolution)
 	r.do(chair, meeting.OpenVote{Item: "fee", Vote: "cancelled"}, meeting.CastVote{Item: "fee", Vote: "cancelled", Ballot: poll.Ballot{Marks: []int{1}}},
 		meeting.CancelVote{Item: "fee", Vote: "cancelled", Reason: "Nhầm"}, meeting.Close{})

@@ -151,7 +151,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		if found := slices.Concat(sourcesWithMarker(served), filesWithText(t, r.Dir(), erasedMarkerEnd), filesWithText(t, filepath.Join(r.Dir(), "pages"), hash)); len(found) > 0 {
 			t.Errorf("%s, the marker is in %q", when, found)
 		}
-		if !strings.Contains(served["streams"], `"erased":{"`+hash) || !strings.Contains(served["audit log"], "Tải nhầm") || len(d.search("report", "").Hits) == 0 {
+		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) || !strings.Contains(served["audit log"], "Tải nhầm") || len(d.search("report", "").Hits) == 0 {
 			t.Errorf("%s, the erasure is not in the logs, or another file is not found", when)
 		}
 		d.expectError("GET", "/v1/meetings/m1/items/open/documents/"+hash+"/pages/1?width=200", nil, http.StatusGone, "document_erased")

@@ -42,7 +42,7 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 	add(list, http.StatusBadRequest, `"issuer"`)
 	add(certificate, http.StatusOK, "CA của tỉnh")
 	wantSignature("with the CA", true, false)
-	add(list, http.StatusOK, `"revoked":1`)
+	add(list, http.StatusOK, `"revoked_count":1`)
 	wantSignature("with the list", false, true)
 
 	r.RestoreBackup(r.Backup())

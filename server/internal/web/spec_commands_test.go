@@ -37,16 +37,16 @@ var setupStages = []struct {
 	{"nothing", nil},
 	{"people", []string{
 		`p-vp {"kind":"meeting.create","data":{"title":"Phiên họp"}}`,
-		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-an","functions":["chair"],"member":true,"chairman":true}}}`,
+		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-an","roles":["chair"],"member":true,"chairman":true}}}`,
 		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-binh","member":true}}}`,
 		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-dung","member":true}}}`,
-		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-chi","functions":["chair"]}}}`,
-		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-khach","functions":["guest"]}}}`,
-		`p-vp {"kind":"item.add","data":{"id":"i-04","type":"other","brief":{"title":"Kế hoạch"}}}`,
+		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-chi","roles":["chair"]}}}`,
+		`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-khach","roles":["guest"]}}}`,
+		`p-vp {"kind":"item.add","data":{"id":"i-04","type":"other","details":{"title":"Kế hoạch"}}}`,
 	}},
 	{"items", []string{
-		`p-vp {"kind":"item.add","data":{"id":"i-03","before":"i-04","type":"vote","brief":{"title":"Báo cáo"}}}`,
-		`p-vp {"kind":"item.add","data":{"id":"i-05","type":"other","brief":{"title":"Việc khác"}}}`,
+		`p-vp {"kind":"item.add","data":{"id":"i-03","before":"i-04","type":"vote","details":{"title":"Báo cáo"}}}`,
+		`p-vp {"kind":"item.add","data":{"id":"i-05","type":"other","details":{"title":"Việc khác"}}}`,
 	}},
 	{"documents", []string{
 		`p-vp {"kind":"document.attach","data":{"item":"i-03","document":"d-1","hash":"FIRST","name":"a.pdf"}}`,
@@ -65,7 +65,7 @@ var setupStages = []struct {
 const (
 	addStrokeStep         = "p-an EXAMPLE stroke.add"
 	replaceDocumentStep   = "p-vp EXAMPLE document.replace"
-	prepareGradeVoteStep  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"words":"A"},{"words":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"own"}}}}}`
+	prepareGradeVoteStep  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"label":"A"},{"label":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"own"}}}}}`
 	prepareSecretVoteStep = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"own","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
 )
 
@@ -78,7 +78,7 @@ var submitMinutesSteps = []string{`p-an {"kind":"meeting.close"}`, "p-vp SUBMIT"
 // consultationSteps take a consultation from its creation to its result.
 var consultationSteps = []string{
 	`p-vp {"kind":"meeting.create","data":{"title":"Lấy ý kiến","purpose":"opinion"}}`,
-	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-an","functions":["chair"]}}}`,
+	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-an","roles":["chair"]}}}`,
 	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-binh","member":true}}}`,
 	`p-vp {"kind":"document.attach","data":{"item":"opinion","document":"d-1","hash":"FIRST","name":"a.pdf"}}`,
 	"p-vp EXAMPLE consultation.plan", "p-vp EXAMPLE consultation.submit", "p-an EXAMPLE consultation.return",

@@ -49,8 +49,8 @@ type buildInfo struct {
 
 // fileInfo describes a compressed build output.
 type fileInfo struct {
-	Hash              string `json:"hash"`  // SHA-256 of the content, hex
-	UncompressedBytes int64  `json:"bytes"` // uncompressed size
+	Hash              string `json:"hash"`               // SHA-256 of the content, hex
+	UncompressedBytes int64  `json:"uncompressed_bytes"` // uncompressed size
 }
 
 // Client serves the files of the browser client. It is safe for concurrent use.

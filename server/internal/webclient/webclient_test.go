@@ -30,7 +30,7 @@ func fakeBuild(t *testing.T) fstest.MapFS {
 		}
 	}
 	return fstest.MapFS{
-		"built.json":       {Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","bytes":` + itoa(len(fakeWasmProgram)) + `}`)},
+		"built.json":       {Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram)) + `}`)},
 		"phonghop.wasm.br": {Data: br.Bytes()}, "phonghop.wasm.gz": {Data: gz.Bytes()},
 		"wasm_exec.js": {Data: []byte("// runtime")},
 	}
@@ -254,7 +254,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	if again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")}); again.Code != http.StatusNotModified {
 		t.Errorf("asked again: %d", again.Code)
 	}
-	for name, data := range map[string]string{"wasm_exec.js": "// another", "built.json": `{"hash":"` + strings.Repeat("cd", 32) + `","bytes":5}`} {
+	for name, data := range map[string]string{"wasm_exec.js": "// another", "built.json": `{"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":5}`} {
 		f := fakeBuild(t)
 		f[name] = &fstest.MapFile{Data: []byte(data)}
 		other, err := load(f)
@@ -271,7 +271,7 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	if links := (assetLinks{newTestClient(t)}); links.PDFium() != "" || links.PDFFonts() != "" {
 		t.Errorf("a build without pdfium offers %q and %q", links.PDFium(), links.PDFFonts())
 	}
-	files, info := fakeBuild(t), `"hash":"`+strings.Repeat("cd", 32)+`","bytes":`+itoa(len(fakeWasmProgram))
+	files, info := fakeBuild(t), `"hash":"`+strings.Repeat("cd", 32)+`","uncompressed_bytes":`+itoa(len(fakeWasmProgram))
 	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `}}`)
 	if _, err := load(files); err == nil {
 		t.Error("a build with missing files was loaded")

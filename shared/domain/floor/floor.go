@@ -103,11 +103,11 @@ type PastSpeech struct {
 type Floor struct {
 	// Requests are the pending requests to speak, in speaking order. A person can have two: a point of order and an
 	// ordinary request.
-	Requests []RequestToSpeak `json:"wishes,omitempty"`
+	Requests []RequestToSpeak `json:"requests,omitempty"`
 	Sorted   QueueOrder       `json:"sorted,omitempty"`
 	Speech   Speech           `json:"speech,omitzero"`
 	// History holds the finished speeches, oldest first.
-	History []PastSpeech `json:"said,omitempty"`
+	History []PastSpeech `json:"history,omitempty"`
 	// Closed is true if the speakers' list is closed, so that only points of order can be requested.
 	Closed bool `json:"closed,omitempty"`
 	// Questions are in the order in which they were asked.

@@ -35,7 +35,7 @@ type Question struct {
 	Since time.Time     `json:"since"`
 	State QuestionState `json:"state,omitempty"`
 	// AnsweredAt is when the question was marked as answered, or zero.
-	AnsweredAt time.Time `json:"answered,omitzero"`
+	AnsweredAt time.Time `json:"answered_at,omitzero"`
 }
 
 // IsOpen reports whether the question still awaits an answer.

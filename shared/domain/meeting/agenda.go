@@ -39,7 +39,7 @@ type AgendaItem struct {
 	// Parent is the parent item, or empty for a top-level item.
 	Parent ItemID `json:"parent,omitempty"`
 	// Details is empty for a restricted item.
-	Details    ItemDetails `json:"brief,omitzero"`
+	Details    ItemDetails `json:"details,omitzero"`
 	Minutes    int         `json:"minutes,omitempty"` // planned duration
 	Restricted bool        `json:"restricted,omitempty"`
 	// Audience is a sorted list of people. For a restricted item, it lists the only people who may see the item. For an
@@ -50,10 +50,10 @@ type AgendaItem struct {
 	State ItemState `json:"state"`
 	// TimeSpent is the item's running time up to RunningSince, when its timer last started. While the timer is stopped,
 	// TimeSpent is the total running time.
-	TimeSpent    time.Duration `json:"spent,omitempty"`
+	TimeSpent    time.Duration `json:"time_spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
-	AddedAt time.Time `json:"added,omitzero"`
+	AddedAt time.Time `json:"added_at,omitzero"`
 	// Guests records when the item's guests were called, arrived and left.
 	Guests attendance.Register `json:"guests,omitempty"`
 }
@@ -68,7 +68,7 @@ type (
 		Parent     ItemID      `json:"parent,omitempty"`
 		Before     ItemID      `json:"before,omitempty"`
 		Type       ItemKind    `json:"type"`
-		Details    ItemDetails `json:"brief"`
+		Details    ItemDetails `json:"details"`
 		Minutes    int         `json:"minutes,omitempty"`
 		Restricted bool        `json:"restricted,omitempty"`
 		Audience   []PersonID  `json:"audience,omitempty"`
@@ -78,7 +78,7 @@ type (
 	ChangeItem struct {
 		ID      ItemID      `json:"id"`
 		Type    ItemKind    `json:"type"`
-		Details ItemDetails `json:"brief"`
+		Details ItemDetails `json:"details"`
 		Minutes int         `json:"minutes,omitempty"`
 	}
 	// SetAudience sets who may see an agenda item. If the item is restricted, the sender stays in its audience, so that
@@ -101,7 +101,7 @@ type (
 		Before     ItemID      `json:"before,omitempty"`
 		Number     string      `json:"number,omitempty"`
 		Type       ItemKind    `json:"type"`
-		Details    ItemDetails `json:"brief,omitzero"`
+		Details    ItemDetails `json:"details,omitzero"`
 		Minutes    int         `json:"minutes,omitempty"`
 		Restricted bool        `json:"restricted,omitempty"`
 		Audience   []PersonID  `json:"audience,omitempty"`
@@ -111,7 +111,7 @@ type (
 	ItemChanged struct {
 		ID      ItemID      `json:"id"`
 		Type    ItemKind    `json:"type"`
-		Details ItemDetails `json:"brief,omitzero"`
+		Details ItemDetails `json:"details,omitzero"`
 		Minutes int         `json:"minutes,omitempty"`
 	}
 	// AudienceSet sets who may see an agenda item. Details is a copy of the item's details that all participants can
@@ -121,11 +121,11 @@ type (
 		Restricted bool        `json:"restricted,omitempty"`
 		Audience   []PersonID  `json:"audience,omitempty"`
 		Wider      bool        `json:"wider,omitempty"`
-		Details    ItemDetails `json:"brief,omitzero"`
+		Details    ItemDetails `json:"details,omitzero"`
 	}
 	// ItemDetailsSet sets the item's title, unit and reporter.
 	ItemDetailsSet struct {
-		Details ItemDetails `json:"brief"`
+		Details ItemDetails `json:"details"`
 	}
 )
 

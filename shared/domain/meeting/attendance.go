@@ -20,7 +20,7 @@ type RecordPresence struct {
 	// from applying to a later sitting. 0 means the current sitting or, if none is open, the next one.
 	Sitting int `json:"sitting,omitempty"`
 	// If OnlyUnrecorded is true, the command skips people whose presence is already recorded when the command arrives.
-	OnlyUnrecorded bool `json:"missing,omitempty"`
+	OnlyUnrecorded bool `json:"only_unrecorded,omitempty"`
 }
 
 // PresenceRecorded records the presence of one or more people, in the meeting stream.

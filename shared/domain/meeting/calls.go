@@ -153,7 +153,7 @@ func (d *decision) requestService(c RequestService) error {
 		return newRefusal(IDAlreadyUsed, "call")
 	}
 	if mine.CountRecent(d.now) >= secretariat.MaxRecent || d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
-		return newRefusal(TooMany, "calls")
+		return newRefusal(TooMany, "service_requests")
 	}
 	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
 	return nil
@@ -216,7 +216,7 @@ func (d *decision) announce(c Announce) error {
 		return newRefusal(IDAlreadyUsed, "notice")
 	}
 	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
-		return newRefusal(TooMany, "notices")
+		return newRefusal(TooMany, "announcements")
 	}
 	d.emitTo(stream, AnnouncementMade{c.Notice, body})
 	return nil

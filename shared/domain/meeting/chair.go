@@ -12,7 +12,7 @@ type (
 		To PersonID `json:"to"`
 		// ExpectedChair is the person who presides according to the sender. If it is empty, the current chair is not
 		// checked.
-		ExpectedChair PersonID `json:"instead,omitempty"`
+		ExpectedChair PersonID `json:"expected_chair,omitempty"`
 	}
 	// AllowActing grants or revokes a secretary's right to give the chair's commands.
 	AllowActing struct {
@@ -32,9 +32,9 @@ type (
 	// secretary left, the successor given in the command becomes its secretary. If nobody is left who can see a
 	// restricted item, one participant gets access to that item.
 	Reassign struct {
-		Successor Participant `json:"heir"`
+		Successor Participant `json:"successor"`
 		// Removed lists the participants who are no longer on the roster.
-		Removed []PersonID `json:"gone"`
+		Removed []PersonID `json:"removed"`
 	}
 )
 

@@ -26,7 +26,7 @@ type Conclusion struct {
 	Correction bool `json:"correction,omitempty"`
 	// ApprovedAt is when this revision was approved, or zero if it is not approved. ApprovedBy is the chair who
 	// approved it, or on whose behalf a secretary approved it.
-	ApprovedAt time.Time `json:"approved,omitzero"`
+	ApprovedAt time.Time `json:"approved_at,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
 }
 

@@ -48,7 +48,7 @@ type Consultation struct {
 	Workdays int `json:"workdays,omitempty"`
 	// Submissions counts how often the draft was submitted. IsSubmitted is true while it waits for a leader.
 	Submissions int  `json:"submissions,omitempty"`
-	IsSubmitted bool `json:"submitted,omitempty"`
+	IsSubmitted bool `json:"is_submitted,omitempty"`
 	// ReturnReason is set from a leader's return until the next submission.
 	ReturnReason string `json:"return_reason,omitempty"`
 	// Sent records the leader's approval, which sends the request.

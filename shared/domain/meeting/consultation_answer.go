@@ -209,7 +209,7 @@ func (d *decision) publishAnswerFiles() {
 				return
 			}
 			id := DocumentID("answer-" + itoa(n+1) + "-" + f.Hash[:16])
-			d.emit(ConsultationItem, DocumentAttached{Document: id, Title: title + member.Name, Hash: f.Hash, Name: name, Pages: f.Pages, Bytes: f.Bytes, Afterwards: true})
+			d.emit(ConsultationItem, DocumentAttached{Document: id, Title: title + member.Name, Hash: f.Hash, Name: name, Pages: f.Pages, Bytes: f.Bytes, AddedAfterClose: true})
 		}
 		attach("Phiếu ký số của ", answerFormFileName, a.Form.Signed)
 		attach("Tệp kèm ý kiến của ", a.File.Name, a.File.File)

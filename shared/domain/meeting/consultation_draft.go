@@ -70,7 +70,7 @@ func (d *decision) checkConsultationEdit(c Command) error {
 		wasAsked := containsSorted(members, p.Person)
 		switch {
 		case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
-			return newRefusal(Invalid, "functions")
+			return newRefusal(Invalid, "roles")
 		case isAllowed && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
 			return newRefusal(TooMany, "members")
 		}

@@ -26,7 +26,7 @@ type Document struct {
 	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
 	Versions []Version  `json:"versions"`
 	// AddedAfterClose is true if the document was added after the meeting closed.
-	AddedAfterClose bool `json:"afterwards,omitempty"`
+	AddedAfterClose bool `json:"added_after_close,omitempty"`
 	// Handling holds the rules of a confidential document. They apply to all its versions.
 	Handling Handling `json:"handling,omitzero"`
 }
@@ -125,8 +125,8 @@ type (
 		Name     string     `json:"name"`
 		Pages    int        `json:"pages"`
 		Bytes    int64      `json:"bytes"`
-		// Afterwards is true if the document was attached after the meeting closed.
-		Afterwards bool `json:"afterwards,omitempty"`
+		// AddedAfterClose is true if the document was attached after the meeting closed.
+		AddedAfterClose bool `json:"added_after_close,omitempty"`
 	}
 	// DocumentReplaced adds a version. The presented page does not change.
 	DocumentReplaced struct {
@@ -357,7 +357,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			return c, false
 		}
 		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
-		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.Afterwards})
+		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.AddedAfterClose})
 	case DocumentReplaced:
 		c, ok := c.withDocument(b.Document, func(d *Document) {
 			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}

@@ -59,7 +59,7 @@ func TestMoveDocumentToSamePosition(t *testing.T) {
 
 func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	w := newOpenMeeting(t)
-	s, err := w.state.Restore(meeting.ItemStream("gamma"), []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	s, err := w.state.Restore(meeting.ItemStream("gamma"), []byte(`{"details":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -49,7 +49,7 @@ type (
 		Present bool     `json:"present,omitempty"`
 		// If IfWaiting is true, the command is refused when the person is no longer on the speakers' list. This
 		// prevents a delayed command from interrupting the current speaker.
-		IfWaiting bool `json:"waits,omitempty"`
+		IfWaiting bool `json:"if_waiting,omitempty"`
 	}
 	// LimitSpeech sets the time limit of the current speech, counted from its start. 0 means no limit.
 	LimitSpeech struct {

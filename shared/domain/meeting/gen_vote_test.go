@@ -116,7 +116,7 @@ func sampleVoteCommands(id meeting.VoteID) []meeting.Command {
 		meeting.CancelVote{Item: "alpha", Vote: id, Reason: "Chưa đủ hồ sơ"},
 		meeting.RepeatVote{Item: "alpha", Vote: id, NewID: "again"},
 		meeting.AnnounceVote{Item: "alpha", Vote: id},
-		meeting.EnterManualTally{Item: "alpha", Vote: id, Figures: newShowOfHandsTally(2, 1, 0)},
-		meeting.CorrectManualTally{Item: "alpha", Vote: id, Figures: newShowOfHandsTally(1, 2, 0), Reason: "Đếm lại"},
+		meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: newShowOfHandsTally(2, 1, 0)},
+		meeting.CorrectManualTally{Item: "alpha", Vote: id, Tally: newShowOfHandsTally(1, 2, 0), Reason: "Đếm lại"},
 	}
 }

@@ -36,8 +36,8 @@ type (
 		Reason   string    `json:"reason,omitempty"`
 		// ExpectedState is the item's state as the sender saw it, and ExpectedCurrent is the item that the sender saw
 		// running. The command is refused if they are out of date. If ExpectedState is empty, neither field is checked.
-		ExpectedState   ItemState `json:"was,omitempty"`
-		ExpectedCurrent ItemID    `json:"instead,omitempty"`
+		ExpectedState   ItemState `json:"expected_state,omitempty"`
+		ExpectedCurrent ItemID    `json:"expected_current,omitempty"`
 	}
 )
 

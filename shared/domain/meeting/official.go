@@ -10,7 +10,7 @@ import (
 // OfficialRef identifies an official document of a meeting. Item is set only for the minutes of a restricted item,
 // whose events are in that item's stream.
 type OfficialRef struct {
-	Type official.Kind `json:"paper"`
+	Type official.Kind `json:"type"`
 	Item ItemID        `json:"item,omitempty"`
 }
 
@@ -198,7 +198,7 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 	case !d.state.MaySeeMeeting(d.actor.Person):
 		return newRefusal(NotFound, "meeting")
 	case !slices.Contains(d.state.OfficialRefs(), ref), ref.Item != "" && !d.state.MaySeeItem(d.actor.Person, ref.Item):
-		return newRefusal(NotFound, "paper")
+		return newRefusal(NotFound, "type")
 	case !c.isAllowedFor(o.viewer):
 		return newRefusal(NotAllowed, c.Kind())
 	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions

@@ -139,7 +139,7 @@ func (c NumberOfficial) decide(o officialDecision) error {
 	dateOf := func(t time.Time) string { return t.In(workday.VietnamTimeZone).Format(time.DateOnly) }
 	switch {
 	case !c.Type.IsNumbered():
-		return newRefusal(Invalid, "paper")
+		return newRefusal(Invalid, "type")
 	case c.Number.Serial < 1 || c.Number.Serial > official.MaxSerial:
 		return newRefusal(Invalid, "serial")
 	case c.Number == o.version.Number:

@@ -116,7 +116,7 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	case err != nil:
 		return err
 	case !validHash(c.TextDigest):
-		return newRefusal(Invalid, "digest")
+		return newRefusal(Invalid, "text_digest")
 	}
 	if err := checkOfficialFile(c.File); err != nil {
 		return err

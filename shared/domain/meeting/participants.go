@@ -29,7 +29,7 @@ type Participant struct {
 	Unit     string   `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int    `json:"order,omitempty"`
-	Roles []Role `json:"functions,omitempty"`
+	Roles []Role `json:"roles,omitempty"`
 	// Member is true if the person is a voting member of the committee that holds the meeting.
 	Member bool `json:"member,omitempty"`
 	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
@@ -183,11 +183,11 @@ func (p Participant) normalize() (Participant, error) {
 func (p Participant) checkRoles() error {
 	for _, f := range p.Roles {
 		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
-			return newRefusal(Invalid, "functions")
+			return newRefusal(Invalid, "roles")
 		}
 	}
 	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
-		return newRefusal(Invalid, "functions")
+		return newRefusal(Invalid, "roles")
 	}
 	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {
 		return newRefusal(Invalid, "member")

@@ -52,7 +52,7 @@ type (
 		Position string    `json:"position,omitempty"`
 		// ExpectedStart is the meeting's start as the sender saw it. If it is set and the meeting has been moved, the
 		// command is refused, so that a reply that was queued offline does not count for another day.
-		ExpectedStart time.Time `json:"starts,omitzero"`
+		ExpectedStart time.Time `json:"expected_start,omitzero"`
 	}
 	// RemindInvited reminds the invitees who have not responded.
 	RemindInvited struct{}
@@ -145,7 +145,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	case d.state.Phase == Draft:
 		return newRefusal(BadState, string(Draft))
 	case !c.ExpectedStart.IsZero() && !c.ExpectedStart.Equal(d.state.Starts):
-		return newRefusal(ChangedSinceRead, "starts")
+		return newRefusal(ChangedSinceRead, "expected_start")
 	}
 	c, err := c.normalize()
 	if err != nil {

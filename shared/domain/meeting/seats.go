@@ -24,7 +24,7 @@ type (
 	AssignSeat struct {
 		Person           PersonID `json:"person"`
 		Seat             int      `json:"seat,omitempty"`
-		ExpectedOccupant PersonID `json:"instead,omitempty"`
+		ExpectedOccupant PersonID `json:"expected_occupant,omitempty"`
 	}
 )
 

@@ -48,29 +48,29 @@ const (
 
 // Content is the state of an item's stream, which only the item's audience may read.
 type Content struct {
-	Details   ItemDetails `json:"brief"`
+	Details   ItemDetails `json:"details"`
 	Reason    string      `json:"reason,omitempty"` // why the item was postponed or withdrawn
 	Documents []Document  `json:"documents,omitempty"`
 	// Presenter is the person who selects the page that the other devices show.
 	Presenter PersonID `json:"presenter,omitempty"`
 	// PresenterRequests lists who asked to present, in order.
-	PresenterRequests []PersonID `json:"wishes,omitempty"`
+	PresenterRequests []PersonID `json:"presenter_requests,omitempty"`
 	// Shown is the presented page. Its Page is 0 until something is shown.
 	Shown PageRef `json:"shown,omitzero"`
 	// RecallCount counts the RecallFollowers commands. A client returns to the presented page when the count grows.
-	RecallCount int `json:"recalls,omitempty"`
+	RecallCount int `json:"recall_count,omitempty"`
 	// FollowersHeld is true while the chair asks everyone not to read ahead of the presenter. FurthestPages lists, for
 	// each document, the highest page presented since the chair made that request.
-	FollowersHeld bool      `json:"held,omitempty"`
-	FurthestPages []PageRef `json:"reached,omitempty"`
+	FollowersHeld bool      `json:"followers_held,omitempty"`
+	FurthestPages []PageRef `json:"furthest_pages,omitempty"`
 	// InkOpen is true while the chair lets the whole audience draw on the shared layers.
-	InkOpen bool `json:"common,omitempty"`
+	InkOpen bool `json:"ink_open,omitempty"`
 	// Votes holds the item's votes in the order in which they were prepared.
 	Votes []Voting `json:"votes,omitempty"`
 	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`
 	// Announcements holds the announcements for the item's audience.
-	Announcements secretariat.Announcements `json:"notices,omitempty"`
+	Announcements secretariat.Announcements `json:"announcements,omitempty"`
 	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
 	// Official holds a restricted item's own minutes.
@@ -93,22 +93,22 @@ type State struct {
 	Presiding PersonID `json:"presiding,omitempty"`
 	// ResumesAt is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
 	// what the projectors show.
-	ResumesAt     time.Time     `json:"resumes,omitzero"`
-	ProjectorView ProjectorView `json:"wall,omitempty"`
+	ResumesAt     time.Time     `json:"resumes_at,omitzero"`
+	ProjectorView ProjectorView `json:"projector_view,omitempty"`
 	// ShowSpeakerClock is true if the projectors show the speaker's time.
-	ShowSpeakerClock bool `json:"speaker_clock,omitempty"`
+	ShowSpeakerClock bool `json:"show_speaker_clock,omitempty"`
 	// ActingSecretaries lists the secretaries who may act for the chair. Sorted.
-	ActingSecretaries []PersonID `json:"acting,omitempty"`
+	ActingSecretaries []PersonID `json:"acting_secretaries,omitempty"`
 	// ActingWithoutConsent is the subset of ActingSecretaries who act without the chair's consent. Sorted.
-	ActingWithoutConsent []PersonID `json:"covering,omitempty"`
+	ActingWithoutConsent []PersonID `json:"acting_without_consent,omitempty"`
 	// ChairAwaySince is when the last person who may give the chair's commands disconnected, or zero if one is
 	// connected.
-	ChairAwaySince time.Time `json:"chair_away,omitzero"`
+	ChairAwaySince time.Time `json:"chair_away_since,omitzero"`
 	// RemovedItems holds the restorable items removed from a draft, oldest first. Publication clears it.
-	RemovedItems []AgendaItem `json:"removed,omitempty"`
+	RemovedItems []AgendaItem `json:"removed_items,omitempty"`
 	// RSVPs holds the responses received so far. RemindedAt is the time of the last reminder.
-	RSVPs      map[PersonID]RSVP `json:"answers,omitempty"`
-	RemindedAt time.Time         `json:"reminded,omitzero"`
+	RSVPs      map[PersonID]RSVP `json:"rsvps,omitempty"`
+	RemindedAt time.Time         `json:"reminded_at,omitzero"`
 	// InvitedUnits holds the invitations to units.
 	InvitedUnits map[org.UnitID]UnitInvitation `json:"invited_units,omitempty"`
 	// Attendance is the register of the current or next sitting.
@@ -126,10 +126,10 @@ type State struct {
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
 	// Announcements holds the announcements for all participants.
-	Announcements secretariat.Announcements `json:"notices,omitempty"`
+	Announcements secretariat.Announcements `json:"announcements,omitempty"`
 	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
 	// their names.
-	FormerParticipants map[PersonID]Participant `json:"former,omitempty"`
+	FormerParticipants map[PersonID]Participant `json:"former_participants,omitempty"`
 	// Official holds the official documents of the whole meeting that have been submitted.
 	Official official.Documents `json:"official,omitempty"`
 	// Consultation is set if the purpose is ForOpinions.

@@ -26,7 +26,7 @@ type (
 	// server fills in Pages and Bytes. Only the submitter and the secretaries can see the submission.
 	Submit struct {
 		Item       ItemID                   `json:"item"`
-		Submission secretariat.SubmissionID `json:"paper"`
+		Submission secretariat.SubmissionID `json:"submission"`
 		Hash       string                   `json:"hash"`
 		Name       string                   `json:"name"`
 		Pages      int                      `json:"pages,omitempty"`
@@ -35,13 +35,13 @@ type (
 	// WithdrawSubmission lets the submitter withdraw a submission that no secretary has accepted or returned.
 	WithdrawSubmission struct {
 		Item       ItemID                   `json:"item"`
-		Submission secretariat.SubmissionID `json:"paper"`
+		Submission secretariat.SubmissionID `json:"submission"`
 	}
 	// AcceptSubmission adds a submitted file to the agenda item. If Document is the ID of an existing document, the
 	// file becomes its next version. Otherwise the file becomes a new document with the given title and type.
 	AcceptSubmission struct {
 		Item       ItemID                   `json:"item"`
-		Submission secretariat.SubmissionID `json:"paper"`
+		Submission secretariat.SubmissionID `json:"submission"`
 		Document   DocumentID               `json:"document"`
 		Title      string                   `json:"title,omitempty"`
 		Type       string                   `json:"type,omitempty"`
@@ -49,7 +49,7 @@ type (
 	// ReturnSubmission sends a submission back with a comment on what to change.
 	ReturnSubmission struct {
 		Item       ItemID                   `json:"item"`
-		Submission secretariat.SubmissionID `json:"paper"`
+		Submission secretariat.SubmissionID `json:"submission"`
 		Text       string                   `json:"text"`
 	}
 )
@@ -66,18 +66,18 @@ type (
 	SubmitterReminded struct{}
 	// Submitted adds a submission that awaits review by a secretary.
 	Submitted struct {
-		Paper secretariat.SubmissionID `json:"paper"`
-		Hash  string                   `json:"hash"`
-		Name  string                   `json:"name"`
-		Pages int                      `json:"pages"`
-		Bytes int64                    `json:"bytes"`
+		Submission secretariat.SubmissionID `json:"submission"`
+		Hash       string                   `json:"hash"`
+		Name       string                   `json:"name"`
+		Pages      int                      `json:"pages"`
+		Bytes      int64                    `json:"bytes"`
 	}
 	// SubmissionResolved records that a submission was accepted, returned or withdrawn.
 	SubmissionResolved struct {
-		Paper    secretariat.SubmissionID    `json:"paper"`
-		State    secretariat.SubmissionState `json:"state"`
-		Text     string                      `json:"text,omitempty"`
-		Document DocumentID                  `json:"document,omitempty"`
+		Submission secretariat.SubmissionID    `json:"submission"`
+		State      secretariat.SubmissionState `json:"state"`
+		Text       string                      `json:"text,omitempty"`
+		Document   DocumentID                  `json:"document,omitempty"`
 	}
 )
 
@@ -141,9 +141,9 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 	case SubmitterReminded:
 		d.SubmissionRequest.RemindedAt = e.At
 	case Submitted:
-		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Paper, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
+		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Submission, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
 	case SubmissionResolved:
-		d.Submissions = d.Submissions.Resolve(b.Paper, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, ReturnReason: b.Text, Document: string(b.Document)})
+		d.Submissions = d.Submissions.Resolve(b.Submission, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, ReturnReason: b.Text, Document: string(b.Document)})
 	}
 	return d
 }
@@ -175,7 +175,7 @@ func (d *decision) decideSubmission(c Command) error {
 	case Submit:
 		return d.submit(c)
 	case WithdrawSubmission:
-		return d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Retracted})
+		return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Retracted})
 	case AcceptSubmission:
 		return d.acceptSubmission(c)
 	case ReturnSubmission:
@@ -189,7 +189,7 @@ func (d *decision) decideSubmission(c Command) error {
 		if body == "" {
 			return newRefusal(NeedsReason, "text")
 		}
-		return d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Returned, Text: body})
+		return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Returned, Text: body})
 	}
 	return newRefusal(UnknownKind, c.Kind())
 }
@@ -252,7 +252,7 @@ func (d *decision) submit(c Submit) error {
 	case !d.state.AcceptsSubmissions(c.Item):
 		return newRefusal(BadState, string(d.state.Items[c.Item].State))
 	case !text.ValidID(string(c.Submission)):
-		return newRefusal(Invalid, "paper")
+		return newRefusal(Invalid, "submission")
 	case err != nil:
 		return err
 	}
@@ -260,7 +260,7 @@ func (d *decision) submit(c Submit) error {
 		if old.By == d.actor.Person && old.Hash == c.Hash {
 			return nil
 		}
-		return newRefusal(IDAlreadyUsed, "paper")
+		return newRefusal(IDAlreadyUsed, "submission")
 	}
 	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
 		return p.State == secretariat.Submitted && p.By == d.actor.Person && p.Hash == c.Hash && p.Name == name
@@ -268,7 +268,7 @@ func (d *decision) submit(c Submit) error {
 		return nil // the same file is already pending
 	}
 	if all.CountPending() >= secretariat.MaxSubmissions {
-		return newRefusal(TooMany, "papers")
+		return newRefusal(TooMany, "submissions")
 	}
 	d.emitTo(SecretariatStream(c.Item), Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
 	return nil
@@ -282,10 +282,10 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 			return err
 		}
 	}
-	paper, there := d.state.Secretariat[item].Submissions.Find(resolution.Paper)
+	paper, there := d.state.Secretariat[item].Submissions.Find(resolution.Submission)
 	switch {
 	case !there || resolution.State == secretariat.Retracted && paper.By != d.actor.Person:
-		return newRefusal(NotFound, "paper")
+		return newRefusal(NotFound, "submission")
 	case paper.State == resolution.State:
 		return nil
 	case paper.State != secretariat.Submitted:
@@ -299,7 +299,7 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 	if err := d.requireItemSecretary(c, c.Item); err != nil {
 		return err
 	}
-	err := d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Accepted, Document: c.Document})
+	err := d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Accepted, Document: c.Document})
 	if err != nil || len(d.events) == 0 {
 		return err
 	}

@@ -20,7 +20,7 @@ type UnitInvitation struct {
 	// Name is the unit's name when it was invited.
 	Name string `json:"name"`
 	// Attendees are the participants whom the unit has named. Sorted.
-	Attendees []PersonID `json:"people,omitempty"`
+	Attendees []PersonID `json:"attendees,omitempty"`
 	// Added lists the attendees who are participants only because the unit named them. Sorted.
 	Added []PersonID `json:"added,omitempty"`
 }

@@ -71,17 +71,17 @@ type VotePlan struct {
 	Until time.Time `json:"until,omitzero"`
 	// InAdvance is true for a vote that is held while its item is not running, for example a written vote before the
 	// meeting.
-	InAdvance bool `json:"ahead,omitempty"`
+	InAdvance bool `json:"in_advance,omitempty"`
 	// AllowLate is true if people may vote who arrive, or become eligible, after the vote opens.
-	AllowLate bool `json:"late,omitempty"`
+	AllowLate bool `json:"allow_late,omitempty"`
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool `json:"auto_close,omitempty"`
 	// WaitForOffline keeps the vote open past its deadline while someone who has not voted is disconnected. The chair
 	// is notified and can then extend or close the vote.
-	WaitForOffline bool `json:"hold,omitempty"`
+	WaitForOffline bool `json:"wait_for_offline,omitempty"`
 	// KeepDefaultRule is true if the default rule was chosen although the committee had rules of its own. Decide sets
 	// it. See WithCurrentRule.
-	KeepDefaultRule bool `json:"keep_rule,omitempty"`
+	KeepDefaultRule bool `json:"keep_default_rule,omitempty"`
 }
 
 // Voting is the state of one vote on an item.
@@ -100,19 +100,19 @@ type Voting struct {
 	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
-	Voted PersonSet `json:"taken,omitzero"`
+	Voted PersonSet `json:"voted,omitzero"`
 	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownWhileVoting,
 	// and after the result is announced in mode poll.NamesShownAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
 	// OfflineVoters lists who was disconnected at the deadline.
-	OfflineVoters []PersonID `json:"held,omitempty"`
+	OfflineVoters []PersonID `json:"offline_voters,omitempty"`
 	Reminded      int        `json:"reminded,omitempty"` // number of reminders
 	// Result is set when the result is announced. For a secret vote, Digest is the SHA-256 of the ballot list.
 	Result poll.Result `json:"result,omitzero"`
 	Digest string      `json:"digest,omitempty"`
 	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
 	// Corrections holds the previously announced results, oldest first.
-	Corrections []ResultCorrection `json:"corrected,omitempty"`
+	Corrections []ResultCorrection `json:"corrections,omitempty"`
 }
 
 // HasResult reports whether the vote has a result, announced or not.

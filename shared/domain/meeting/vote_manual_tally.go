@@ -12,17 +12,17 @@ type (
 	// EnterManualTally enters the counts of a show of hands or of paper ballots. Absent lists the people who are not
 	// present. The chair confirms the counts by announcing the result.
 	EnterManualTally struct {
-		Item    ItemID           `json:"item"`
-		Vote    VoteID           `json:"vote"`
-		Absent  []PersonID       `json:"absent,omitempty"`
-		Figures poll.ManualTally `json:"figures"`
+		Item   ItemID           `json:"item"`
+		Vote   VoteID           `json:"vote"`
+		Absent []PersonID       `json:"absent,omitempty"`
+		Tally  poll.ManualTally `json:"tally"`
 	}
 	// CorrectManualTally replaces an announced manual tally and requires a reason. The old result stays in the record.
 	CorrectManualTally struct {
-		Item    ItemID           `json:"item"`
-		Vote    VoteID           `json:"vote"`
-		Figures poll.ManualTally `json:"figures"`
-		Reason  string           `json:"reason"`
+		Item   ItemID           `json:"item"`
+		Vote   VoteID           `json:"vote"`
+		Tally  poll.ManualTally `json:"tally"`
+		Reason string           `json:"reason"`
 	}
 )
 
@@ -68,7 +68,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if len(roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
-	result, err := resultOfManualTally(v.Plan.Poll, roll, c.Figures)
+	result, err := resultOfManualTally(v.Plan.Poll, roll, c.Tally)
 	if err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if reason == "" {
 		return newRefusal(NeedsReason, "reason")
 	}
-	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Figures)
+	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Tally)
 	if err != nil {
 		return err
 	}

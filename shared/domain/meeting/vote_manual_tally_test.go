@@ -10,7 +10,7 @@ import (
 func TestShowOfHands(t *testing.T) {
 	w := newOpenMeeting(t)
 	enter := func(f poll.ManualTally, absent ...meeting.PersonID) error {
-		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: f, Absent: absent})
+		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: f, Absent: absent})
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
@@ -44,7 +44,7 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(newShowOfHandsTally(2, 0, 0)); refusalCode(err) != meeting.BadState {
 		t.Errorf("entered after the announcement: %v", err)
 	}
-	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
 	if _, err := w.do(secretary, correct); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("corrected by the secretary alone: %v", err)
 	}
@@ -63,7 +63,7 @@ func TestShowOfHands(t *testing.T) {
 func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	w.castVote(t, chair, liveResultsVoteID, 0)
-	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(0, 3, 0)}
+	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0)}
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("while it is open: %v", err)
 	}
@@ -72,7 +72,7 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 		t.Errorf("when it is counted: %v", err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
-	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Figures: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
+	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
 }
@@ -80,7 +80,7 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 // A secret vote on paper has counts but no ballot list.
 func TestPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Figures: newShowOfHandsTally(2, 1, 0)})
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: newShowOfHandsTally(2, 1, 0)})
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
 	if v := w.voteByID(secretVoteID); v.Result.Verdict != poll.Passed || v.Digest != "" || v.Key != "" {
 		t.Errorf("%+v", v)
@@ -95,7 +95,7 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
 	figures := func(rows ...[]int) poll.ManualTally { return poll.ManualTally{Grades: rows, Cast: 3, Chairman: -1} }
 	enter := func(f poll.ManualTally) error {
-		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: "paper", Figures: f})
+		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: "paper", Tally: f})
 		return err
 	}
 	if err := enter(figures([]int{3, 0, 0}, []int{2, 1, 1})); refusalCode(err) != meeting.Invalid {
@@ -105,7 +105,7 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: "paper"})
-	correct := meeting.CorrectManualTally{Item: "alpha", Vote: "paper", Figures: figures([]int{3, 0, 0}, []int{1, 1, 1}), Reason: "Đếm lại"}
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: "paper", Tally: figures([]int{3, 0, 0}, []int{1, 1, 1}), Reason: "Đếm lại"}
 	w.mustDo(t, chair, correct)
 	w.mustDo(t, chair, correct) // repeating it is a no-op
 	v := w.voteByID("paper")

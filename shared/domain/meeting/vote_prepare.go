@@ -25,7 +25,7 @@ type (
 	RepeatVote struct {
 		Item   ItemID `json:"item"`
 		Vote   VoteID `json:"vote"`
-		NewID  VoteID `json:"as"`
+		NewID  VoteID `json:"new_id"`
 		Openly bool   `json:"openly,omitempty"`
 	}
 )

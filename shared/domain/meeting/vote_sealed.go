@@ -16,7 +16,7 @@ type UnpublishedVoteData struct {
 type SealedVote struct {
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamesShownAfterResult
 	// CastTimes holds when each ballot in Choices was last cast.
-	CastTimes PersonMap[time.Time] `json:"times,omitzero"`
+	CastTimes PersonMap[time.Time] `json:"cast_times,omitzero"`
 	Counted   bool                 `json:"counted,omitempty"`
 	Result    poll.Result          `json:"result,omitzero"`
 	Digest    string               `json:"digest,omitempty"`

@@ -213,9 +213,9 @@ func decodeBodyAs[B ink.Body](in encodedEvent) (ink.Body, error) {
 
 // savedState is the JSON form of a State.
 type savedState struct {
-	Layers    []savedLayer    `json:"sheets"`
-	Positions []savedPosition `json:"places,omitempty"`
-	Bookmarks []savedPosition `json:"marks,omitempty"`
+	Layers    []savedLayer    `json:"layers"`
+	Positions []savedPosition `json:"positions,omitempty"`
+	Bookmarks []savedPosition `json:"bookmarks,omitempty"`
 	Seen      time.Time       `json:"seen,omitzero"`
 }
 

@@ -104,7 +104,7 @@ func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.B
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	if c.On && s.bookmarkCount() >= MaxBookmarks {
-		return nil, &meeting.Refusal{Code: meeting.TooMany, What: "marks"}
+		return nil, &meeting.Refusal{Code: meeting.TooMany, What: "bookmarks"}
 	}
 	return BookmarkSet{Version: c.Version, Page: c.Page, On: c.On}, nil
 }

@@ -148,7 +148,7 @@ func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 		t.Errorf("%d bytes, %v", len(data), err)
 	}
 	var many struct {
-		Marks []map[string]any `json:"marks"`
+		Marks []map[string]any `json:"bookmarks"`
 	}
 	for n := range 3 * notes.MaxBookmarks {
 		many.Marks = append(many.Marks, map[string]any{"item": "i", "document": "d", "page": n - 10})
@@ -164,7 +164,7 @@ func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 func TestInvalidPositionEventsChangeNothing(t *testing.T) {
 	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "s"))
 	data, err := s.Snapshot()
-	if err != nil || strings.Contains(string(data), "places") || strings.Contains(string(data), "marks") {
+	if err != nil || strings.Contains(string(data), "places") || strings.Contains(string(data), "bookmarks") {
 		t.Fatalf("%s, %v", data, err)
 	}
 	if s, err = notes.Restore(data); err != nil || s.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {

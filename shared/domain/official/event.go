@@ -7,7 +7,7 @@ import (
 
 // Target identifies the version that an event changes. The event's stream identifies the meeting and the item.
 type Target struct {
-	Type    Kind `json:"paper"`
+	Type    Kind `json:"type"`
 	Version int  `json:"version"`
 }
 
@@ -26,7 +26,7 @@ type (
 	VersionSubmitted struct {
 		Target
 		File       File    `json:"file"`
-		TextDigest string  `json:"digest"`
+		TextDigest string  `json:"text_digest"`
 		Symbol     string  `json:"symbol,omitempty"`
 		Anchors    Anchors `json:"anchors,omitzero"`
 		Signers    Signers `json:"signers,omitzero"`

@@ -178,7 +178,7 @@ type Version struct {
 	// File is the PDF that was submitted last. Approval freezes it. Its number and date are blank.
 	File File `json:"file,omitzero"`
 	// TextDigest is a hash of the text of File. The server uses it to detect that the text or the facts have changed.
-	TextDigest string  `json:"digest,omitempty"`
+	TextDigest string  `json:"text_digest,omitempty"`
 	Anchors    Anchors `json:"anchors,omitzero"`
 	Signers    Signers `json:"signers,omitzero"`
 	// Symbol is the suffix of the number, such as "BB-UBND".
@@ -258,7 +258,7 @@ func (v Version) MissingSignatures(kind Kind) []SignerRole {
 
 // Document is an official document with its versions, oldest first.
 type Document struct {
-	Kind     Kind      `json:"paper"`
+	Kind     Kind      `json:"kind"`
 	Versions []Version `json:"versions"`
 }
 

@@ -65,7 +65,7 @@ const (
 // a translation key that each client shows in its own language.
 type Option struct {
 	Key    string   `json:"key,omitempty"`
-	Label  string   `json:"words,omitempty"`
+	Label  string   `json:"label,omitempty"`
 	Person PersonID `json:"person,omitempty"`
 	// Side says whether this answer counts as for, against or neutral. Only Approve polls use it.
 	Side Side `json:"side,omitempty"`
@@ -81,12 +81,12 @@ type Poll struct {
 	// Grades lists, best first, the grades that a voter can give. Only polls with the method Grade use it.
 	Grades []Option `json:"grades,omitempty"`
 	// MaxChoices is the number of options that a ChooseMany ballot may mark.
-	MaxChoices int `json:"most,omitempty"`
+	MaxChoices int `json:"max_choices,omitempty"`
 	// AllowRemarks lets voters add a written comment to any ballot. It is not allowed in a secret poll, because the
 	// comment could identify the voter.
-	AllowRemarks bool `json:"remarks,omitempty"`
+	AllowRemarks bool `json:"allow_remarks,omitempty"`
 	// AllowChanges lets voters change their ballot until the vote closes. It is invalid in a secret poll.
-	AllowChanges bool `json:"changes,omitempty"`
+	AllowChanges bool `json:"allow_changes,omitempty"`
 	Rule         Rule `json:"rule"`
 }
 
@@ -225,10 +225,10 @@ func (p Poll) checkMethod() string {
 		return "grades"
 	}
 	if p.Method != ChooseMany && p.MaxChoices != 0 {
-		return "most"
+		return "max_choices"
 	}
 	if p.Method == ChooseMany && (p.MaxChoices < 1 || p.MaxChoices > min(len(p.Options), MaxMarksPerBallot)) {
-		return "most"
+		return "max_choices"
 	}
 	if p.Method == Approve && !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Side == For }) {
 		return "options"

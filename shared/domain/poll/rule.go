@@ -81,7 +81,7 @@ type Rule struct {
 	Need RequiredFraction `json:"need,omitzero"`
 	// If Plurality is true, the options with the most votes win. If Need is also set, only options that reach the
 	// required fraction can win.
-	Plurality bool `json:"most,omitempty"`
+	Plurality bool `json:"plurality,omitempty"`
 	// Seats is the number of options that can win; it is 1 for ChooseOne. 0 means 1.
 	Seats int `json:"seats,omitempty"`
 	// Quorum is the share of members who must be present.
@@ -91,7 +91,7 @@ type Rule struct {
 	StandIns bool `json:"stand_ins,omitempty"`
 	// Thresholds lists the consequences of low grades, from least to most severe. Only polls with the method Grade use
 	// it.
-	Thresholds []GradeThreshold `json:"marks,omitempty"`
+	Thresholds []GradeThreshold `json:"thresholds,omitempty"`
 }
 
 // Equal reports whether two rules are the same.
@@ -137,12 +137,12 @@ func (p Poll) normalizeRule() (Poll, string) {
 
 func (p Poll) checkThresholds() string {
 	if len(p.Rule.Thresholds) > MaxGrades {
-		return "rule.marks"
+		return "rule.thresholds"
 	}
 	for _, m := range p.Rule.Thresholds {
 		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.isZero() || !m.Share.valid() ||
 			!text.ValidID(m.Key) || len(m.Key) > MaxOptionKeyLen {
-			return "rule.marks"
+			return "rule.thresholds"
 		}
 	}
 	return ""

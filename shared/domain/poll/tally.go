@@ -144,9 +144,9 @@ type Result struct {
 	Voters         int `json:"voters"`  // eligible voters, including late ones
 	Late           int `json:"late,omitempty"`
 	Cast           int `json:"cast"`
-	NotVoted       int `json:"silent"`            // voters who were present but did not vote
-	Absent         int `json:"absent"`            // absent voters
-	InvalidBallots int `json:"refused,omitempty"` // invalid ballots, which are not counted
+	NotVoted       int `json:"not_voted"`                 // voters who were present but did not vote
+	Absent         int `json:"absent"`                    // absent voters
+	InvalidBallots int `json:"invalid_ballots,omitempty"` // invalid ballots, which are not counted
 
 	For     int            `json:"for,omitempty"`
 	Against int            `json:"against,omitempty"`
@@ -162,7 +162,7 @@ type Result struct {
 	Verdict Verdict       `json:"verdict"`
 	Reason  VerdictReason `json:"reason,omitempty"`
 	// NeedsConfirmation is true if the chair must confirm the verdict.
-	NeedsConfirmation bool `json:"proposal,omitempty"`
+	NeedsConfirmation bool `json:"needs_confirmation,omitempty"`
 }
 
 // Equal reports whether two results are the same.

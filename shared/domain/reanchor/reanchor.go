@@ -38,17 +38,17 @@ type Map struct {
 	// Areas are sorted by Page.
 	Areas []Area `json:"areas"`
 	// Provisional means that scanned pages are still being recognised, so a later map may cover more.
-	Provisional bool `json:"pending,omitempty"`
+	Provisional bool `json:"provisional,omitempty"`
 }
 
 // Area is a part of a page in the old document version that appears unchanged in the new version.
 type Area struct {
-	Page       int        `json:"page"` // 1-based
-	Box        [4]float64 `json:"box"`  // left, top, right, bottom
-	TargetPage int        `json:"to"`   // page in the other version
+	Page       int        `json:"page"`        // 1-based
+	Box        [4]float64 `json:"box"`         // left, top, right, bottom
+	TargetPage int        `json:"target_page"` // page in the other version
 	// OffsetX and OffsetY are how far the area moved to the right and down.
-	OffsetX float64 `json:"x,omitempty"`
-	OffsetY float64 `json:"y,omitempty"`
+	OffsetX float64 `json:"offset_x,omitempty"`
+	OffsetY float64 `json:"offset_y,omitempty"`
 }
 
 // MaxPointsOutsideArea is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within

@@ -56,17 +56,17 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	}
 	n := c.Notice
 	var err error
-	if n.OfficialNotice, err = cleanLine("notice.source", n.OfficialNotice, 1, MaxRuleSource); err != nil {
+	if n.OfficialNotice, err = cleanLine("notice.official_notice", n.OfficialNotice, 1, MaxRuleSource); err != nil {
 		return nil, err
 	}
-	if n.DatesOff, err = normalizeDays(c.Year, "notice.off", n.DatesOff); err != nil {
+	if n.DatesOff, err = normalizeDays(c.Year, "notice.dates_off", n.DatesOff); err != nil {
 		return nil, err
 	}
-	if n.ExtraWorkingDates, err = normalizeDays(c.Year, "notice.worked", n.ExtraWorkingDates); err != nil {
+	if n.ExtraWorkingDates, err = normalizeDays(c.Year, "notice.extra_working_dates", n.ExtraWorkingDates); err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(n.ExtraWorkingDates, func(day string) bool { return slices.Contains(n.DatesOff, day) }) {
-		return nil, &Refusal{"invalid", "notice.worked"}
+		return nil, &Refusal{"invalid", "notice.extra_working_dates"}
 	}
 	old, exists := s.DaysOff[c.Year]
 	switch {

@@ -43,13 +43,13 @@ func TestSetDaysOffPerYear(t *testing.T) {
 
 func TestDaysOffLimits(t *testing.T) {
 	for want, c := range map[string]SetDaysOff{
-		"invalid year":                       {1999, newSchedule(nil, nil)},
-		"invalid notice.source":              {2028, workday.HolidaySchedule{}},
-		`invalid notice.off "2028-02-30"`:    {2028, newSchedule([]string{"2028-02-30"}, nil)},
-		`invalid notice.off "2027-12-31"`:    {2028, newSchedule([]string{"2027-12-31"}, nil)},
-		"invalid notice.worked":              {2028, newSchedule([]string{"2028-01-25"}, []string{"2028-01-25"})},
-		"too_many notice.worked":             {2028, newSchedule(nil, make([]string, MaxDaysOff+1))},
-		`invalid notice.worked "25 tháng 1"`: {2028, newSchedule(nil, []string{"25 tháng 1"})},
+		"invalid year":                                    {1999, newSchedule(nil, nil)},
+		"invalid notice.official_notice":                  {2028, workday.HolidaySchedule{}},
+		`invalid notice.dates_off "2028-02-30"`:           {2028, newSchedule([]string{"2028-02-30"}, nil)},
+		`invalid notice.dates_off "2027-12-31"`:           {2028, newSchedule([]string{"2027-12-31"}, nil)},
+		"invalid notice.extra_working_dates":              {2028, newSchedule([]string{"2028-01-25"}, []string{"2028-01-25"})},
+		"too_many notice.extra_working_dates":             {2028, newSchedule(nil, make([]string, MaxDaysOff+1))},
+		`invalid notice.extra_working_dates "25 tháng 1"`: {2028, newSchedule(nil, []string{"25 tháng 1"})},
 	} {
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, c); refusalCodeOf(err) != want {
 			t.Errorf("%v, want %s", err, want)

@@ -16,7 +16,7 @@ func roomWithSeparateRoles() State {
 }
 
 func TestAdminWithoutRoleListHoldsAllRoles(t *testing.T) {
-	e, err := DecodeEvent([]byte(`{"kind":"person.set","v":1,"data":{"person":{"id":"van","kind":"person","name":"Vân","desk":true}}}`))
+	e, err := DecodeEvent([]byte(`{"kind":"person.set","v":1,"data":{"person":{"id":"van","kind":"person","name":"Vân","admin":true}}}`))
 	if got := Apply(State{}, e).People["van"].HeldRoles(); err != nil || !slices.Equal(got, AllRoles()) {
 		t.Errorf("roles = %v, err = %v", got, err)
 	}

@@ -50,7 +50,7 @@ type Person struct {
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int `json:"order,omitempty"`
 	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles.
-	Admin bool `json:"desk,omitempty"`
+	Admin bool `json:"admin,omitempty"`
 	// Roles lists the roles of a person who holds some but not all. Read it with Has, and set it with WithRoles.
 	Roles RoleList `json:"roles,omitempty"`
 }
@@ -61,11 +61,11 @@ type State struct {
 	People map[PersonID]Person `json:"people"`
 	// RemovedPersonIDs is the set of IDs of removed people. Such an ID is never given to another person, because
 	// existing notes, audiences and tasks would then refer to the wrong person.
-	RemovedPersonIDs map[PersonID]bool `json:"removed,omitempty"`
+	RemovedPersonIDs map[PersonID]bool `json:"removed_person_ids,omitempty"`
 	// AutocompleteLists holds the autocomplete lists that the room has customized.
-	AutocompleteLists map[ListName][]string `json:"lists,omitempty"`
+	AutocompleteLists map[ListName][]string `json:"autocomplete_lists,omitempty"`
 	// VotingRules are the committee's own voting rules.
-	VotingRules map[RuleID]Rule `json:"rules,omitempty"`
+	VotingRules map[RuleID]Rule `json:"voting_rules,omitempty"`
 	// DaysOff holds the yearly holiday schedules entered by the office.
 	DaysOff workday.Calendar `json:"days_off,omitempty"`
 	// Emblem is the office's emblem as a PNG image, or empty.
@@ -79,7 +79,7 @@ type State struct {
 	// LockedByUnit has the PersonLocked.Unit of the locks that a unit's administrator has set.
 	LockedByUnit map[PersonID]org.UnitID `json:"locked_by_unit,omitempty"`
 	// ErasedFiles is the set of the hashes of erased files. They can be neither read nor uploaded again.
-	ErasedFiles map[string]bool `json:"erased,omitempty"`
+	ErasedFiles map[string]bool `json:"erased_files,omitempty"`
 	// Halls maps a hall's name, in the form of org.NameKey, to its seat map.
 	Halls map[string]seating.Plan `json:"halls,omitempty"`
 	// Profile is the room's security profile.

@@ -35,8 +35,8 @@ type Note struct {
 	By      PersonID  `json:"by"`
 	Text    string    `json:"text"`
 	// EditedAt and EditedBy record the last edit of the text.
-	EditedAt time.Time `json:"mended,omitzero"`
-	EditedBy PersonID  `json:"mended_by,omitempty"`
+	EditedAt time.Time `json:"edited_at,omitzero"`
+	EditedBy PersonID  `json:"edited_by,omitempty"`
 }
 
 func (n Note) size() int {
@@ -53,13 +53,13 @@ type State struct {
 	// Notes are sorted by At.
 	Notes []Note `json:"notes,omitempty"`
 	// NotesBytes is the encoded size of Notes in bytes.
-	NotesBytes int `json:"size,omitempty"`
+	NotesBytes int `json:"notes_bytes,omitempty"`
 	// ServiceRequests holds the participants' service requests. It is set only in the State of the whole meeting, not
 	// in the State of an agenda item.
-	ServiceRequests ServiceRequests `json:"calls,omitempty"`
+	ServiceRequests ServiceRequests `json:"service_requests,omitempty"`
 	// SubmissionRequest names who submits the item's documents, and Submissions holds what was submitted.
-	SubmissionRequest SubmissionRequest `json:"request,omitzero"`
-	Submissions       Submissions       `json:"papers,omitempty"`
+	SubmissionRequest SubmissionRequest `json:"submission_request,omitzero"`
+	Submissions       Submissions       `json:"submissions,omitempty"`
 	// Remarks holds the comments on official documents and the reasons for returning or correcting them, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`
 	// Corrections lists the corrections of the notes' speakers, oldest first. In the State of the whole meeting, it

@@ -55,10 +55,10 @@ type ServiceRequest struct {
 	Person      PersonID         `json:"person"`
 	Kind        ServiceKind      `json:"kind"`
 	Text        string           `json:"text,omitempty"`
-	RequestedAt time.Time        `json:"since"`
+	RequestedAt time.Time        `json:"requested_at"`
 	State       ServiceState     `json:"state,omitempty"`
 	// StateChangedBy is who last changed State, or empty.
-	StateChangedBy PersonID `json:"by,omitempty"`
+	StateChangedBy PersonID `json:"state_changed_by,omitempty"`
 }
 
 // IsPending reports whether the request is neither served nor withdrawn.
@@ -171,10 +171,10 @@ func (announcements Announcements) Add(n Announcement) Announcements {
 
 // Inbox holds one participant's service requests and the announcements addressed to them.
 type Inbox struct {
-	ServiceRequests ServiceRequests `json:"calls,omitempty"`
-	Announcements   Announcements   `json:"notices,omitempty"`
+	ServiceRequests ServiceRequests `json:"service_requests,omitempty"`
+	Announcements   Announcements   `json:"announcements,omitempty"`
 	// AbsenceReason is the reason why the participant who owns this inbox is absent.
-	AbsenceReason string `json:"absence,omitempty"`
+	AbsenceReason string `json:"absence_reason,omitempty"`
 	// Answers holds the owner's answers to a request for written opinions.
 	Answers Answers `json:"answers,omitempty"`
 }

@@ -20,7 +20,7 @@ type SubmissionRequest struct {
 	By  PersonID  `json:"by"`
 	At  time.Time `json:"at"`
 	// RemindedAt is the time of the last reminder, or zero.
-	RemindedAt time.Time `json:"reminded,omitzero"`
+	RemindedAt time.Time `json:"reminded_at,omitzero"`
 }
 
 // SubmissionID identifies a submission within its item.
@@ -48,10 +48,10 @@ type Submission struct {
 	At    time.Time    `json:"at"`
 	// State is the outcome of the review. ResolvedAt and ResolvedBy record when and by whom it was set.
 	State      SubmissionState `json:"state,omitempty"`
-	ResolvedAt time.Time       `json:"settled,omitzero"`
-	ResolvedBy PersonID        `json:"settled_by,omitempty"`
+	ResolvedAt time.Time       `json:"resolved_at,omitzero"`
+	ResolvedBy PersonID        `json:"resolved_by,omitempty"`
 	// ReturnReason is the reason why the submission was returned.
-	ReturnReason string `json:"text,omitempty"`
+	ReturnReason string `json:"return_reason,omitempty"`
 	// Document is the ID of a document of the agenda item. When the submission was accepted, its file became a version
 	// of that document.
 	Document string `json:"document,omitempty"`

@@ -48,14 +48,14 @@ type (
 	// the new task is a subtask of Parent, which must be assigned to the actor.
 	Assign struct {
 		Ref
-		Description string    `json:"what"` // may have several paragraphs
+		Description string    `json:"description"` // may have several paragraphs
 		Due         string    `json:"due,omitempty"`
-		Assignee    Party     `json:"lead"`
+		Assignee    Party     `json:"assignee"`
 		Helpers     []Party   `json:"helpers,omitempty"`
-		Assigner    Party     `json:"giver,omitzero"`
+		Assigner    Party     `json:"assigner,omitzero"`
 		Source      Source    `json:"source,omitzero"`
-		Parent      ID        `json:"whole,omitempty"`
-		IssuedAt    time.Time `json:"said,omitzero"`
+		Parent      ID        `json:"parent,omitempty"`
+		IssuedAt    time.Time `json:"issued_at,omitzero"`
 	}
 	// Accept is the assignee's acceptance of the task.
 	Accept struct{ Ref }
@@ -81,7 +81,7 @@ type (
 		Step     StepID    `json:"step"`
 		Due      string    `json:"due,omitempty"`
 		Text     string    `json:"text,omitempty"`
-		IssuedAt time.Time `json:"said,omitzero"`
+		IssuedAt time.Time `json:"issued_at,omitzero"`
 	}
 	// Reassign changes the assignee. If the assigner sends the command, the assignee changes. If the assignee sends it,
 	// it is only a request and needs a reason. The assigner approves a request by sending Reassign.
@@ -94,7 +94,7 @@ type (
 	// Decline lets the assigner reject a request for an extension or a reassignment.
 	Decline struct {
 		Ref
-		Request StepID `json:"wish"`
+		Request StepID `json:"request"`
 		Text    string `json:"text,omitempty"`
 	}
 	// Submit is the assignee's report that the task is done. Last identifies the latest submission that the sending
@@ -127,7 +127,7 @@ type (
 	// Amend lets the assigner change the description and the helpers.
 	Amend struct {
 		Ref
-		Description string  `json:"what"`
+		Description string  `json:"description"`
 		Helpers     []Party `json:"helpers,omitempty"`
 	}
 	// SetReminders lets the assigner set the task's reminder rules. Nil selects the room's default rules.

@@ -214,7 +214,7 @@ func (d *decision) decline(c Decline) error {
 		if slices.ContainsFunc(d.task.Steps, func(s HistoryStep) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
-		return newRefusal(meeting.ChangedSinceRead, "wish")
+		return newRefusal(meeting.ChangedSinceRead, "request")
 	}
 	d.emit(Declined{c.Ref, c.Request, text})
 	return nil
@@ -265,7 +265,7 @@ func (d *decision) returnTask(c Return) error {
 	case d.task.State == Withdrawn, d.task.Result.ID == "" && d.task.State != Confirmed:
 		return newRefusal(meeting.BadState, string(d.task.State))
 	case parent.IsFinished():
-		return newRefusal(meeting.BadState, "whole")
+		return newRefusal(meeting.BadState, "parent")
 	case d.task.State == Submitted, d.task.State == Confirmed:
 		d.emit(Returned{c.Ref, text})
 	}
@@ -290,7 +290,7 @@ func (d *decision) withdraw(c Withdraw) error {
 }
 
 func (d *decision) amend(c Amend) error {
-	what, err := cleanText("what", c.Description, 1)
+	what, err := cleanText("description", c.Description, 1)
 	if err != nil {
 		return err
 	}

@@ -50,13 +50,13 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 	if !validID(string(c.Task)) {
 		return assigned, newRefusal(meeting.Invalid, "task")
 	}
-	if assigned.Description, err = cleanText("what", c.Description, 1); err != nil {
+	if assigned.Description, err = cleanText("description", c.Description, 1); err != nil {
 		return assigned, err
 	}
-	if assigned.Assigner, err = assigned.Assigner.normalize("giver"); err != nil {
+	if assigned.Assigner, err = assigned.Assigner.normalize("assigner"); err != nil {
 		return assigned, err
 	}
-	if assigned.Assignee, err = c.Assignee.normalize("lead"); err != nil {
+	if assigned.Assignee, err = c.Assignee.normalize("assignee"); err != nil {
 		return assigned, err
 	}
 	if assigned.Helpers, err = normalizeHelpers(c.Helpers, assigned.Assignee.Person); err != nil {
@@ -89,13 +89,13 @@ func (d *decision) checkSubtask(c Assign, assigned Assigned) error {
 	parent, there := d.list.Task(c.Parent)
 	switch {
 	case !there || !parent.Involves(d.actor.Person):
-		return newRefusal(meeting.NotFound, "whole")
+		return newRefusal(meeting.NotFound, "parent")
 	case parent.Assignee.Person != d.actor.Person || assigned.Assigner.Person != d.actor.Person:
 		return newRefusal(meeting.NotAllowed, c.Kind())
 	case parent.IsFinished() || parent.State == Submitted:
 		return newRefusal(meeting.BadState, string(parent.State))
 	case assigned.Assignee.Person == d.actor.Person || parent.IsInAssignerChain(assigned.Assignee.Person):
-		return newRefusal(meeting.DelegationCycle, "lead")
+		return newRefusal(meeting.DelegationCycle, "assignee")
 	case len(parent.AncestorAssigners)+1 >= MaxDepth || d.list.countTasksInTree(parent.rootID()) >= MaxTasksInTree:
 		return newRefusal(meeting.TooMany, "parts")
 	}
@@ -165,7 +165,7 @@ func (d *decision) reassign(c Reassign) error {
 	case slices.Contains(d.task.AncestorAssigners, to.Person):
 		return newRefusal(meeting.DelegationCycle, "to")
 	case len(d.task.FormerAssignees) >= MaxFormerAssignees:
-		return newRefusal(meeting.TooMany, "led")
+		return newRefusal(meeting.TooMany, "former_assignees")
 	case decides:
 		d.actForAssigner()
 		d.emit(Reassigned{c.Ref, to, text})

@@ -22,16 +22,16 @@ type (
 	// Assigned is the first event of every task.
 	Assigned struct {
 		Ref
-		Description       string     `json:"what"`
+		Description       string     `json:"description"`
 		Due               string     `json:"due,omitempty"`
-		Assigner          Party      `json:"giver"`
+		Assigner          Party      `json:"assigner"`
 		Clerk             PersonID   `json:"clerk,omitempty"`
-		Assignee          Party      `json:"lead"`
+		Assignee          Party      `json:"assignee"`
 		Helpers           []Party    `json:"helpers,omitempty"`
 		Source            Source     `json:"source,omitzero"`
-		Parent            ID         `json:"whole,omitempty"`
-		Root              ID         `json:"top,omitempty"`
-		AncestorAssigners []PersonID `json:"above,omitempty"`
+		Parent            ID         `json:"parent,omitempty"`
+		Root              ID         `json:"root,omitempty"`
+		AncestorAssigners []PersonID `json:"ancestor_assigners,omitempty"`
 	}
 	// SubtaskAssigned records that the assignee created a subtask.
 	SubtaskAssigned struct {
@@ -85,7 +85,7 @@ type (
 	// Declined records that a request was rejected.
 	Declined struct {
 		Ref
-		Request StepID `json:"wish"`
+		Request StepID `json:"request"`
 		Text    string `json:"text,omitempty"`
 	}
 	// TaskSubmitted records that the task awaits the assigner's review.
@@ -114,7 +114,7 @@ type (
 	// Amended changes the description and the helpers.
 	Amended struct {
 		Ref
-		Description string  `json:"what"`
+		Description string  `json:"description"`
 		Helpers     []Party `json:"helpers,omitempty"`
 	}
 	// RemindersSet sets the task's reminder rules.

@@ -110,7 +110,7 @@ func TestSubtasks(t *testing.T) {
 	if got := w.task(t, "t1"); got.State != task.Accepted {
 		t.Errorf("who gives parts has accepted: %s", got.State)
 	}
-	if got := w.task(t, "a"); got.Assigner.Person != leadAssignee || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Paper == "" {
+	if got := w.task(t, "a"); got.Assigner.Person != leadAssignee || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Title == "" {
 		t.Errorf("a part is %+v", got)
 	}
 	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, part("c", "t1", chair), part("c", "t1", leadAssignee))
@@ -192,7 +192,7 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		give(func(c *task.Assign) { c.Assignee.Person = "" }),
 		give(func(c *task.Assign) { c.Assignee.Name = long }),
 		give(func(c *task.Assign) { c.Source.Item = "i-1" }),
-		give(func(c *task.Assign) { c.Source.Paper = long }),
+		give(func(c *task.Assign) { c.Source.Title = long }),
 		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Late: -1}},
 	)
 	w.wantRefusal(t, meeting.TooMany, chair, give(func(c *task.Assign) { c.Helpers = many }))

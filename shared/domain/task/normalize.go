@@ -69,8 +69,8 @@ func (s Source) normalize() (Source, error) {
 		return s, newRefusal(meeting.Invalid, "source")
 	}
 	var ok bool
-	if s.Paper, ok = text.CleanLine(s.Paper, 0, MaxSourceTitleLen); !ok {
-		return s, newRefusal(meeting.Invalid, "source.paper")
+	if s.Title, ok = text.CleanLine(s.Title, 0, MaxSourceTitleLen); !ok {
+		return s, newRefusal(meeting.Invalid, "source.title")
 	}
 	return s, nil
 }

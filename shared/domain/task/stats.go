@@ -43,12 +43,12 @@ type Stats struct {
 	Month string `json:"month"` // 2006-01
 	// CompletedOnTimeCount counts the confirmed tasks that were submitted by the due date. Late counts those that were
 	// submitted after it.
-	CompletedOnTimeCount int `json:"in_time"`
-	CompletedLateCount   int `json:"late"`
+	CompletedOnTimeCount int `json:"completed_on_time_count"`
+	CompletedLateCount   int `json:"completed_late_count"`
 	// Overdue counts the unconfirmed tasks that were not submitted by the due date. Open counts the other unconfirmed
 	// tasks.
-	OpenCount    int `json:"open"`
-	OverdueCount int `json:"overdue"`
+	OpenCount    int `json:"open_count"`
+	OverdueCount int `json:"overdue_count"`
 }
 
 // ComputeStats returns the statistics of the tasks, sorted by unit and then month.

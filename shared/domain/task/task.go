@@ -47,7 +47,7 @@ type Party struct {
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
 	// RemovedAt is when the person was removed from the roster, or zero.
-	RemovedAt time.Time `json:"left,omitzero"`
+	RemovedAt time.Time `json:"removed_at,omitzero"`
 }
 
 // IsZero reports whether the party is unset.
@@ -62,9 +62,9 @@ type Source struct {
 	Page       int                `json:"page,omitempty"`
 	Vote       meeting.VoteID     `json:"vote,omitempty"`
 	Conclusion int                `json:"conclusion,omitempty"` // 1-based revision of the conclusion
-	// Paper is the title of the source document, for example "Thông báo kết luận số 45/TB-VP". It tells people who did
+	// Title is the title of the source document, for example "Thông báo kết luận số 45/TB-VP". It tells people who did
 	// not attend the meeting where the task came from.
-	Paper string `json:"paper,omitempty"`
+	Title string `json:"title,omitempty"`
 }
 
 // File is an uploaded file. The server fills in Pages and Bytes.
@@ -117,33 +117,33 @@ type HistoryStep struct {
 // Task is the state of a task after its last event. It is immutable: Apply never modifies its argument.
 type Task struct {
 	ID          ID     `json:"id"`
-	Description string `json:"what"`
+	Description string `json:"description"`
 	// Due is the due date (2006-01-02, Vietnam time), or empty.
 	Due      string  `json:"due,omitempty"`
-	Assigner Party   `json:"giver"`
-	Assignee Party   `json:"lead"`
+	Assigner Party   `json:"assigner"`
+	Assignee Party   `json:"assignee"`
 	Helpers  []Party `json:"helpers,omitempty"`
 	// Clerk is the person who entered the task on behalf of the assigner. The clerk may act for the assigner.
 	Clerk  PersonID `json:"clerk,omitempty"`
 	Source Source   `json:"source,omitzero"`
 	// Parent is the ID of the parent task, and Root is the ID of the top task in the tree of subtasks.
 	// AncestorAssigners lists the assigners of all ancestor tasks, starting with the root task.
-	Parent            ID         `json:"whole,omitempty"`
-	Root              ID         `json:"top,omitempty"`
-	AncestorAssigners []PersonID `json:"above,omitempty"`
+	Parent            ID         `json:"parent,omitempty"`
+	Root              ID         `json:"root,omitempty"`
+	AncestorAssigners []PersonID `json:"ancestor_assigners,omitempty"`
 
-	AssignedAt time.Time `json:"given"`
+	AssignedAt time.Time `json:"assigned_at"`
 	State      State     `json:"state,omitempty"`
 	Since      time.Time `json:"since"` // when State was entered
 	// UpdatedAt is the time of the last step.
-	UpdatedAt time.Time `json:"moved"`
+	UpdatedAt time.Time `json:"updated_at"`
 
 	// Question, Extension and Reassignment are the pending requests that await the assigner's response.
 	Question     RequestToAssigner `json:"question,omitzero"`
-	Extension    RequestToAssigner `json:"more_time,omitzero"`
-	Reassignment RequestToAssigner `json:"pass,omitzero"`
+	Extension    RequestToAssigner `json:"extension,omitzero"`
+	Reassignment RequestToAssigner `json:"reassignment,omitzero"`
 	// FormerAssignees lists the previous assignees, oldest first.
-	FormerAssignees []PersonID `json:"led,omitempty"`
+	FormerAssignees []PersonID `json:"former_assignees,omitempty"`
 	// Result is the assignee's latest report that the task is done.
 	Result HistoryStep `json:"result,omitzero"`
 	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.

@@ -20,11 +20,11 @@ var VietnamTimeZone = time.FixedZone("+07", 7*60*60)
 // HolidaySchedule is the complete holiday schedule of a year. Apart from weekends, only the days it lists are off.
 type HolidaySchedule struct {
 	// OfficialNotice is the official notice, e.g. "Thông báo số 12/TB-BNV".
-	OfficialNotice string `json:"source"`
+	OfficialNotice string `json:"official_notice"`
 	// DatesOff lists the days off (2006-01-02). Weekends need not be listed.
-	DatesOff []string `json:"off,omitempty"`
+	DatesOff []string `json:"dates_off,omitempty"`
 	// ExtraWorkingDates lists the weekend days that are make-up working days.
-	ExtraWorkingDates []string `json:"worked,omitempty"`
+	ExtraWorkingDates []string `json:"extra_working_dates,omitempty"`
 }
 
 // Calendar holds the schedules entered by the office, by year. Other years use the built-in data.

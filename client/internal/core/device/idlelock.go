@@ -29,11 +29,11 @@ const (
 
 // idleLock is the state of the idle lock. It is saved, so that restarting the client does not lift the lock.
 type idleLock struct {
-	LastInput       time.Time    `json:"input"`
+	LastInput       time.Time    `json:"last_input"`
 	Locked          bool         `json:"locked,omitempty"`
 	PIN             pinVerifier  `json:"pin,omitzero"`
 	Method          unlockMethod `json:"method,omitzero"`
-	OfflineFailures int          `json:"failures,omitempty"`
+	OfflineFailures int          `json:"offline_failures,omitempty"`
 
 	savedInput time.Time // LastInput as last saved
 	busy       bool
@@ -48,8 +48,8 @@ type pinVerifier struct {
 
 // unlockMethod is how the user signed in, and therefore unlocks. The zero value means with a PIN or password.
 type unlockMethod struct {
-	External    bool   `json:"external,omitempty"` // with an office account
-	ProviderURL string `json:"url,omitempty"`      // of the OpenID Connect page, which shows a one-time code
+	External    bool   `json:"external,omitempty"`     // with an office account
+	ProviderURL string `json:"provider_url,omitempty"` // of the OpenID Connect page, which shows a one-time code
 }
 
 // verifierOf returns the verifier of a secret. A one-time code has none.

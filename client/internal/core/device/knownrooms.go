@@ -30,21 +30,21 @@ type knownRoom struct {
 	ID                   string             `json:"id"`
 	Name                 string             `json:"name"`
 	Address              string             `json:"address"` // https://host:port
-	ServerKeyFingerprint keypin.Fingerprint `json:"key"`
-	StandbyAddress       string             `json:"spare,omitempty"` // host:port of the standby server
+	ServerKeyFingerprint keypin.Fingerprint `json:"server_key_fingerprint"`
+	StandbyAddress       string             `json:"standby_address,omitempty"` // host:port of the standby server
 	// LastUser is the user who signed in last. Token is their sign-in token, or "".
-	LastUser roster.Person `json:"person"`
+	LastUser roster.Person `json:"last_user"`
 	Token    string        `json:"token,omitempty"`
 	// UsesCookie means that the sign-in is a browser cookie. SignOutPending means that the user signed out but the
 	// server has not been told yet.
-	UsesCookie     bool `json:"cookie,omitempty"`
-	SignOutPending bool `json:"leave,omitempty"`
+	UsesCookie     bool `json:"uses_cookie,omitempty"`
+	SignOutPending bool `json:"sign_out_pending,omitempty"`
 	// ReportedLost means that the user was signed out because the device was reported lost.
-	ReportedLost bool `json:"lost,omitempty"`
-	SharedDevice bool `json:"shared,omitempty"`
+	ReportedLost bool `json:"reported_lost,omitempty"`
+	SharedDevice bool `json:"shared_device,omitempty"`
 	// CachedUsers lists everyone who may have data cached on the device.
-	CachedUsers []meeting.PersonID `json:"people,omitempty"`
-	LastUsed    time.Time          `json:"used"`
+	CachedUsers []meeting.PersonID `json:"cached_users,omitempty"`
+	LastUsed    time.Time          `json:"last_used"`
 	// cacheKey is set while a user is signed in on a shared device. It is never saved.
 	cacheKey cacheKey
 }

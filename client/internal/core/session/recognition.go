@@ -25,7 +25,8 @@ type provisionalDocument struct {
 
 // isProvisional reports whether data is a provisional response for p.
 func (p documentPart) isProvisional(data []byte) bool {
-	return p.mayBeProvisional && bytes.Contains(data, []byte(`"pending":true`)) // within a string, quotes are escaped
+	// The first is a field of a page text, and the second of an anchor map. Within a string, quotes are escaped.
+	return p.mayBeProvisional && (bytes.Contains(data, []byte(`"pending":true`)) || bytes.Contains(data, []byte(`"provisional":true`)))
 }
 
 // provisionalCopy returns the part under whose name a provisional response for p is cached.

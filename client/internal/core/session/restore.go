@@ -11,10 +11,10 @@ import (
 // RestoreReport describes data that this device had but that the server lost when the server was restored from a
 // backup. The device keeps the report until the user dismisses it.
 type RestoreReport struct {
-	ResentNoteCount int `json:"notes,omitempty"` // number of the user's own notes that were resent
+	ResentNoteCount int `json:"resent_note_count,omitempty"` // number of the user's own notes that were resent
 	// MissingTitles lists the titles of the content that the server lost. The list covers content that a secretary had
 	// prepared, and lost meetings in which the user had notes.
-	MissingTitles []string `json:"lacks,omitempty"`
+	MissingTitles []string `json:"missing_titles,omitempty"`
 }
 
 // maxLostTitlesInReport limits the number of titles in a restore report.

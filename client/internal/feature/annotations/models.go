@@ -43,10 +43,10 @@ type PenSettings struct {
 	// Colour and Width apply to pens, shapes and notes. HighlighterColour and HighlighterWidth apply to highlighters.
 	Colour            int `json:"colour"`
 	Width             int `json:"width"`
-	HighlighterColour int `json:"mark_colour"`
-	HighlighterWidth  int `json:"mark_width"`
+	HighlighterColour int `json:"highlighter_colour"`
+	HighlighterWidth  int `json:"highlighter_width"`
 	// UsePressure lets stylus pressure vary the stroke width.
-	UsePressure bool `json:"pressure,omitempty"`
+	UsePressure bool `json:"use_pressure,omitempty"`
 }
 
 // Style returns the colour and width of the selected tool.
@@ -81,10 +81,10 @@ func (h PenSettings) WithWidth(width int) PenSettings {
 // screen, and passes that target back with the finished stroke. If the page turns while the user draws, the stroke
 // therefore stays on the page where it began.
 type StrokeDestination struct {
-	Layer    meeting.LayerID `json:"Sheet"`
+	Layer    meeting.LayerID
 	Page     int
 	Version  int
-	IsShared bool `json:"Shared"`
+	IsShared bool
 }
 
 // InkView is the view model of the current page's annotations and the user's permissions.

@@ -48,7 +48,7 @@ func cleaned(typed string) string {
 // when the user began to edit it.
 type pendingEdit struct {
 	protocol.PassageChange
-	BaseText string `json:"base,omitempty"`
+	BaseText string `json:"base_text,omitempty"`
 	// Sent holds the latest texts whose requests got no response. The server may have stored any of them.
 	Sent []string `json:"sent,omitempty"`
 

@@ -34,7 +34,7 @@ type Certificate = signkey.TokenCertificate
 type Choice struct {
 	Method      Method      `json:"method"`
 	Certificate Certificate `json:"certificate,omitzero"` // for Token
-	FilePath    string      `json:"file,omitempty"`       // for KeyFile
+	FilePath    string      `json:"file_path,omitempty"`  // for KeyFile
 	// Image is the result of LoadImage, or empty. SignService uses its own image instead.
 	Image []byte `json:"image,omitempty"`
 }

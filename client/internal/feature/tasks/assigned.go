@@ -59,7 +59,7 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 		return r.IsFinished()
 	})
 	rows = text.FilterByName(rows, query.Search, func(r TaskRow) string {
-		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Paper
+		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Title
 		for _, p := range r.Helpers {
 			said += " " + p.Name + " " + p.Unit
 		}

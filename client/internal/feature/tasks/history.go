@@ -55,7 +55,7 @@ func personName(v session.View, t task.Task, person meeting.PersonID) string {
 func (svc *Service) TaskOrigin(id task.ID) Origin {
 	v := svc.device.SessionView()
 	x, _ := v.Tasks.Task(id)
-	out := Origin{Document: x.Source.Paper}
+	out := Origin{Document: x.Source.Title}
 	at := slices.IndexFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
 		out.Title, out.Meeting, out.Item = v.MeetingList[at].Title, x.Source.Meeting, x.Source.Item

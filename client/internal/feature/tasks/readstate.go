@@ -34,7 +34,7 @@ func (m *seenTaskTracker) changeCount() int {
 // without an entry is treated as last seen at that time.
 type savedReadState struct {
 	Since               time.Time             `json:"since"`
-	LastAlertedChangeAt time.Time             `json:"told,omitzero"` // time of the last change that triggered an alert
+	LastAlertedChangeAt time.Time             `json:"last_alerted_change_at,omitzero"` // time of the last change that triggered an alert
 	Tasks               map[task.ID]time.Time `json:"tasks,omitempty"`
 }
 

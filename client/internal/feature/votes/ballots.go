@@ -39,18 +39,18 @@ const (
 // ballot list.
 type ballotRecord struct {
 	agenda.VoteRef
-	IsSecret  bool        `json:"secret,omitempty"`
-	PublicKey string      `json:"key,omitempty"`
+	IsSecret  bool        `json:"is_secret,omitempty"`
+	PublicKey string      `json:"public_key,omitempty"`
 	Seed      []byte      `json:"seed,omitempty"`
 	Signature []byte      `json:"signature,omitempty"`
 	Ballot    poll.Ballot `json:"ballot"`
 	// Previous is the voter's earlier ballot, which the server has already counted and which the new ballot replaces.
 	// Only non-secret ballots can be replaced.
-	Previous           *poll.Ballot    `json:"before,omitempty"`
+	Previous           *poll.Ballot    `json:"previous,omitempty"`
 	Stage              ballotStage     `json:"stage"`
-	ErrorCode          string          `json:"code,omitempty"`
+	ErrorCode          string          `json:"error_code,omitempty"`
 	At                 time.Time       `json:"at,omitzero"`
-	PublishedListCheck BallotListCheck `json:"check,omitempty"`
+	PublishedListCheck BallotListCheck `json:"published_list_check,omitempty"`
 }
 
 const ballotRecordPrefix = "ballot/"

@@ -10,21 +10,21 @@ import (
 // VoteSettings holds the advanced settings of a vote. A template provides the defaults.
 type VoteSettings struct {
 	// AnswerSetName is one of AnswerSetNames, or "" if the template has a list of options or its own answers.
-	AnswerSetName string `json:"Answers"`
+	AnswerSetName string
 	// Electors selects who may vote. NamedVoters lists individual voters and is used only if Electors is
 	// meeting.NamedElectors.
 	Electors    meeting.Electors
-	NamedVoters []meeting.PersonID `json:"Named"`
+	NamedVoters []meeting.PersonID
 	// AllowChanges lets voters change their ballot until the vote closes. AllowRemarks lets ballots carry a comment.
 	// Neither applies to secret votes.
-	AllowChanges bool `json:"Changes"`
-	AllowRemarks bool `json:"Remarks"`
+	AllowChanges bool
+	AllowRemarks bool
 	// AllowLateVoters lets people vote who arrive after the vote opens.
-	AllowLateVoters bool `json:"Late"`
+	AllowLateVoters bool
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool
 	// WaitForDisconnected keeps the vote open past its time limit while a voter is disconnected.
-	WaitForDisconnected bool `json:"Hold"`
+	WaitForDisconnected bool
 }
 
 // AnswerSetNames lists the available answer sets in display order.

@@ -107,13 +107,13 @@ func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting,
 }
 
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
-	return c.WouldAcceptCommand(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
+	return c.WouldAcceptCommand(meeting.EnterManualTally{Item: item, Vote: v.ID, Tally: emptyTally(v)})
 }
 
 // canCorrectTally reports whether the user may correct the count. A correction needs the announced result, which is not
 // available until the server has confirmed the announcement.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
-	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
+	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: emptyTally(v), Reason: "-"})
 }
 
 // emptyTally returns a manual count with zero votes, which is valid for any number of voters.
@@ -139,10 +139,10 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally)
 	}
 	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
-	return svc.device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
+	return svc.device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Tally: tally})
 }
 
 // CorrectManualTally replaces an announced manual tally, with a reason.
 func (svc *Service) CorrectManualTally(ref agenda.VoteRef, tally poll.ManualTally, reason string) error {
-	return svc.device.Submit(ref.Meeting, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: tally, Reason: reason})
+	return svc.device.Submit(ref.Meeting, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Tally: tally, Reason: reason})
 }

@@ -63,9 +63,9 @@ type VoteForm struct {
 	// Seats is the number of seats to fill in an election.
 	Seats int
 	// TimeLimitSeconds is the time limit; 0 means that the vote is closed manually.
-	TimeLimitSeconds int `json:"Seconds"`
+	TimeLimitSeconds int
 	// Deadline is the deadline of a written opinion.
-	Deadline time.Time `json:"Until"`
+	Deadline time.Time
 	// Document and Page identify the document page that the vote is about. Document is "" if the vote is not about a
 	// document.
 	Document meeting.DocumentID
@@ -74,9 +74,9 @@ type VoteForm struct {
 	Rule roster.RuleID
 	// SavedRule is the copy of the voting rule that was stored when the vote was prepared. The copy is used if the rule
 	// has since been deleted from the room.
-	SavedRule poll.Rule `json:"Frozen"`
+	SavedRule poll.Rule
 	// Settings holds the advanced settings; nil means the template's defaults.
-	Settings *VoteSettings `json:"Choices"`
+	Settings *VoteSettings
 }
 
 // PrepareVote creates or edits a vote on an agenda item. If the vote ID is "", it creates a new vote. An existing vote

@@ -108,9 +108,9 @@ type SavedScreenLocation struct {
 	Meeting string `json:"meeting,omitempty"`
 	// ReaderOpen is true if the document reader is open. IsReadingIndependently is true if the user reads
 	// independently instead of following the presenter. In that case, Position is the page that the user reads.
-	ReaderOpen             bool            `json:"reading,omitempty"`
-	IsReadingIndependently bool            `json:"apart,omitempty"`
-	Position               agenda.Position `json:"at,omitzero"`
+	ReaderOpen             bool            `json:"reader_open,omitempty"`
+	IsReadingIndependently bool            `json:"is_reading_independently,omitempty"`
+	Position               agenda.Position `json:"position,omitzero"`
 }
 
 // ScreenLocationStore persists the user's location for a window that may be restarted at any time, such as a browser

@@ -22,7 +22,7 @@ type Element struct {
 	W    int    `json:"w"`
 	H    int    `json:"h"`
 	// Focused reports whether the element or a descendant has focus.
-	Focused bool `json:"held,omitempty"`
+	Focused bool `json:"focused,omitempty"`
 }
 
 // VisibleElements returns the visible elements of c in paint order. If there is an overlay, only its elements are

@@ -148,21 +148,21 @@ func (l *Ledger) recordAnswer(m message) {
 	summary := "done (no-op)"
 	if m.Type == "refused" {
 		summary = "refused: " + m.Code
-	} else if len(m.Positions) > 0 {
-		summary = fmt.Sprintf("done at %s %d", m.Positions[0].Stream, m.Positions[0].Seq)
+	} else if len(m.PositionsAfterCommand) > 0 {
+		summary = fmt.Sprintf("done at %s %d", m.PositionsAfterCommand[0].Stream, m.PositionsAfterCommand[0].Seq)
 	}
 	w.timeline = append(w.timeline, l.newTimelineEntry("%s", summary))
 	if w.answered && isFinalAnswerCode(w.answerCode) && l.isAnswerDurable(w, maxDuration) {
-		if isFinalAnswerCode(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.streamPositions, m.Positions)) {
+		if isFinalAnswerCode(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.streamPositions, m.PositionsAfterCommand)) {
 			kind := ViolationDuplicated
-			if len(m.Positions) == 0 {
+			if len(m.PositionsAfterCommand) == 0 {
 				kind = ViolationLost
 			}
 			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, historyStartIndex: w.indexInSendOrder})
 		}
 		return
 	}
-	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.startedAt), m.Code, m.Positions
+	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.startedAt), m.Code, m.PositionsAfterCommand
 }
 
 // recordEvent records an event. It checks that all clients received identical events at this position of the stream.

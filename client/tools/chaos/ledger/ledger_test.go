@@ -17,10 +17,10 @@ func sampleLedger(t *testing.T) *Ledger {
 		l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, fmt.Sprint("k", i), mark))
 	}
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
-	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions_after_command":[{"stream":"item/m/i","seq":1}]}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k1"}`))
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":2}}`))
-	l.RecordReceived("p", []byte(`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":2}]}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k2","positions_after_command":[{"stream":"item/m/i","seq":2}]}`))
 	return l
 }
 
@@ -45,7 +45,7 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 		"different event at the same position":  {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{ViolationDiverged}},
 		"command is executed twice":             {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{ViolationDuplicated}},
 		"no-op is executed later":               {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{ViolationReordered}},
-		"second answer has another position":    {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{ViolationDuplicated}},
+		"second answer has another position":    {`{"type":"done","command":"k2","positions_after_command":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{ViolationDuplicated}},
 		"acknowledged command is later refused": {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{ViolationLost}},
 		"resend is refused for a full disk":     {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
 	} {
@@ -80,7 +80,7 @@ func TestNoOpCommandMayGetNewAnswerAfterServerKill(t *testing.T) {
 		t.Errorf("settled after the kill: %v, want none", got)
 	}
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
-	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions_after_command":[{"stream":"item/m/i","seq":1}]}`))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
 		t.Errorf("violations: %+v, want none", got)
 	}

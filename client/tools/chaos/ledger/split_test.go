@@ -21,7 +21,7 @@ func TestSplitBrain(t *testing.T) {
 		"lower position, sent afterwards":   {"item/m/i", 4, false, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			const done = `{"type":"done","command":"%s","positions":[{"stream":"%s","seq":%d}]}`
+			const done = `{"type":"done","command":"%s","positions_after_command":[{"stream":"%s","seq":%d}]}`
 			l := New()
 			l.RecordSent("c1", "p1", fmt.Appendf(nil, voteCommand, "a", 0))
 			if c.concurrent {

@@ -27,9 +27,9 @@ func (s *State) hasStreamOfKey(key string) bool {
 
 // snapshot holds the fields that the ledger checks, for all kinds of stream.
 type snapshot struct {
-	Answers map[string]struct {
+	RSVPs map[string]struct {
 		Reply string `json:"reply"`
-	} `json:"answers"`
+	} `json:"rsvps"`
 	Reasons map[string]string `json:"reasons"`
 	Items   map[string]struct {
 		Restricted bool `json:"restricted"`
@@ -45,18 +45,18 @@ type snapshot struct {
 		} `json:"choices"`
 	} `json:"votes"`
 	Strokes []stroke `json:"strokes"`
-	Sheets  []struct {
+	Layers  []struct {
 		Item     string `json:"item"`
 		Document string `json:"document"`
 		Layer    struct {
 			Strokes []stroke `json:"strokes"`
 		} `json:"layer"`
-	} `json:"sheets"`
-	Marks []struct {
+	} `json:"layers"`
+	Bookmarks []struct {
 		Item     string `json:"item"`
 		Document string `json:"document"`
 		Page     int    `json:"page"`
-	} `json:"marks"`
+	} `json:"bookmarks"`
 }
 
 // AddSnapshot adds the snapshot in a stream message to the state. person is the user who received the message.
@@ -74,7 +74,7 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 	set := func(value, format string, a ...any) {
 		s.valueByStreamAndProperty[stream+"|"+fmt.Sprintf(format, a...)] = value
 	}
-	for who, a := range is.Answers {
+	for who, a := range is.RSVPs {
 		set(a.Reply, "answer of %s", who)
 	}
 	for who, reason := range is.Reasons {
@@ -92,12 +92,12 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 	for _, o := range is.Strokes {
 		set(fmt.Sprint("page ", o.Page), "stroke %s", o.ID)
 	}
-	for _, sheet := range is.Sheets {
+	for _, sheet := range is.Layers {
 		for _, o := range sheet.Layer.Strokes {
 			set(fmt.Sprint("page ", o.Page), "stroke %s", o.ID)
 		}
 	}
-	for _, p := range is.Marks {
+	for _, p := range is.Bookmarks {
 		set("true", "mark %s %d", p.Document, p.Page)
 	}
 	return nil

@@ -7,16 +7,16 @@ import (
 
 // message holds the fields of a socket message that the ledger needs (SPEC.md sections M, S, C).
 type message struct {
-	Type      string          `json:"type"`
-	Command   string          `json:"command"`
-	Stream    string          `json:"stream"`
-	Epoch     string          `json:"epoch"`
-	Seq       uint64          `json:"seq"`
-	Events    []event         `json:"events"`
-	Snapshot  json.RawMessage `json:"snapshot"`
-	Positions []Position      `json:"positions"`
-	Body      json.RawMessage `json:"body"`
-	Code      string          `json:"code"`
+	Type                  string          `json:"type"`
+	Command               string          `json:"command"`
+	Stream                string          `json:"stream"`
+	Epoch                 string          `json:"epoch"`
+	Seq                   uint64          `json:"seq"`
+	Events                []event         `json:"events"`
+	Snapshot              json.RawMessage `json:"snapshot"`
+	PositionsAfterCommand []Position      `json:"positions_after_command"`
+	Body                  json.RawMessage `json:"body"`
+	Code                  string          `json:"code"`
 }
 
 type event struct {

@@ -31,10 +31,10 @@ var admissionCodeIssueRate = tokenBucketRate{3, time.Hour}
 // extraPINAttemptsGrant lets one blocked device try the PIN a few more times. No other rate limit applies to these
 // attempts.
 type extraPINAttemptsGrant struct {
-	CodeDigest   string         `json:"code"` // digest of the code
+	CodeDigest   string         `json:"code_digest"` // digest of the code
 	Expires      time.Time      `json:"expires"`
 	Device       deviceIdentity `json:"device,omitzero"` // the first device that sent the code
-	AttemptsLeft int            `json:"attempts"`        // attempts left
+	AttemptsLeft int            `json:"attempts_left"`   // attempts left
 }
 
 func (a *extraPINAttemptsGrant) consumePINAttempt(ref deviceIdentity, now time.Time) bool {

@@ -14,9 +14,9 @@ const cacheKeyBytes = 32
 
 // cacheKey is the key with which a shared device encrypts the account's cached data.
 type cacheKey struct {
-	DeviceID  string    `json:"device"`
+	DeviceID  string    `json:"device_id"`
 	Key       []byte    `json:"key"`
-	ExpiresAt time.Time `json:"expires"`
+	ExpiresAt time.Time `json:"expires_at"`
 }
 
 // CacheKey returns the key of the session's person on the session's device, and keeps it for another

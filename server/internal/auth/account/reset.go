@@ -24,7 +24,7 @@ const (
 
 type pinResetNotice struct {
 	protocol.PINReset
-	FinalNoticeShown bool `json:"final,omitempty"` // reported to a sign-in after pinResetNoticeTTL
+	FinalNoticeShown bool `json:"final_notice_shown,omitempty"` // reported to a sign-in after pinResetNoticeTTL
 }
 
 // addPINResetNotice records that the PIN was reset. When the list of notices is full, the oldest notices are kept, so

@@ -39,22 +39,22 @@ const (
 
 // accountSignInState holds an account's rate limits and known devices. It is stored as JSON in Account.State.
 type accountSignInState struct {
-	GuessBucket     tokenBucket           `json:"guesses,omitempty"`
-	FailureBucket   tokenBucket           `json:"failures,omitempty"`
+	GuessBucket     tokenBucket           `json:"guess_bucket,omitempty"`
+	FailureBucket   tokenBucket           `json:"failure_bucket,omitempty"`
 	Devices         []knownDevice         `json:"devices,omitempty"` // the most recently used last
-	AdmissionBucket tokenBucket           `json:"admissions,omitempty"`
+	AdmissionBucket tokenBucket           `json:"admission_bucket,omitempty"`
 	Admission       extraPINAttemptsGrant `json:"admission,omitzero"`
 	Resets          []pinResetNotice      `json:"resets,omitempty"`
 	CacheKeys       []cacheKey            `json:"cache_keys,omitempty"` // the most recently used last
 	TOTP            totpState             `json:"totp,omitzero"`
 	// The times are zero if they precede the version that introduced them.
-	CreatedAt   time.Time `json:"created,omitzero"`
-	LastUsedAt  time.Time `json:"used,omitzero"`
-	SecretSetAt time.Time `json:"secret_set,omitzero"`
+	CreatedAt   time.Time `json:"created_at,omitzero"`
+	LastUsedAt  time.Time `json:"last_used_at,omitzero"`
+	SecretSetAt time.Time `json:"secret_set_at,omitzero"`
 	// OwnSecret is true if the person chose the secret, and false if somebody else did.
 	OwnSecret bool `json:"own_secret,omitempty"`
 	// ConsoleResetAt is when the server's operator last reset the account.
-	ConsoleResetAt time.Time `json:"console_reset,omitzero"`
+	ConsoleResetAt time.Time `json:"console_reset_at,omitzero"`
 }
 
 // deviceIdentity identifies a device. Key is the digest of its secret key; it is empty if the client sent none.
@@ -66,8 +66,8 @@ type deviceIdentity struct {
 // knownDevice is a device on which this account has signed in.
 type knownDevice struct {
 	deviceIdentity
-	IsSharedDevice bool        `json:"shared,omitempty"`
-	GuessBucket    tokenBucket `json:"guesses,omitempty"`
+	IsSharedDevice bool        `json:"is_shared_device,omitempty"`
+	GuessBucket    tokenBucket `json:"guess_bucket,omitempty"`
 }
 
 // sha256Hex returns the hexadecimal SHA-256 of secret, or "" if secret is empty.

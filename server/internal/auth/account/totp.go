@@ -28,11 +28,11 @@ var totpGuessRate = tokenBucketRate{5, 15 * time.Minute}
 
 // totpState is an account's second factor.
 type totpState struct {
-	Secret          string      `json:"secret,omitempty"`  // base32; "" until the person has confirmed it with a code
-	PendingSecret   string      `json:"pending,omitempty"` // offered, but not yet confirmed
-	LastStep        uint64      `json:"step,omitempty"`    // of the last accepted code, which is not accepted again
-	RecoveryDigests []string    `json:"recovery,omitempty"`
-	GuessBucket     tokenBucket `json:"guesses,omitempty"`
+	Secret          string      `json:"secret,omitempty"`         // base32; "" until the person has confirmed it with a code
+	PendingSecret   string      `json:"pending_secret,omitempty"` // offered, but not yet confirmed
+	LastStep        uint64      `json:"last_step,omitempty"`      // of the last accepted code, which is not accepted again
+	RecoveryDigests []string    `json:"recovery_digests,omitempty"`
+	GuessBucket     tokenBucket `json:"guess_bucket,omitempty"`
 }
 
 // checkSecondFactor consumes a TOTP code or a recovery code. If the account has no second factor, a call without a

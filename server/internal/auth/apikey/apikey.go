@@ -57,7 +57,7 @@ type Caller struct {
 // storedAccount is an account's entry in the key-value store. Its slices and maps are replaced, never modified.
 type storedAccount struct {
 	protocol.ServiceAccount
-	HashByKeyID map[string][]byte `json:"hashes,omitempty"`
+	HashByKeyID map[string][]byte `json:"hash_by_key_id,omitempty"`
 }
 
 // Service holds a room's service accounts. Changes are durable when a method returns. Invalid changes fail with a

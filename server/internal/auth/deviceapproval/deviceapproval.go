@@ -36,8 +36,8 @@ var (
 
 // Device is a device on which a person has entered a correct PIN.
 type Device struct {
-	ID        string `json:"device"`
-	KeyDigest string `json:"key,omitempty"` // "" if the client sent no key
+	ID        string `json:"id"`
+	KeyDigest string `json:"key_digest,omitempty"` // "" if the client sent no key
 	Name      string `json:"name,omitempty"`
 	Person    string `json:"person"`
 }

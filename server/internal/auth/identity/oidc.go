@@ -198,8 +198,8 @@ func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (sub
 		return "", "", errors.New("the ID token has a wrong nonce or subject")
 	}
 	var claims struct {
-		Email    string `json:"email"`
-		Verified any    `json:"email_verified"` // some providers send a string
+		Email         string `json:"email"`
+		EmailVerified any    `json:"email_verified"` // some providers send a string
 	}
 	if err := id.Claims(&claims); err != nil {
 		return "", "", err
@@ -210,10 +210,10 @@ func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (sub
 			return "", "", err
 		}
 		if info.Subject == id.Subject {
-			claims.Email, claims.Verified = info.Email, info.EmailVerified
+			claims.Email, claims.EmailVerified = info.Email, info.EmailVerified
 		}
 	}
-	if f.settings.TrustEmail || fmt.Sprint(claims.Verified) == "true" {
+	if f.settings.TrustEmail || fmt.Sprint(claims.EmailVerified) == "true" {
 		mail = claims.Email
 	}
 	return id.Issuer + " " + id.Subject, mail, nil

@@ -271,7 +271,7 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 	countByHand := func(s *meetingScript, id meeting.VoteID, figures poll.ManualTally) {
 		figures.Cast, figures.Chairman = 7, -1
-		s.mustExecute(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Figures: figures}, meeting.AnnounceVote{Item: "fee", Vote: id})
+		s.mustExecute(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Tally: figures}, meeting.AnnounceVote{Item: "fee", Vote: id})
 	}
 	runFactCases(t, map[string]documentContentTestCase{
 		"a second round for the remaining seat": {func(s *meetingScript) {

@@ -115,7 +115,7 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 		if plan.Poll.Method == poll.Grade {
 			figures.Counts, figures.Grades = nil, [][]int{{3, 1, 1}, {0, 1, 4}}
 		}
-		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Figures: figures})
+		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Tally: figures})
 	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
 		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote

@@ -174,7 +174,7 @@ func (t TaskList) XLSX(w io.Writer) error {
 			helpers = append(helpers, partyName(p))
 		}
 		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline
-		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.VietnamTimeZone), due, e.state, e.Source.Paper)
+		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.VietnamTimeZone), due, e.state, e.Source.Title)
 	}
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("task list: %w", err)

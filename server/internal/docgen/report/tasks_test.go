@@ -18,7 +18,7 @@ func sampleTasks() TaskList {
 	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.VietnamTimeZone)
 	x := func(what, due string, state task.State) task.Task {
 		return task.Task{ID: task.ID(what), Description: what, Due: due, State: state, AssignedAt: now.AddDate(0, -1, 0), Assigner: task.Party{Name: "Nguyễn Văn Minh"},
-			Assignee: task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"}, Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}
+			Assignee: task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"}, Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}}
 	}
 	wished := x("Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét", "2027-03-12", task.Accepted)
 	wished.Extension = task.RequestToAssigner{ID: "w", Due: "2027-03-26"}

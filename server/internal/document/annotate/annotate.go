@@ -36,7 +36,7 @@ var noDeadline = context.Background()
 type Stroke struct {
 	ink.Stroke
 	// AuthorName is the author's name, shown in PDF viewers.
-	AuthorName string `json:"name,omitempty"`
+	AuthorName string `json:"author_name,omitempty"`
 	// Subject is a short note, such as the document version the stroke was drawn on.
 	Subject string `json:"subject,omitempty"`
 }

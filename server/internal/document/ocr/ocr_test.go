@@ -199,7 +199,7 @@ func TestImageIsProcessedOnlyByAWorkerWithLowPriority(t *testing.T) {
 		t.Skip("the test needs the nice program of Linux")
 	}
 	e := openEngine(t)
-	e.workerCommand = []string{"/bin/sh", "-c", `printf '[{"words":[{"t":"%s"}]}]' $(nice)`}
+	e.workerCommand = []string{"/bin/sh", "-c", `printf '[{"words":[{"text":"%s"}]}]' $(nice)`}
 	if got, err := recognize(t, e, newWhiteImage(300, 200)); err != nil || fmt.Sprint(got.WordTexts()) != "[19]" {
 		t.Errorf("niceness of the worker = %v, %v, want 19", got.WordTexts(), err)
 	}

@@ -21,9 +21,9 @@ const (
 
 // workerSettings is the first frame a worker reads.
 type workerSettings struct {
-	CacheDir         string `json:"cacheDir,omitempty"`
-	MemoryLimitBytes int64  `json:"memory"`
-	MaxPages         int    `json:"maxPages"`
+	CacheDir         string `json:"cache_dir,omitempty"`
+	MemoryLimitBytes int64  `json:"memory_limit_bytes"`
+	MaxPages         int    `json:"max_pages"`
 }
 
 type workerOperation string
@@ -50,7 +50,7 @@ type request struct {
 	Width int             `json:"width,omitempty"`
 	Tile  document.Rect   `json:"tile,omitzero"`
 
-	OutputFile string            `json:"out,omitempty"` // absolute path
+	OutputFile string            `json:"output_file,omitempty"` // absolute path
 	Strokes    []annotate.Stroke `json:"strokes,omitempty"`
 	Pages      []int             `json:"pages,omitempty"`
 	Degrees    int               `json:"degrees,omitempty"`
@@ -79,7 +79,7 @@ type response struct {
 
 // imageHeader describes the image in a frame's body.
 type imageHeader struct {
-	ContentType string `json:"contentType"`
+	ContentType string `json:"content_type"`
 	Width       int    `json:"width"`
 	Height      int    `json:"height"`
 }

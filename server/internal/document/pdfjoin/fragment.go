@@ -22,7 +22,7 @@ var ErrUnreadable = errors.New("pdfjoin: cannot read the file")
 // Part says how a file becomes a part of the joined file.
 type Part struct {
 	// FirstObject is the number of the fragment's first object; see Writer.NextObject.
-	FirstObject int `json:"first"`
+	FirstObject int `json:"first_object"`
 	// Footer, unless it is empty, is printed at the foot of each page, followed by the page's number in its own file.
 	Footer string `json:"footer,omitempty"`
 	Links  []Link `json:"links,omitempty"`
@@ -41,7 +41,7 @@ type Fragment struct {
 	Offsets []int64 `json:"offsets"` // of each object, from the start of the fragment
 	// Layers holds the object numbers of the optional content groups, and HiddenLayers those that are switched off.
 	Layers       []int `json:"layers,omitempty"`
-	HiddenLayers []int `json:"hidden,omitempty"`
+	HiddenLayers []int `json:"hidden_layers,omitempty"`
 }
 
 // WriteFragment writes the pages of src with everything that they show. It omits scripts, attachments and digital

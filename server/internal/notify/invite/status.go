@@ -29,7 +29,7 @@ type Status struct {
 // emailMetadata is stored with each e-mail's delivery record.
 type emailMetadata struct {
 	Revision            // as this recipient sees it
-	OnlyThisPerson bool `json:"alone,omitempty"` // withdrawn for this person only
+	OnlyThisPerson bool `json:"only_this_person,omitempty"` // withdrawn for this person only
 }
 
 // RecipientStatuses returns the invitation status of all invitees in order of precedence, followed by that of former

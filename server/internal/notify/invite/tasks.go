@@ -44,8 +44,8 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 
 // describeTaskSource describes where a task comes from, without revealing what the task is about.
 func describeTaskSource(t task.Task) string {
-	if t.Source.Paper != "" {
-		return t.Source.Paper
+	if t.Source.Title != "" {
+		return t.Source.Title
 	}
 	return t.Assigner.Name + " giao ngày " + datefmt.Date(t.AssignedAt.In(workday.VietnamTimeZone))
 }

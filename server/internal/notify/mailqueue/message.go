@@ -17,8 +17,8 @@ import (
 
 // Attachment is a file attached to an e-mail.
 type Attachment struct {
-	Name      string `json:"name"` // display name; may be non-ASCII
-	MediaType string `json:"type"` // media type
+	Name      string `json:"name"`       // display name; may be non-ASCII
+	MediaType string `json:"media_type"` // media type
 	Data      []byte `json:"data"`
 }
 

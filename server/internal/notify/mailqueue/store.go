@@ -29,9 +29,9 @@ type Email struct {
 	Text    string          `json:"text"`
 	// Calendar is an iCalendar object, and CalendarMethod is its iTIP method.
 	Calendar       []byte `json:"calendar,omitempty"`
-	CalendarMethod string `json:"method,omitempty"`
+	CalendarMethod string `json:"calendar_method,omitempty"`
 	// NoAttachments means that this e-mail is sent without the attachments of its Mailing.
-	NoAttachments bool `json:"bare,omitempty"`
+	NoAttachments bool `json:"no_attachments,omitempty"`
 	// Metadata is opaque caller data, returned in the Delivery.
 	Metadata json.RawMessage `json:"-"`
 }

@@ -87,8 +87,8 @@ func formatReminder(t task.Task, r task.Reminder) string {
 	if day, err := time.Parse(time.DateOnly, t.Due); err == nil {
 		due = "Việc có hạn ngày " + datefmt.Date(day)
 	}
-	if t.Source.Paper != "" {
-		due += " theo " + t.Source.Paper
+	if t.Source.Title != "" {
+		due += " theo " + t.Source.Title
 	}
 	return due + ": " + map[task.ReminderReason]string{
 		task.PastDue:         fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),

@@ -190,7 +190,7 @@ func TestEmailOmitsTaskContent(t *testing.T) {
 	queue := &fakeMailQueue{}
 	room := roster.State{Name: "Phòng họp số 1", People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}}}
 	m := MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
-		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
+		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
 	}}
 	for _, person := range []task.PersonID{"an", "binh", "gone"} {
 		m.Digests = append(m.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}, {To: person, Task: "t2", Reason: task.NotAccepted, Days: 2}}})

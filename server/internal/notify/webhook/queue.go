@@ -36,10 +36,10 @@ const (
 
 // delivery is the stored message of one event for one webhook.
 type delivery struct {
-	EndpointID string          `json:"webhook"`
-	EventID    string          `json:"event"`
-	EventAt    time.Time       `json:"at"`
-	QueuedAt   time.Time       `json:"queued"`
+	EndpointID string          `json:"endpoint_id"`
+	EventID    string          `json:"event_id"`
+	EventAt    time.Time       `json:"event_at"`
+	QueuedAt   time.Time       `json:"queued_at"`
 	State      deliveryState   `json:"state"`
 	Body       json.RawMessage `json:"body,omitempty"` // only while pending
 }

@@ -59,7 +59,7 @@ type endpoint struct {
 	URL    string `json:"url"`
 	Secret []byte `json:"secret"`
 	// SubscribedAt has the start of each subscription. Earlier events are not sent.
-	SubscribedAt map[protocol.WebhookEventType]time.Time `json:"subscribed"`
+	SubscribedAt map[protocol.WebhookEventType]time.Time `json:"subscribed_at"`
 	LastAttempt  protocol.WebhookAttempt                 `json:"last_attempt,omitzero"`
 }
 

@@ -28,15 +28,15 @@ var (
 
 // manifestHeader is a manifest without its list of documents.
 type manifestHeader struct {
-	FormatVersion int    `json:"format"`
+	FormatVersion int    `json:"format_version"`
 	Name          string `json:"name"`             // name of the manifest file, without its suffix
-	RoomID        string `json:"room"`             // the room's random ID
+	RoomID        string `json:"room_id"`          // the room's random ID
 	Series        string `json:"series,omitempty"` // the directory name; empty for a single file
 	// Seq is the number of the backup within its series. Created cannot be used for ordering, because the clock may be
 	// changed.
 	Seq             uint64            `json:"seq,omitempty"`
 	Created         time.Time         `json:"created"`
-	SignerPublicKey string            `json:"signer"` // Ed25519 public key, hex
+	SignerPublicKey string            `json:"signer_public_key"` // Ed25519 public key, hex
 	Snapshot        encryptedFileInfo `json:"snapshot"`
 }
 
@@ -53,7 +53,7 @@ type encryptedFileInfo struct {
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"` // hash of the ciphertext, hex
 	// ModTimeNanos is the modification time, in Unix nanoseconds, that the file had when its hash was last verified.
-	ModTimeNanos int64 `json:"modified,omitempty"`
+	ModTimeNanos int64 `json:"mod_time_nanos,omitempty"`
 }
 
 // sign signs the manifest with key and returns the contents of the manifest file.
@@ -89,6 +89,9 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	if json.Unmarshal(text, &signed) != nil || json.Unmarshal(signed.Manifest, m) != nil {
 		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
 	}
+	if m.FormatVersion < formatVersion { // before the signature, because such a manifest names its signer differently
+		return nil, ErrPreReleaseFormat
+	}
 	signer, _ := hex.DecodeString(m.SignerPublicKey) // bad hex fails the checks below
 	signature, _ := hex.DecodeString(signed.Signature)
 	if len(signer) != ed25519.PublicKeySize || !ed25519.Verify(signer, append([]byte(signatureContext), signed.Manifest...), signature) {
@@ -98,9 +101,6 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 }
 
 func (m *manifest) validate() error {
-	if m.FormatVersion < formatVersion {
-		return ErrPreReleaseFormat
-	}
 	if m.FormatVersion > formatVersion {
 		return fmt.Errorf("%w, or was written by a newer version: its format is %d", ErrDamaged, m.FormatVersion)
 	}

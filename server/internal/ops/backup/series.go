@@ -29,18 +29,18 @@ const (
 // scheduleState is the state that the Scheduler saves across restarts. Backups do not include this state, so a restored
 // server writes its backups to a new directory.
 type scheduleState struct {
-	SeriesDirName string `json:"series"` // the directory name
-	Signer        string `json:"signer"` // a new key starts a new series
+	SeriesDirName string `json:"series_dir_name"` // the directory name
+	Signer        string `json:"signer"`          // a new key starts a new series
 
-	LastBackupSeq     uint64 `json:"seq"`               // sequence number of the last backup that this data folder wrote
-	LastBackupName    string `json:"last"`              // name of that backup
-	RunningBackupName string `json:"writing,omitempty"` // the backup in progress
+	LastBackupSeq     uint64 `json:"last_backup_seq"`               // sequence number of the last backup that this data folder wrote
+	LastBackupName    string `json:"last_backup_name"`              // name of that backup
+	RunningBackupName string `json:"running_backup_name,omitempty"` // the backup in progress
 	// StoredDocuments lists the documents of the backup in progress, so that it can resume.
-	StoredDocuments []encryptedFileInfo `json:"stored,omitempty"`
+	StoredDocuments []encryptedFileInfo `json:"stored_documents,omitempty"`
 
-	VerifiedAt                 time.Time `json:"verified,omitzero"` // time of the last backup with all checks
-	SittingBackupPending       bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
-	ServerStartsSinceLastCheck int       `json:"starts,omitempty"`  // server starts since the last completed check
+	VerifiedAt                 time.Time `json:"verified_at,omitzero"`                     // time of the last backup with all checks
+	SittingBackupPending       bool      `json:"sitting_backup_pending,omitempty"`         // a sitting has not been backed up to its end
+	ServerStartsSinceLastCheck int       `json:"server_starts_since_last_check,omitempty"` // server starts since the last completed check
 }
 
 // loadScheduleState reads the scheduler's saved state. It returns the zero state if the file is missing or corrupt.

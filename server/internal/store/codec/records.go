@@ -136,8 +136,8 @@ type RecordChange struct {
 	Key string `json:"key"`
 	// OldDigest is the digest of the row before this change. If someone tampered with the row, OldDigest differs from
 	// the previously logged digest. Tampering is thus detected even after a normal edit has overwritten the row.
-	OldDigest string `json:"old,omitempty"`
-	NewDigest string `json:"new,omitempty"`
+	OldDigest string `json:"old_digest,omitempty"`
+	NewDigest string `json:"new_digest,omitempty"`
 }
 
 // DiffRecordDigests returns the changes that lead from before to after, sorted by key.
@@ -167,9 +167,9 @@ func TrackRecordChanges(query Query, scopes []RecordSelector, write func() error
 }
 
 type recordChangesEventBody struct {
-	Kind    string         `json:"kind"`
-	Version int            `json:"v"`
-	Data    []RecordChange `json:"data"`
+	Kind string         `json:"kind"`
+	V    int            `json:"v"`
+	Data []RecordChange `json:"data"`
 }
 
 // NewChangesEntry returns the log entry for changes, dated now.

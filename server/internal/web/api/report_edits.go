@@ -27,10 +27,10 @@ import (
 // text that the new text replaced.
 type passageEdit struct {
 	Text                  string    `json:"text"`
-	OriginalGeneratedText string    `json:"source"`
-	Style                 string    `json:"as"`
-	EditedBy              string    `json:"by"`
-	EditedAt              time.Time `json:"at"`
+	OriginalGeneratedText string    `json:"original_generated_text"`
+	Style                 string    `json:"style"`
+	EditedBy              string    `json:"edited_by"`
+	EditedAt              time.Time `json:"edited_at"`
 }
 
 // passageEdits maps a passage ID to the manual edit of that passage. A passage without an entry keeps its generated

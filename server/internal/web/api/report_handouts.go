@@ -79,7 +79,7 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 		return httpx.NewBadRequestError("address")
 	}
 	if len(body.Handouts) == 0 || len(body.Handouts) > protocol.MaxPINHandouts {
-		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "slips")
+		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "handouts")
 	}
 	room := h.Registry.Roster().State()
 	printout := report.PINSlips{

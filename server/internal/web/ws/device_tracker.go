@@ -22,10 +22,10 @@ const (
 
 // DeviceRecord holds what a device reported about itself, and when it was last seen.
 type DeviceRecord struct {
-	LastSeen        time.Time             `json:"seen"`
-	ProgramVersion  string                `json:"program,omitempty"`
-	OperatingSystem string                `json:"system,omitempty"`
-	IsBrowser       bool                  `json:"browser,omitempty"`
+	LastSeen        time.Time             `json:"last_seen"`
+	ProgramVersion  string                `json:"program_version,omitempty"`
+	OperatingSystem string                `json:"operating_system,omitempty"`
+	IsBrowser       bool                  `json:"is_browser,omitempty"`
 	Report          protocol.DeviceReport `json:"report,omitzero"`
 }
 

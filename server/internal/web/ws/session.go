@@ -175,7 +175,7 @@ func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Messag
 	case errors.Is(err, engine.ErrStorageFull):
 		refuse(protocol.CodeStorageFull, "")
 	case errors.Is(err, privatenotes.ErrOutOfOrder):
-		refuse(protocol.CodeUnavailable, "after")
+		refuse(protocol.CodeUnavailable, "previous_command_id")
 	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
 		return err
 	default:

@@ -108,10 +108,10 @@
     setAttribute(document.documentElement, "lang", tree.language);
     renderChildren(root, tree.nodes, rendered);
     elements = rendered;
-    focusID = tree.moveFocusTo || focusID;
+    focusID = tree.move_focus_to || focusID;
     var target = elements.get(focusID), active = document.activeElement || document.body;
     // Moving an element within the page removes its focus.
-    if (target && target !== active && !isSharedInput(active) && (tree.moveFocusTo || hadFocus && !isInMirror(active))) focusElement(target);
+    if (target && target !== active && !isSharedInput(active) && (tree.move_focus_to || hadFocus && !isInMirror(active))) focusElement(target);
     rendering = false;
     showRing();
     // A new screen empties the live region, whose last message could otherwise be read on the lock and sign-in screens.

@@ -18,7 +18,7 @@ type Tree struct {
 	Language string  `json:"language"`
 	Nodes    []*Node `json:"nodes"` // in reading order, which is also the Tab order
 	// MoveFocusTo is the ID of the node that must get the browser's focus, or 0 to leave the focus alone.
-	MoveFocusTo int `json:"moveFocusTo,omitempty"`
+	MoveFocusTo int `json:"move_focus_to,omitempty"`
 	// Announcements are the messages for the live region since the previous Tree.
 	Announcements []string `json:"announcements,omitempty"`
 }

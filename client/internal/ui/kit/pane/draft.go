@@ -25,7 +25,7 @@ type Draft struct {
 
 // draftField is the saved state of one field: its original text and the edited text.
 type draftField struct {
-	OriginalText string `json:"before,omitempty"`
+	OriginalText string `json:"original_text,omitempty"`
 	Text         string `json:"text,omitempty"`
 }
 
