@@ -345,7 +345,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		if row[0] == "official.comment" { // the presenter too
 			want = append(want, "member")
 		}
-		if row[0] == "call.make" { // anyone may request service
+		if row[0] == "service.request" { // anyone may request service
 			want = append(want, "member", "invited", "guest")
 		}
 		got := slices.Sorted(slices.Values(may[row[0]]))

@@ -108,7 +108,7 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 	}
 	who := map[string][]string{"assigner": {"chair", "clerk"}, "assignee": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
 	for _, row := range specRows(t, "Task command") {
-		if row[0] == "task.give" {
+		if row[0] == "task.assign" {
 			continue // depends on the room's meetings
 		}
 		var want []string

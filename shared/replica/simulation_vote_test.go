@@ -26,7 +26,7 @@ func TestSimulationOfVotes(t *testing.T) {
 			return
 		}
 	}
-	for _, kind := range []string{"vote.opened", "vote.cast", "vote.taken", "vote.sealed", "vote.closed", "vote.counted", "vote.announced", "vote.corrected", "vote.cancelled"} {
+	for _, kind := range []string{"vote.opened", "vote.cast", "vote.voter_participated", "vote.ballot_sealed", "vote.closed", "vote.counted", "vote.announced", "vote.corrected", "vote.cancelled"} {
 		if seen[kind] == 0 {
 			t.Errorf("no %s in %d runs: the simulation shows nothing of it", kind, n)
 		}

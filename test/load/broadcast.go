@@ -126,7 +126,7 @@ func showPageCommand(i int) meeting.ShowPage {
 // page turn.
 func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcastServerUnderTest, error) {
 	f := &broadcastServerUnderTest{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
-	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
+	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.requested"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
 	if err != nil {
 		return nil, err
 	}

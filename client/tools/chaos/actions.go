@@ -45,9 +45,9 @@ func (u *simulatedUser) nextAction() userAction {
 	case n < 9:
 		return u.voteAction(advanceVoteItemID)
 	case n < 11:
-		return u.newAction("meeting/"+meetingID, "answer.give", []jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)])
+		return u.newAction("meeting/"+meetingID, "rsvp.give", []jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)])
 	case n < 13:
-		return u.inkAction("page.mark", sharedDocumentID, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
+		return u.inkAction("page.bookmark", sharedDocumentID, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
 	case n < 15 && len(u.strokeIDs) > 0:
 		id := u.strokeIDs[u.random.IntN(len(u.strokeIDs))]
 		return u.inkAction("strokes.erase", sharedDocumentID, false, jsonObject{"ids": []string{id}})

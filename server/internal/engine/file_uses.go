@@ -41,7 +41,7 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Stream, err)
 		}
 		topic, _, _ := strings.Cut(body.Kind, ".")
-		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "paper"}
+		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "submission"}
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
 			use.Hash, use.Name = hash, name

@@ -53,8 +53,8 @@ func TestChairDisconnects(t *testing.T) {
 		fx.disconnect(head)
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.cut_off" {
-			t.Fatalf("events = %q, want chair.cut_off", all)
+		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.disconnected" {
+			t.Fatalf("events = %q, want chair.disconnected", all)
 		}
 		fx.mustSubmit("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
 		fx.mustSubmit("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
@@ -80,8 +80,8 @@ func TestChairReconnects(t *testing.T) {
 		fx.newSubscriberTo("head", "meeting/m1")
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
-		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.cut_off" || all[1] != "chair.back" {
-			t.Errorf("events = %q, want chair.cut_off and chair.back", all)
+		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.disconnected" || all[1] != "chair.reconnected" {
+			t.Errorf("events = %q, want chair.disconnected and chair.reconnected", all)
 		}
 		fx.mustSubmit("clerk", "m1", meeting.PassChair{To: "deputy"})
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.passed clerk" {

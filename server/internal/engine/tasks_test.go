@@ -62,8 +62,8 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 		head.takeMessages(t)
 		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		messages := member.takeMessages(t)
-		expectMessages(t, "assignee", messages, "event tasks/member task.given")
-		expectMessages(t, "assigner", head.takeMessages(t), "event tasks/head task.given")
+		expectMessages(t, "assignee", messages, "event tasks/member task.assigned")
+		expectMessages(t, "assigner", head.takeMessages(t), "event tasks/head task.assigned")
 		expectMessages(t, "nobody else", guest.takeMessages(t))
 		if messages[0].By != "clerk" || messages[0].For != "head" {
 			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)

@@ -173,13 +173,13 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 
 // privateNoteCommandsByKind are the commands on private notes, with their SPEC.md rules.
 var privateNoteCommandsByKind = map[string]struct{ rule, data string }{
-	"stroke.add":      {"W7", `"stroke":{"id":"s-1","page":1,"version":1,"tool":"pen","colour":1,"width":1,"ink":"ECiMSIhgiIgYTjA"}`},
-	"strokes.erase":   {"W7", `"ids":["s-1"]`},
-	"strokes.replace": {"W7", `"ids":["s-1"],"strokes":[]`},
-	"layer.clear":     {"W7", `"page":1`},
-	"place.keep":      {"W9", `"version":1,"page":1`},
-	"page.mark":       {"W9", `"version":1,"page":1,"on":true`},
-	"meeting.see":     {"W9", `"page":0`},
+	"stroke.add":            {"W7", `"stroke":{"id":"s-1","page":1,"version":1,"tool":"pen","colour":1,"width":1,"ink":"ECiMSIhgiIgYTjA"}`},
+	"strokes.erase":         {"W7", `"ids":["s-1"]`},
+	"strokes.replace":       {"W7", `"ids":["s-1"],"strokes":[]`},
+	"layer.clear":           {"W7", `"page":1`},
+	"reading_position.save": {"W9", `"version":1,"page":1`},
+	"page.bookmark":         {"W9", `"version":1,"page":1,"on":true`},
+	"meeting.mark_seen":     {"W9", `"page":0`},
 }
 
 // Every participant can edit their private notes in every meeting phase. Commands that are not note commands are

@@ -164,7 +164,7 @@ var routeCases = []routeCase{
 	route(protocol.DeleteVotingRule, "T5", allowAdminsOnly),
 	route(protocol.ListMeetings, "H14", allowAnySignedIn),
 	route(protocol.GetMeeting, "H15 A1 A2", allowParticipants),
-	route(protocol.ExecuteCommand, "H16 C8 C12", allowOwnRequest).withBody(`{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`),
+	route(protocol.ExecuteCommand, "H16 C8 C12", allowOwnRequest).withBody(`{"client":"c","command":"COMMAND","body":{"kind":"presenter.cancel_request","data":{"item":"open","person":"ROLE"}}}`),
 	route(protocol.Upload, "H17", allowUploaders).withQuery("name=a.pdf"),
 	route(protocol.GetUploadProgress, "H17a", allowUploaders),
 	route(protocol.CancelUpload, "H17a", allowUploaders),

@@ -136,7 +136,7 @@ func (SetAudience) Kind() string    { return "item.set_audience" }
 func (ItemAdded) Kind() string      { return "item.added" }
 func (ItemChanged) Kind() string    { return "item.changed" }
 func (AudienceSet) Kind() string    { return "item.audience_set" }
-func (ItemDetailsSet) Kind() string { return "item.briefed" }
+func (ItemDetailsSet) Kind() string { return "item.details_set" }
 
 // ItemDetails returns an agenda item's details. It reads them from the item's Content if that is loaded, and otherwise
 // from the public agenda. The public agenda has no details for a restricted item, so the result may be empty.

@@ -32,10 +32,10 @@ type PresenceRecorded struct {
 }
 
 // Kind implements Command.
-func (RecordPresence) Kind() string { return "presence.note" }
+func (RecordPresence) Kind() string { return "presence.record" }
 
 // Kind implements Body.
-func (PresenceRecorded) Kind() string { return "presence.noted" }
+func (PresenceRecorded) Kind() string { return "presence.recorded" }
 
 // Quorum counts the members who are present now. If the rule lets stand-ins (substitutes) vote, a present stand-in
 // counts in place of the member they represent. Members attending by telephone are not counted.

@@ -55,14 +55,14 @@ type (
 )
 
 // Kind implements Command.
-func (RequestService) Kind() string  { return "call.make" }
-func (SetServiceState) Kind() string { return "call.mark" }
-func (Announce) Kind() string        { return "notice.give" }
+func (RequestService) Kind() string  { return "service.request" }
+func (SetServiceState) Kind() string { return "service.set_state" }
+func (Announce) Kind() string        { return "meeting.announce" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
-func (ServiceRequested) Kind() string { return "call.made" }
-func (ServiceStateSet) Kind() string  { return "call.marked" }
-func (AnnouncementMade) Kind() string { return "notice.given" }
+func (ServiceRequested) Kind() string { return "service.requested" }
+func (ServiceStateSet) Kind() string  { return "service.state_set" }
+func (AnnouncementMade) Kind() string { return "announcement.made" }
 
 // mayReadInbox reports whether a person may read an inbox. Only its owner may.
 func (s State) mayReadInbox(who PersonID, st Stream) bool {

@@ -66,11 +66,11 @@ type (
 // Kind implements Command or Body.
 func (PassChair) Kind() string             { return "chair.pass" }
 func (AllowActing) Kind() string           { return "acting.allow" }
-func (ReportChairConnection) Kind() string { return "chair.note" }
-func (Reassign) Kind() string              { return "meeting.inherit" }
+func (ReportChairConnection) Kind() string { return "chair.report_connection" }
+func (Reassign) Kind() string              { return "meeting.reassign" }
 func (ChairPassed) Kind() string           { return "chair.passed" }
-func (ChairDisconnected) Kind() string     { return "chair.cut_off" }
-func (ChairReconnected) Kind() string      { return "chair.back" }
+func (ChairDisconnected) Kind() string     { return "chair.disconnected" }
+func (ChairReconnected) Kind() string      { return "chair.reconnected" }
 func (ActingAllowed) Kind() string         { return "acting.allowed" }
 func (ActingTaken) Kind() string           { return "acting.taken" }
 func (ActingEnded) Kind() string           { return "acting.ended" }

@@ -38,8 +38,8 @@ type (
 
 // Kind implements Command or Body.
 func (AnswerConsultation) Kind() string { return "consultation.answer" }
-func (AttachAnswerForm) Kind() string   { return "consultation.attach_form" }
-func (AnswerRecorded) Kind() string     { return "consultation.answered" }
+func (AttachAnswerForm) Kind() string   { return "consultation.attach_answer_form" }
+func (AnswerRecorded) Kind() string     { return "consultation.answer_recorded" }
 
 // AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a
 // secretary, anybody's.

@@ -34,7 +34,7 @@ type (
 )
 
 // Kind implements Command or Body.
-func (RemindConsulted) Kind() string      { return "consultation.remind" }
+func (RemindConsulted) Kind() string      { return "consultation.remind_consulted" }
 func (ExtendConsultation) Kind() string   { return "consultation.extend" }
 func (CloseConsultation) Kind() string    { return "consultation.close" }
 func (ReportConsultation) Kind() string   { return "consultation.report" }

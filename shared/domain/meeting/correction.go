@@ -63,7 +63,7 @@ func (CorrectSpeaker) Kind() string    { return "speaker.correct" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
 func (AttendanceCorrected) Kind() string           { return "attendance.corrected" }
-func (AttendanceCorrectionExplained) Kind() string { return "attendance.explained" }
+func (AttendanceCorrectionExplained) Kind() string { return "attendance.correction_explained" }
 func (SpeakerCorrected) Kind() string              { return "speaker.corrected" }
 
 // Stay returns the attendance that the event records.

@@ -115,22 +115,22 @@ type (
 )
 
 // Kind implements Command or Body.
-func (RequestFloor) Kind() string          { return "floor.ask" }
-func (CancelFloorRequest) Kind() string    { return "floor.drop" }
-func (MoveFloorRequest) Kind() string      { return "floor.move" }
-func (SortFloorRequests) Kind() string     { return "floor.sort" }
+func (RequestFloor) Kind() string          { return "floor.request" }
+func (CancelFloorRequest) Kind() string    { return "floor.cancel_request" }
+func (MoveFloorRequest) Kind() string      { return "floor.move_request" }
+func (SortFloorRequests) Kind() string     { return "floor.sort_requests" }
 func (GiveFloor) Kind() string             { return "floor.give" }
-func (LimitSpeech) Kind() string           { return "floor.limit" }
-func (EndSpeech) Kind() string             { return "floor.end" }
-func (CloseSpeakerList) Kind() string      { return "floor.close" }
-func (FloorRequested) Kind() string        { return "floor.asked" }
-func (FloorRequestCancelled) Kind() string { return "floor.dropped" }
-func (FloorRequestMoved) Kind() string     { return "floor.moved" }
-func (FloorRequestsSorted) Kind() string   { return "floor.sorted" }
+func (LimitSpeech) Kind() string           { return "floor.limit_speech" }
+func (EndSpeech) Kind() string             { return "floor.end_speech" }
+func (CloseSpeakerList) Kind() string      { return "floor.close_speaker_list" }
+func (FloorRequested) Kind() string        { return "floor.requested" }
+func (FloorRequestCancelled) Kind() string { return "floor.request_cancelled" }
+func (FloorRequestMoved) Kind() string     { return "floor.request_moved" }
+func (FloorRequestsSorted) Kind() string   { return "floor.requests_sorted" }
 func (FloorGiven) Kind() string            { return "floor.given" }
-func (SpeechLimited) Kind() string         { return "floor.limited" }
-func (SpeechEnded) Kind() string           { return "floor.ended" }
-func (SpeakerListClosed) Kind() string     { return "floor.closed" }
+func (SpeechLimited) Kind() string         { return "floor.speech_limited" }
+func (SpeechEnded) Kind() string           { return "floor.speech_ended" }
+func (SpeakerListClosed) Kind() string     { return "floor.speaker_list_closed" }
 func (FloorCleared) Kind() string          { return "floor.cleared" }
 
 // floorEventBodies lists the event types for the speakers' list and questions, for the codec.

@@ -26,10 +26,10 @@ type GuestPresenceSet struct {
 }
 
 // Kind implements Command.
-func (SetGuestPresence) Kind() string { return "guests.note" }
+func (SetGuestPresence) Kind() string { return "guest.set_presence" }
 
 // Kind implements Body. The value is persisted and must never change.
-func (GuestPresenceSet) Kind() string { return "guests.noted" }
+func (GuestPresenceSet) Kind() string { return "guest.presence_set" }
 
 // GuestsOf returns the guests invited to the item, sorted by ID.
 func (s State) GuestsOf(item ItemID) (out []PersonID) {

@@ -61,7 +61,7 @@ type (
 // Kind implements Command or Body.
 func (SetItemState) Kind() string  { return "item.set_state" }
 func (ItemStateSet) Kind() string  { return "item.state_set" }
-func (ItemReasonSet) Kind() string { return "item.reasoned" }
+func (ItemReasonSet) Kind() string { return "item.reason_set" }
 
 // ElapsedTime returns how long the item has run up to now.
 func (i AgendaItem) ElapsedTime(now time.Time) time.Duration {

@@ -55,12 +55,12 @@ type (
 
 // Kind implements Command.
 func (TakeNote) Kind() string   { return "note.take" }
-func (EditNote) Kind() string   { return "note.mend" }
+func (EditNote) Kind() string   { return "note.edit" }
 func (RemoveNote) Kind() string { return "note.remove" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
 func (NoteTaken) Kind() string   { return "note.taken" }
-func (NoteEdited) Kind() string  { return "note.mended" }
+func (NoteEdited) Kind() string  { return "note.edited" }
 func (NoteRemoved) Kind() string { return "note.removed" }
 
 // secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can

@@ -50,7 +50,7 @@ type (
 
 // Kind implements Command or Body.
 func (SignOfficial) Kind() string       { return "official.sign" }
-func (AttachOfficialScan) Kind() string { return "official.scan" }
+func (AttachOfficialScan) Kind() string { return "official.attach_scan" }
 func (NumberOfficial) Kind() string     { return "official.number" }
 func (IssueOfficial) Kind() string      { return "official.issue" }
 

@@ -65,13 +65,13 @@ type (
 
 // Kind implements Command or Body.
 func (GivePresenter) Kind() string             { return "presenter.give" }
-func (RequestPresenter) Kind() string          { return "presenter.ask" }
-func (CancelPresenterRequest) Kind() string    { return "presenter.drop" }
+func (RequestPresenter) Kind() string          { return "presenter.request" }
+func (CancelPresenterRequest) Kind() string    { return "presenter.cancel_request" }
 func (ShowPage) Kind() string                  { return "page.show" }
 func (RecallFollowers) Kind() string           { return "followers.recall" }
 func (PresenterSet) Kind() string              { return "presenter.set" }
-func (PresenterRequested) Kind() string        { return "presenter.asked" }
-func (PresenterRequestCancelled) Kind() string { return "presenter.dropped" }
+func (PresenterRequested) Kind() string        { return "presenter.requested" }
+func (PresenterRequestCancelled) Kind() string { return "presenter.request_cancelled" }
 func (PageShown) Kind() string                 { return "page.shown" }
 func (FollowersRecalled) Kind() string         { return "followers.recalled" }
 

@@ -46,10 +46,10 @@ type (
 )
 
 // Kind implements Command or Body.
-func (SetSpeakerClock) Kind() string  { return "speaker_clock.show" }
-func (SpeakerClockSet) Kind() string  { return "speaker_clock.shown" }
-func (SetProjectorView) Kind() string { return "wall.choose" }
-func (ProjectorViewSet) Kind() string { return "wall.chosen" }
+func (SetSpeakerClock) Kind() string  { return "speaker_clock.set" }
+func (SpeakerClockSet) Kind() string  { return "speaker_clock.set" }
+func (SetProjectorView) Kind() string { return "projector.set_view" }
+func (ProjectorViewSet) Kind() string { return "projector.view_set" }
 
 func (d *decision) setProjectorView(c SetProjectorView) error {
 	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {

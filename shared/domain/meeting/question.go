@@ -60,16 +60,16 @@ type (
 )
 
 // Kind implements Command.
-func (EnableQuestions) Kind() string      { return "questions.use" }
+func (EnableQuestions) Kind() string      { return "questions.enable" }
 func (AskQuestion) Kind() string          { return "question.ask" }
 func (WithdrawQuestion) Kind() string     { return "question.withdraw" }
 func (CallQuestion) Kind() string         { return "question.call" }
-func (MarkQuestionAnswered) Kind() string { return "question.settle" }
+func (MarkQuestionAnswered) Kind() string { return "question.mark_answered" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
-func (QuestionsEnabled) Kind() string { return "questions.used" }
+func (QuestionsEnabled) Kind() string { return "questions.enabled" }
 func (QuestionAsked) Kind() string    { return "question.asked" }
-func (QuestionStateSet) Kind() string { return "question.marked" }
+func (QuestionStateSet) Kind() string { return "question.state_set" }
 
 // OptionalOnOffSetting is an optional on/off setting. The empty value means the default.
 type OptionalOnOffSetting string

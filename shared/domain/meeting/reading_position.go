@@ -20,11 +20,11 @@ type (
 )
 
 // Kind implements Command.
-func (SaveReadingPosition) Kind() string { return "place.keep" }
-func (BookmarkPage) Kind() string        { return "page.mark" }
+func (SaveReadingPosition) Kind() string { return "reading_position.save" }
+func (BookmarkPage) Kind() string        { return "page.bookmark" }
 
 // Kind implements Command.
-func (MarkMeetingSeen) Kind() string { return "meeting.see" }
+func (MarkMeetingSeen) Kind() string { return "meeting.mark_seen" }
 
 // TargetLayer returns the ID of the document to which a private notes command adds data, so that the caller can
 // validate the page numbers. It returns the zero value if the command names no document or only removes data.

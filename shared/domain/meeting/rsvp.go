@@ -72,16 +72,16 @@ type (
 )
 
 // Kind implements Command.
-func (GiveRSVP) Kind() string { return "answer.give" }
+func (GiveRSVP) Kind() string { return "rsvp.give" }
 
 // Kind implements Command.
-func (RemindInvited) Kind() string { return "answer.remind" }
+func (RemindInvited) Kind() string { return "rsvp.remind_invited" }
 
 // Kind implements Body.
-func (RSVPGiven) Kind() string { return "answer.given" }
+func (RSVPGiven) Kind() string { return "rsvp.given" }
 
 // Kind implements Body.
-func (InvitedReminded) Kind() string { return "answer.reminded" }
+func (InvitedReminded) Kind() string { return "rsvp.invited_reminded" }
 
 // ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
 // projectors, stand-ins, and secretaries who are neither members nor chairs.

@@ -23,10 +23,10 @@ type (
 )
 
 // Kind implements Command.
-func (SetScript) Kind() string { return "script.write" }
+func (SetScript) Kind() string { return "script.set" }
 
 // Kind implements Body. The value is persisted and must never change.
-func (ScriptSet) Kind() string { return "script.written" }
+func (ScriptSet) Kind() string { return "script.set" }
 
 // mayReadScript reports whether the person may read an item's script stream. Secretaries and people who may preside can
 // read it if they see the item.

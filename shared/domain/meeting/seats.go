@@ -46,13 +46,13 @@ type (
 func (ArrangeSeats) Kind() string { return "seats.arrange" }
 
 // Kind implements Command.
-func (AssignSeat) Kind() string { return "seat.give" }
+func (AssignSeat) Kind() string { return "seat.assign" }
 
 // Kind implements Body. The value is persisted and must never change.
 func (SeatsArranged) Kind() string { return "seats.arranged" }
 
 // Kind implements Body. The value is persisted and must never change.
-func (SeatAssigned) Kind() string { return "seat.given" }
+func (SeatAssigned) Kind() string { return "seat.assigned" }
 
 // PeopleByPrecedence returns all participants except projectors in seating order: the presiding chair, the members,
 // then everyone else, each group by precedence.

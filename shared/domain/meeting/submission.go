@@ -82,18 +82,18 @@ type (
 )
 
 // Kind implements Command.
-func (RequestSubmission) Kind() string  { return "papers.ask" }
-func (RemindSubmitter) Kind() string    { return "papers.remind" }
-func (Submit) Kind() string             { return "paper.hand_in" }
-func (WithdrawSubmission) Kind() string { return "paper.take_back" }
-func (AcceptSubmission) Kind() string   { return "paper.accept" }
-func (ReturnSubmission) Kind() string   { return "paper.return" }
+func (RequestSubmission) Kind() string  { return "submission.request" }
+func (RemindSubmitter) Kind() string    { return "submission.remind_submitter" }
+func (Submit) Kind() string             { return "submission.submit" }
+func (WithdrawSubmission) Kind() string { return "submission.withdraw" }
+func (AcceptSubmission) Kind() string   { return "submission.accept" }
+func (ReturnSubmission) Kind() string   { return "submission.return" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
-func (SubmissionRequested) Kind() string { return "papers.asked" }
-func (SubmitterReminded) Kind() string   { return "papers.reminded" }
-func (Submitted) Kind() string           { return "paper.handed_in" }
-func (SubmissionResolved) Kind() string  { return "paper.settled" }
+func (SubmissionRequested) Kind() string { return "submission.requested" }
+func (SubmitterReminded) Kind() string   { return "submission.submitter_reminded" }
+func (Submitted) Kind() string           { return "submission.submitted" }
+func (SubmissionResolved) Kind() string  { return "submission.resolved" }
 
 // IsSubmitter reports whether the person is a participant who was asked to submit documents for the agenda item. This
 // can be true even if the person cannot see the item, because the meeting is a draft or the item is restricted.

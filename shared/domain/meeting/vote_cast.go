@@ -49,11 +49,11 @@ type (
 
 // Kind implements Command or Body.
 func (CastVote) Kind() string          { return "vote.cast" }
-func (TakeBallot) Kind() string        { return "vote.take" }
-func (VoterAdmitted) Kind() string     { return "vote.admitted" }
-func (VoterParticipated) Kind() string { return "vote.taken" }
+func (TakeBallot) Kind() string        { return "vote.take_ballot" }
+func (VoterAdmitted) Kind() string     { return "vote.voter_admitted" }
+func (VoterParticipated) Kind() string { return "vote.voter_participated" }
 func (VoteCast) Kind() string          { return "vote.cast" }
-func (BallotSealed) Kind() string      { return "vote.sealed" }
+func (BallotSealed) Kind() string      { return "vote.ballot_sealed" }
 
 // BallotOf returns a person's ballot in a non-secret vote, if this State contains it.
 func (s State) BallotOf(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {

@@ -83,7 +83,7 @@ func (CancelVote) Kind() string    { return "vote.cancel" }
 func (AnnounceVote) Kind() string  { return "vote.announce" }
 func (EndVote) Kind() string       { return "vote.end" }
 func (CountVote) Kind() string     { return "vote.count" }
-func (VoteHeldOpen) Kind() string  { return "vote.held" }
+func (VoteHeldOpen) Kind() string  { return "vote.held_open" }
 func (VoteClosed) Kind() string    { return "vote.closed" }
 func (VoteTallied) Kind() string   { return "vote.tallied" }
 func (VoteCancelled) Kind() string { return "vote.cancelled" }

@@ -37,8 +37,8 @@ type (
 )
 
 // Kind implements Command or Body.
-func (EnterManualTally) Kind() string   { return "vote.enter_figures" }
-func (CorrectManualTally) Kind() string { return "vote.correct" }
+func (EnterManualTally) Kind() string   { return "vote.enter_manual_tally" }
+func (CorrectManualTally) Kind() string { return "vote.correct_manual_tally" }
 func (VoteCorrected) Kind() string      { return "vote.corrected" }
 
 // enterManualTally opens, closes and tallies a vote in one step, for a show of hands or paper ballots. The counts may

@@ -65,11 +65,11 @@ type (
 // Kind implements Command or Body.
 func (PoseVote) Kind() string       { return "vote.pose" }
 func (OpenVote) Kind() string       { return "vote.open" }
-func (RemindVoters) Kind() string   { return "vote.remind" }
+func (RemindVoters) Kind() string   { return "vote.remind_voters" }
 func (ExtendVote) Kind() string     { return "vote.extend" }
 func (VotePosed) Kind() string      { return "vote.posed" }
 func (VoteOpened) Kind() string     { return "vote.opened" }
-func (VotersReminded) Kind() string { return "vote.reminded" }
+func (VotersReminded) Kind() string { return "vote.voters_reminded" }
 func (VoteExtended) Kind() string   { return "vote.extended" }
 
 // checkVoteCanOpen checks that the vote's question can be shown, or the vote opened, now.

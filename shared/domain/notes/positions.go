@@ -32,10 +32,10 @@ type (
 )
 
 // Kind implements ink.Body. The value is persisted and must never change.
-func (PositionSaved) Kind() string { return "place.kept" }
+func (PositionSaved) Kind() string { return "position.saved" }
 
 // Kind implements ink.Body. The value is persisted and must never change.
-func (BookmarkSet) Kind() string { return "page.marked" }
+func (BookmarkSet) Kind() string { return "bookmark.set" }
 
 // Position is a page of a document version, with the time at which the page was read. That time is not used to resolve
 // conflicts: the position from the later event in the log always wins.

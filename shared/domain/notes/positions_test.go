@@ -170,9 +170,9 @@ func TestInvalidPositionEventsChangeNothing(t *testing.T) {
 	if s, err = notes.Restore(data); err != nil || s.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
 		t.Errorf("%v", err)
 	}
-	for _, body := range []string{`{"kind":"place.kept","v":1,"item":"i","document":"d","data":{"page":-3}}`,
-		`{"kind":"place.kept","v":2,"item":"i","document":"d","data":{"page":"x"}}`,
-		`{"kind":"page.marked","v":1,"item":"i","document":"d","data":{"page":9000,"on":true}}`} {
+	for _, body := range []string{`{"kind":"position.saved","v":1,"item":"i","document":"d","data":{"page":-3}}`,
+		`{"kind":"position.saved","v":2,"item":"i","document":"d","data":{"page":"x"}}`,
+		`{"kind":"bookmark.set","v":1,"item":"i","document":"d","data":{"page":9000,"on":true}}`} {
 		e, err := notes.Decode([]byte(body), testTime)
 		if err != nil {
 			t.Fatal(err)

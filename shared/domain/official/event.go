@@ -81,15 +81,15 @@ type RemarkAdded struct {
 }
 
 // Kind returns the event's stored name, which must never change.
-func (VersionSubmitted) Kind() string  { return "official.submitted" }
+func (VersionSubmitted) Kind() string  { return "official.version_submitted" }
 func (CommentsRequested) Kind() string { return "official.comments_requested" }
 func (Commented) Kind() string         { return "official.commented" }
-func (VersionReturned) Kind() string   { return "official.returned" }
-func (VersionApproved) Kind() string   { return "official.approved" }
-func (VersionSigned) Kind() string     { return "official.signed" }
-func (VersionScanned) Kind() string    { return "official.scanned" }
-func (VersionNumbered) Kind() string   { return "official.numbered" }
-func (VersionIssued) Kind() string     { return "official.issued" }
+func (VersionReturned) Kind() string   { return "official.version_returned" }
+func (VersionApproved) Kind() string   { return "official.version_approved" }
+func (VersionSigned) Kind() string     { return "official.version_signed" }
+func (VersionScanned) Kind() string    { return "official.version_scanned" }
+func (VersionNumbered) Kind() string   { return "official.version_numbered" }
+func (VersionIssued) Kind() string     { return "official.version_issued" }
 func (CorrectionStarted) Kind() string { return "official.correction_started" }
 func (RemarkAdded) Kind() string       { return "official.remark_added" }
 

@@ -93,7 +93,7 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		}
 	}
 	// Server-only commands cannot be sent over a connection.
-	for _, bad := range []string{`{"kind":"task.leave","data":{"task":"t1","person":"chair"}}`, `{"kind":"task.eat"}`, `{"kind":"task.accept","data":7}`, `x`} {
+	for _, bad := range []string{`{"kind":"task.remove_person","data":{"task":"t1","person":"chair"}}`, `{"kind":"task.eat"}`, `{"kind":"task.accept","data":7}`, `x`} {
 		if c, err := task.DecodeCommand([]byte(bad)); err == nil {
 			t.Errorf("%s became %+v", bad, c)
 		}

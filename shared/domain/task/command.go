@@ -149,19 +149,19 @@ type (
 )
 
 // Kind implements Command.
-func (Assign) Kind() string       { return "task.give" }
+func (Assign) Kind() string       { return "task.assign" }
 func (Accept) Kind() string       { return "task.accept" }
 func (Report) Kind() string       { return "task.report" }
 func (Ask) Kind() string          { return "task.ask" }
 func (Answer) Kind() string       { return "task.answer" }
 func (SetDue) Kind() string       { return "task.set_due" }
-func (Reassign) Kind() string     { return "task.pass_on" }
+func (Reassign) Kind() string     { return "task.reassign" }
 func (Decline) Kind() string      { return "task.decline" }
-func (Submit) Kind() string       { return "task.hand_in" }
+func (Submit) Kind() string       { return "task.submit" }
 func (Confirm) Kind() string      { return "task.confirm" }
 func (Return) Kind() string       { return "task.return" }
 func (Withdraw) Kind() string     { return "task.withdraw" }
 func (Amend) Kind() string        { return "task.amend" }
-func (SetReminders) Kind() string { return "task.remind" }
+func (SetReminders) Kind() string { return "task.set_reminders" }
 func (TakeOver) Kind() string     { return "task.take_over" }
-func (RemovePerson) Kind() string { return "task.leave" }
+func (RemovePerson) Kind() string { return "task.remove_person" }

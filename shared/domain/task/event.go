@@ -147,24 +147,24 @@ type (
 )
 
 // Kind implements Body. Event kinds are persisted and must never change.
-func (Assigned) Kind() string           { return "task.given" }
-func (SubtaskAssigned) Kind() string    { return "task.part_given" }
+func (Assigned) Kind() string           { return "task.assigned" }
+func (SubtaskAssigned) Kind() string    { return "task.subtask_assigned" }
 func (TaskAccepted) Kind() string       { return "task.accepted" }
 func (Reported) Kind() string           { return "task.reported" }
 func (Asked) Kind() string              { return "task.asked" }
 func (Answered) Kind() string           { return "task.answered" }
-func (ExtensionRequested) Kind() string { return "task.time_asked" }
+func (ExtensionRequested) Kind() string { return "task.extension_requested" }
 func (DueSet) Kind() string             { return "task.due_set" }
-func (ReassignRequested) Kind() string  { return "task.pass_asked" }
-func (Reassigned) Kind() string         { return "task.passed_on" }
+func (ReassignRequested) Kind() string  { return "task.reassign_requested" }
+func (Reassigned) Kind() string         { return "task.reassigned" }
 func (Declined) Kind() string           { return "task.declined" }
-func (TaskSubmitted) Kind() string      { return "task.handed_in" }
+func (TaskSubmitted) Kind() string      { return "task.submitted" }
 func (TaskConfirmed) Kind() string      { return "task.confirmed" }
 func (Returned) Kind() string           { return "task.returned" }
 func (TaskWithdrawn) Kind() string      { return "task.withdrawn" }
 func (Amended) Kind() string            { return "task.amended" }
-func (RemindersSet) Kind() string       { return "task.rules_set" }
+func (RemindersSet) Kind() string       { return "task.reminders_set" }
 func (TakenOver) Kind() string          { return "task.taken_over" }
-func (PersonRemoved) Kind() string      { return "task.person_left" }
+func (PersonRemoved) Kind() string      { return "task.person_removed" }
 func (Shown) Kind() string              { return "task.shown" }
 func (Hidden) Kind() string             { return "task.hidden" }

@@ -37,7 +37,7 @@ func TestTaskLifecycle(t *testing.T) {
 	for _, s := range got.Steps {
 		steps = append(steps, strings.TrimPrefix(s.Kind, "task."))
 	}
-	if s := strings.Join(steps, " "); s != "given accepted reported time_asked due_set handed_in returned handed_in confirmed" {
+	if s := strings.Join(steps, " "); s != "assigned accepted reported extension_requested due_set submitted returned submitted confirmed" {
 		t.Errorf("steps %s", s)
 	}
 	if got.State != task.Confirmed || got.Result.Text != "Đã bổ sung" || got.Steps[2].Files[0] != file {

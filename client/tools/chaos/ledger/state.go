@@ -121,13 +121,13 @@ func (w *command) expectedValuesAfterCommand(before map[string]string) map[strin
 	switch b.Kind {
 	case "vote.cast":
 		return map[string]string{at(item, "vote %s of %s", b.Data.Vote, w.person): fmt.Sprint(b.Data.Ballot.Marks)}
-	case "answer.give":
+	case "rsvp.give":
 		return map[string]string{at("meeting/"+meeting, "answer of %s", w.person): b.Data.Reply, at("absence/"+meeting, "reason of %s", w.person): b.Data.Reason}
 	case "item.set_audience":
 		return map[string]string{at("meeting/"+meeting, "%s is restricted", b.Data.ID): fmt.Sprint(b.Data.Restricted)}
 	case "page.show":
 		return map[string]string{at(item, "page shown"): fmt.Sprintf("%s %d", b.Data.Document, b.Data.Page)}
-	case "page.mark":
+	case "page.bookmark":
 		return map[string]string{at(layer, "mark %s %d", b.Data.Document, b.Data.Page): map[bool]string{true: "true"}[b.Data.On]}
 	case "stroke.add":
 		return map[string]string{at(layer, "stroke %s", b.Data.Stroke.ID): fmt.Sprint("page ", b.Data.Stroke.Page)}
