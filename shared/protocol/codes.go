@@ -8,17 +8,17 @@ const (
 	CodeInvalid           = "invalid"
 	CodeTooMany           = "too_many"
 	CodeTooLarge          = "too_large"
-	CodeUnavailable       = "unavailable"  // the server could not save it; retry later
-	CodeStorageFull       = "storage_full" // the server's disk is full
-	CodeSignInRequired    = "sign_in"      // no session, or it has ended
+	CodeUnavailable       = "unavailable"      // the server could not save it; retry later
+	CodeStorageFull       = "storage_full"     // the server's disk is full
+	CodeSignInRequired    = "sign_in_required" // no session, or it has ended
 	CodeWrongPIN          = "wrong_pin"
 	CodeWeakPIN           = "weak_pin"
-	CodeTooManyAttempts   = "slow_down" // too many attempts; see Retry-After
-	CodeVersionMismatch   = "version"
-	CodeOtherRoom         = "other_room"    // the person belongs to another room of the installation
-	CodeWrongUploadOffset = "upload_offset" // the offset is beyond what has been uploaded
-	CodeUploadLimit       = "upload_limit"  // the person has used up the day's uploads for their private shelf
-	CodeUnreviewedEdits   = "unreviewed"    // a fact has changed under an edited passage
+	CodeTooManyAttempts   = "too_many_attempts" // too many attempts; see Retry-After
+	CodeVersionMismatch   = "version_mismatch"
+	CodeOtherRoom         = "other_room"          // the person belongs to another room of the installation
+	CodeWrongUploadOffset = "wrong_upload_offset" // the offset is beyond what has been uploaded
+	CodeUploadLimit       = "upload_limit"        // the person has used up the day's uploads for their private shelf
+	CodeUnreviewedEdits   = "unreviewed_edits"    // a fact has changed under an edited passage
 )
 
 // IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.

@@ -18,9 +18,9 @@ const HandlingParam = "handling"
 // Codes with which a confidential document is refused. See also meeting.NeedsIndependentLAN and
 // meeting.ConfidentialElsewhere.
 const (
-	CodeConfidential          = "confidential"            // the document is not available in this form
-	CodeConfidentialOldClient = "confidential_old_client" // the request lacks HandlingParam
-	CodeRecalled              = "recalled"                // the document has been recalled
+	CodeConfidential         = "confidential"           // the document is not available in this form
+	CodeHandlingNotConfirmed = "handling_not_confirmed" // the request lacks HandlingParam
+	CodeRecalled             = "recalled"               // the document has been recalled
 )
 
 // Reasons why the server's network is not an independent LAN.

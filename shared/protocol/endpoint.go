@@ -29,10 +29,10 @@ type Problem struct {
 	// Message explains the error and what to do, in the request's Accept-Language (vi or en).
 	Message string `json:"message"`
 	What    string `json:"what,omitempty"`
-	// RetryAfter is in seconds. It is set on slow_down and busy responses.
+	// RetryAfter is in seconds. It is set on too_many_attempts and busy responses.
 	RetryAfter int `json:"retry_after,omitempty"`
 	// Wipe tells the device which local data it must delete: WipeModeKeepUnsentCommands or
-	// WipeModeDeleteEverything. It is set only in an error with the code "sign_in".
+	// WipeModeDeleteEverything. It is set only in an error with the code "sign_in_required".
 	Wipe string `json:"wipe,omitempty"`
 }
 

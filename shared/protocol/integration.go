@@ -25,11 +25,11 @@ const (
 
 // Error codes of the API for other systems.
 const (
-	CodeAPIKeyInvalid       = "api_key"              // no key, or an unknown one
-	CodeAPIKeyRevoked       = "api_key_revoked"      // an administrator revoked the key
-	CodeAPIScopeMissing     = "api_scope"            // the service account lacks the route's scope
-	CodeAPIOwnerNotAllowed  = "api_owner"            // the account's owner may not make this change
-	CodeIdempotencyConflict = "idempotency_conflict" // the Idempotency-Key was used for a different request
+	CodeAPIKeyInvalid       = "api_key_invalid"       // no key, or an unknown one
+	CodeAPIKeyRevoked       = "api_key_revoked"       // an administrator revoked the key
+	CodeAPIScopeMissing     = "api_scope_missing"     // the service account lacks the route's scope
+	CodeAPIOwnerNotAllowed  = "api_owner_not_allowed" // the account's owner may not make this change
+	CodeIdempotencyConflict = "idempotency_conflict"  // the Idempotency-Key was used for a different request
 )
 
 // Event types in the sign-in audit log for service accounts and webhooks. See SPEC.md for the fields of these records.

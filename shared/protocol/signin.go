@@ -87,7 +87,7 @@ type SignInUnblockCode struct {
 
 // CodeAdmissionAccepted is the response to a sign-in whose PIN field held a valid Admission code. It creates no
 // session. The device may now try the PIN, even though the person's account is blocked.
-const CodeAdmissionAccepted = "admitted"
+const CodeAdmissionAccepted = "admission_accepted"
 
 // SignInBlocked is the value of the "what" field in a CodeTooManyAttempts error when an account or an address has
 // reached its limit of wrong PINs. Waiting may not lift the block, but an Admission code does.

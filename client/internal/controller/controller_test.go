@@ -242,7 +242,7 @@ func TestKeyMismatchIsRefused(t *testing.T) {
 	if d.Device.SignIn().IsFirstVisit {
 		t.Error("a key from the room's QR code needs confirmation")
 	}
-	if err := d.Device.JoinRoomAtAddress("http://?"); device.ErrorCode(err) != "address" {
+	if err := d.Device.JoinRoomAtAddress("http://?"); device.ErrorCode(err) != "invalid_address" {
 		t.Errorf("no address: %q", err)
 	}
 }

@@ -41,7 +41,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 		t.Errorf("the presenter is held at %d", v.LastAllowedPage)
 	}
 	for _, code := range []string{device.ErrorCode(d.Reader.TurnPage(m.id, 1)), device.ErrorCode(d.Reader.ShowPage(m.id, 30))} {
-		if code != "together" || d.Reader.View(m.id).Page != 5 {
+		if code != "reading_ahead_forbidden" || d.Reader.View(m.id).Page != 5 {
 			t.Errorf("ahead: %q, page %d", code, d.Reader.View(m.id).Page)
 		}
 	}

@@ -162,7 +162,7 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	if v := b.reader.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 1 || v.PrivateStrokeCount() != 1 {
 		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedStrokeCount(), v.PrivateStrokeCount())
 	}
-	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("ink_private") })
+	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("stroke_saved_privately") })
 
 	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, true))
 	b.reader.waitFor("hidden", func() bool {

@@ -11,7 +11,7 @@ import (
 func TestInvalidAddressIsRejectedImmediately(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	for _, text := range []string{"abc xyz", "phòng họp A", "", "http://?"} {
-		if err := d.Device.JoinRoomAtAddress(text); device.ErrorCode(err) != "address" {
+		if err := d.Device.JoinRoomAtAddress(text); device.ErrorCode(err) != "invalid_address" {
 			t.Errorf("%q: %q", text, err)
 		}
 	}

@@ -185,7 +185,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
-	b.expectResponse(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
+	b.expectResponse(http.StatusConflict, "id_already_used", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
 	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
 
@@ -240,7 +240,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	}
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.expectResponse(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+		h.expectResponse(http.StatusConflict, "id_already_used", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	}
 	b.checkCannotAddPerson("p-lam", "lam")
 }

@@ -88,7 +88,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	case rules.Grade != "" && !s.LAN.IsActive():
 		code = meeting.NeedsIndependentLAN
 	case r.LacksHandlingParam:
-		code = protocol.CodeConfidentialOldClient
+		code = protocol.CodeHandlingNotConfirmed
 	case r.Form == FormPages, r.Form == FormCopy && !rules.NoDownload:
 		return rules, nil
 	default:

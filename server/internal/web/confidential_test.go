@@ -160,7 +160,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	base := filePath(testMeetingID, "open", secretary.attachMarked(meeting.Handling{NoDownload: true}))
 	delegate, projector := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Screen)
 	for _, image := range []string{"/pages/1?width=200", "/pages/1?width=800", "/pages/1/tile?width=3200&x=1&y=1"} {
-		delegate.expectError("GET", base+image, nil, 403, protocol.CodeConfidentialOldClient)
+		delegate.expectError("GET", base+image, nil, 403, protocol.CodeHandlingNotConfirmed)
 		resp, clean := delegate.fetch(filePath(testMeetingID, "open", ordinary) + image) // the fake renderer draws all first pages alike
 		if resp.StatusCode != 200 {
 			t.Errorf("a request without the parameter gets status %d for an ordinary document", resp.StatusCode)

@@ -138,7 +138,7 @@ func TestManagePeople(t *testing.T) {
 		}
 	}
 	p.Person.Name = "Another"
-	admin.expectError("POST", "/v1/people", p, http.StatusConflict, "exists")
+	admin.expectError("POST", "/v1/people", p, http.StatusConflict, "id_already_used")
 	p.Person.ID, p.PIN = "cuong", "123456"
 	admin.expectError("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
 	p.Person.ID = "a/b"

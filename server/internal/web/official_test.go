@@ -308,7 +308,7 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 	f.room.Stop()
 	f.room.Start()
 	f.approve(minutesRef, 1)
-	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: 3}, 409, "exists")
+	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: 3}, 409, "id_already_used")
 	tomorrow := f.room.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 2).Format(time.DateOnly)
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Date: tomorrow}, 400, "invalid")
 	for _, c := range []struct{ typed, want int }{{0, 7}, {700, 700}, {70, 70}, {0, 70}} {

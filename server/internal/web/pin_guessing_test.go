@@ -61,7 +61,7 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	}
 	for range 2 {
 		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "865214"}
-		admin.expectError("POST", "/v1/people", again, http.StatusConflict, "exists")
+		admin.expectError("POST", "/v1/people", again, http.StatusConflict, "id_already_used")
 		if code := admin.tryPIN(servertest.Delegate, "865214", "d"); code != protocol.CodeWrongPIN {
 			t.Errorf("signing in under the removed id: %q", code)
 		}

@@ -108,7 +108,7 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
-	if _, text := d.readResponse("PUT", "/v1/forms/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "office_missing") {
+	if _, text := d.readResponse("PUT", "/v1/forms/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.ReportTemplates

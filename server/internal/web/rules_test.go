@@ -29,7 +29,7 @@ func TestVotingRules(t *testing.T) { // [T5]
 	admin.expectError("PUT", at, bad, 400, protocol.CodeInvalid)
 	bad = rule
 	bad.Tie = roster.TieFails
-	admin.expectError("PUT", at, bad, 409, "exists")
+	admin.expectError("PUT", at, bad, 409, "id_already_used")
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	bad.Version = 1

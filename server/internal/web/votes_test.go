@@ -257,7 +257,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		status int
 		code   string
 	}{
-		"another mark":  {ballotWithMarks(one, 1), 409, "exists"},
+		"another mark":  {ballotWithMarks(one, 1), 409, "id_already_used"},
 		"no mark":       {ballotWithMarks(two), 400, "invalid"},
 		"no option":     {ballotWithMarks(two, 3), 400, "invalid"},
 		"negative":      {ballotWithMarks(two, -1), 400, "invalid"},

@@ -13,7 +13,7 @@ const (
 	codeInvalid    = "invalid"
 	codeNotAllowed = "not_allowed"
 	codeTooMany    = "too_many"
-	codeExists     = "exists"
+	codeExists     = "id_already_used"
 )
 
 // PageBounds describes the pages of the document that a stroke is added to. Nil fields are not checked.

@@ -192,12 +192,12 @@ func TestAddingSameStrokeTwiceIsNoOp(t *testing.T) {
 	if b, err := l.Add(ink.PageBounds{}, s, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
-	if _, err := l.Add(ink.PageBounds{}, s, "binh"); refusalCode(err) != "exists" {
+	if _, err := l.Add(ink.PageBounds{}, s, "binh"); refusalCode(err) != "id_already_used" {
 		t.Errorf("from somebody else: %v", err)
 	}
 	other := handwrittenStroke(2, 1)
 	other.ID = s.ID
-	if _, err := l.Add(ink.PageBounds{}, other, "an"); refusalCode(err) != "exists" {
+	if _, err := l.Add(ink.PageBounds{}, other, "an"); refusalCode(err) != "id_already_used" {
 		t.Errorf("another stroke under the same id: %v", err)
 	}
 }
@@ -243,7 +243,7 @@ func TestReplaceStrokeWithPieces(t *testing.T) {
 		t.Errorf("pieces of what is gone: %v", err)
 	}
 	twice := []ink.Stroke{handwrittenStroke(13, 1), handwrittenStroke(13, 1)}
-	if _, err := l.Replace(ink.PageBounds{}, []string{"s10"}, twice, "an"); refusalCode(err) != "exists" {
+	if _, err := l.Replace(ink.PageBounds{}, []string{"s10"}, twice, "an"); refusalCode(err) != "id_already_used" {
 		t.Errorf("one id twice: %v", err)
 	}
 }

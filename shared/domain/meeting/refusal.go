@@ -7,37 +7,37 @@ type Code string
 
 // Refusal codes.
 const (
-	NotAllowed              Code = "not_allowed"  // the actor lacks permission
-	NotFound                Code = "not_found"    // the target does not exist or is hidden from the actor
-	BadState                Code = "bad_state"    // not possible in this phase or state
-	Invalid                 Code = "invalid"      // a field is malformed or out of range
-	TooMany                 Code = "too_many"     // a count limit is reached
-	IDAlreadyUsed           Code = "exists"       // the ID is already used for something else
-	NeedsReason             Code = "needs_reason" // a reason is required, e.g. to postpone or withdraw
-	NoChair                 Code = "no_chair"     // no participant is allowed to preside
-	InUse                   Code = "in_use"       // the target is in use, e.g. presented or presiding
-	AudienceWiderThanParent Code = "wider"        // a sub-item's audience would exceed that of its restricted parent
-	ChangedSinceRead        Code = "changed"      // the target changed after the actor read it
-	SpeakerListIsClosed     Code = "list_closed"  // the speakers' list is closed
-	DelegationCycle         Code = "circle"       // a task would return to someone who assigned or delegated it
-	UnknownKind             Code = "unknown_kind" // unknown command kind
+	NotAllowed              Code = "not_allowed"                // the actor lacks permission
+	NotFound                Code = "not_found"                  // the target does not exist or is hidden from the actor
+	BadState                Code = "bad_state"                  // not possible in this phase or state
+	Invalid                 Code = "invalid"                    // a field is malformed or out of range
+	TooMany                 Code = "too_many"                   // a count limit is reached
+	IDAlreadyUsed           Code = "id_already_used"            // the ID is already used for something else
+	NeedsReason             Code = "needs_reason"               // a reason is required, e.g. to postpone or withdraw
+	NoChair                 Code = "no_chair"                   // no participant is allowed to preside
+	InUse                   Code = "in_use"                     // the target is in use, e.g. presented or presiding
+	AudienceWiderThanParent Code = "audience_wider_than_parent" // a sub-item's audience would exceed that of its restricted parent
+	ChangedSinceRead        Code = "changed_since_read"         // the target changed after the actor read it
+	SpeakerListIsClosed     Code = "speaker_list_is_closed"     // the speakers' list is closed
+	DelegationCycle         Code = "delegation_cycle"           // a task would return to someone who assigned or delegated it
+	UnknownKind             Code = "unknown_kind"               // unknown command kind
 )
 
 // Refusal codes of the library.
 const (
-	QuotaExceeded  Code = "quota"     // the file does not fit on the shelf
-	FolderNotEmpty Code = "not_empty" // the folder has documents or subfolders
+	QuotaExceeded  Code = "quota_exceeded"   // the file does not fit on the shelf
+	FolderNotEmpty Code = "folder_not_empty" // the folder has documents or subfolders
 )
 
 // Refusal codes of a correction that contradicts the record of the meeting.
 const (
-	MinutesApproved  Code = "minutes_approved" // the minutes must first get a new version
-	OutsideSitting   Code = "outside_sitting"  // the times are out of order or not within the sitting
-	PersonPresided   Code = "presided"         // the person presided at a time when they would be absent
-	PersonVoted      Code = "voted"            // the person voted at such a time, or a manual tally counted them
-	PersonSpoke      Code = "spoke"            // the person spoke, asked or answered at such a time
-	PersonTookNotes  Code = "took_notes"       // the person took notes at such a time
-	SpeakerWasAbsent Code = "speaker_absent"   // the new speaker was not attending at the time of the note
+	MinutesApproved  Code = "minutes_approved"   // the minutes must first get a new version
+	OutsideSitting   Code = "outside_sitting"    // the times are out of order or not within the sitting
+	PersonPresided   Code = "person_presided"    // the person presided at a time when they would be absent
+	PersonVoted      Code = "person_voted"       // the person voted at such a time, or a manual tally counted them
+	PersonSpoke      Code = "person_spoke"       // the person spoke, asked or answered at such a time
+	PersonTookNotes  Code = "person_took_notes"  // the person took notes at such a time
+	SpeakerWasAbsent Code = "speaker_was_absent" // the new speaker was not attending at the time of the note
 )
 
 // Refusal codes of a consultation.
@@ -46,15 +46,15 @@ const (
 	ConsultationFrozen     Code = "consultation_frozen"     // it has been submitted or sent, so it cannot be changed
 	BodyMembersDiffer      Code = "body_members_differ"     // see State.DiffersFromBody
 	ConsultationCancelled  Code = "consultation_cancelled"
-	AnswerTooLate          Code = "answer_late"     // the deadline has passed, or the consultation was closed
+	AnswerTooLate          Code = "answer_too_late" // the deadline has passed, or the consultation was closed
 	AnswersMissing         Code = "answers_missing" // closing early would take time from a member who has not answered
 )
 
 // Refusal codes of confidential documents.
 const (
-	NeedsIndependentLAN   Code = "secret_needs_lan"       // a state secret outside independent LAN mode
-	GradeTooHigh          Code = "secret_grade"           // a grade above GradeSecret
-	GradeIsFinal          Code = "secret_final"           // a grade cannot be removed
+	NeedsIndependentLAN   Code = "needs_independent_lan"  // a state secret outside independent LAN mode
+	GradeTooHigh          Code = "grade_too_high"         // a grade above GradeSecret
+	GradeIsFinal          Code = "grade_is_final"         // a grade cannot be removed
 	ConfidentialElsewhere Code = "confidential_elsewhere" // the file has stricter rules in another document
 )
 

@@ -108,7 +108,7 @@ func (s State) normalize(c Change) (out Change, err error) {
 			continue
 		}
 		if given != old.Version {
-			return out, &Refusal{"changed", "body.version"}
+			return out, &Refusal{"changed_since_read", "body.version"}
 		}
 		b.Version++
 		out.Bodies = append(out.Bodies, b)
@@ -175,7 +175,7 @@ func (s State) checkUnits(c Change) error {
 		case u.Parent != "" && s.Units[u.Parent].ID == "":
 			return &Refusal{"not_found", "unit.parent"}
 		case s.IsWithin(u.Parent, u.ID):
-			return &Refusal{"circle", "unit.parent"}
+			return &Refusal{"delegation_cycle", "unit.parent"}
 		}
 	}
 	names := map[[2]string]bool{}
@@ -187,7 +187,7 @@ func (s State) checkUnits(c Change) error {
 			return &Refusal{"too_many", "unit.levels"}
 		case u.Dissolved:
 		case names[name]:
-			return &Refusal{"exists", "unit.name"}
+			return &Refusal{"id_already_used", "unit.name"}
 		default:
 			names[name] = true
 		}
@@ -222,7 +222,7 @@ func (s State) checkPositions(c Change) error {
 		case !p.IsValid():
 			return &Refusal{"invalid", "period"}
 		case len(filter(s.PositionsOf(p.Person), p.ConflictsWith)) > 1:
-			return &Refusal{"exists", "position"}
+			return &Refusal{"id_already_used", "position"}
 		}
 	}
 	return nil
@@ -262,9 +262,9 @@ func (m Membership) check(others []Membership) error {
 		switch {
 		case !m.Overlaps(other.Period):
 		case m.Person == other.Person:
-			return &Refusal{"exists", "member"}
+			return &Refusal{"id_already_used", "member"}
 		case m.Role == Chairman && other.Role == Chairman:
-			return &Refusal{"exists", "member.chairman"}
+			return &Refusal{"id_already_used", "member.chairman"}
 		}
 	}
 	return nil

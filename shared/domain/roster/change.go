@@ -215,7 +215,7 @@ func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {
 func (s State) checkNewPersonID(id PersonID, returning bool) error {
 	switch {
 	case s.RemovedPersonIDs[id] && !returning:
-		return &Refusal{"exists", "person.id"}
+		return &Refusal{"id_already_used", "person.id"}
 	case len(s.People) >= MaxPeople, len(s.People)+len(s.RemovedPersonIDs) >= MaxPersonIDs:
 		return &Refusal{"too_many", "people"}
 	}

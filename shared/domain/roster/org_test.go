@@ -137,10 +137,10 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 		c    Command
 		want Refusal
 	}{
-		{setUnit(org.Unit{ID: "finance", Parent: "audit", Name: "x"}), Refusal{"circle", "unit.parent"}},
-		{setUnit(org.Unit{ID: "health", Parent: "health", Name: "x"}), Refusal{"circle", "unit.parent"}},
+		{setUnit(org.Unit{ID: "finance", Parent: "audit", Name: "x"}), Refusal{"delegation_cycle", "unit.parent"}},
+		{setUnit(org.Unit{ID: "health", Parent: "health", Name: "x"}), Refusal{"delegation_cycle", "unit.parent"}},
 		{setUnit(org.Unit{ID: "new", Parent: "none", Name: "x"}), Refusal{"not_found", "unit.parent"}},
-		{setUnit(org.Unit{ID: "new", Name: " Y  TẾ"}), Refusal{"exists", "unit.name"}},
+		{setUnit(org.Unit{ID: "new", Name: " Y  TẾ"}), Refusal{"id_already_used", "unit.name"}},
 		{setUnit(org.Unit{Name: "x"}), Refusal{"invalid", "unit.id"}},
 		{setUnit(org.Unit{ID: "new", Name: "x", Admins: []PersonID{"nobody"}}), Refusal{"not_found", "person"}},
 		{change(chain), Refusal{"too_many", "unit.levels"}},
@@ -148,12 +148,12 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 		{removeEmpty, Refusal{"in_use", "unit"}},
 		{ChangeOrg{Change: org.Change{RemovedBodies: []org.BodyID{"board"}}, UsedBodies: map[org.BodyID]bool{"board": true}}, Refusal{"in_use", "body"}},
 		{RemoveRule{"own"}, Refusal{"in_use", "rule"}},
-		{place(org.Position{Person: "nurse", Unit: "health", Period: org.Period{From: "2027-01-01"}}), Refusal{"exists", "position"}},
+		{place(org.Position{Person: "nurse", Unit: "health", Period: org.Period{From: "2027-01-01"}}), Refusal{"id_already_used", "position"}},
 		{place(org.Position{Person: "nurse", Unit: "audit", Period: org.Period{From: "2027-02-30"}}), Refusal{"invalid", "period"}},
 		{place(org.Position{Person: "nurse", Unit: "audit", Period: org.Period{From: "2027-02-02", Until: "2027-02-01"}}), Refusal{"invalid", "period"}},
-		{board(0), Refusal{"changed", "body.version"}},
-		{board(1, org.Membership{Person: "head"}, org.Membership{Person: "head", Role: org.Chairman}), Refusal{"exists", "member"}},
-		{board(1, org.Membership{Person: "head", Role: org.Chairman, Period: org.Period{Until: testDay}}, org.Membership{Person: "clerk", Role: org.Chairman, Period: org.Period{From: testDay}}), Refusal{"exists", "member.chairman"}},
+		{board(0), Refusal{"changed_since_read", "body.version"}},
+		{board(1, org.Membership{Person: "head"}, org.Membership{Person: "head", Role: org.Chairman}), Refusal{"id_already_used", "member"}},
+		{board(1, org.Membership{Person: "head", Role: org.Chairman, Period: org.Period{Until: testDay}}, org.Membership{Person: "clerk", Role: org.Chairman, Period: org.Period{From: testDay}}), Refusal{"id_already_used", "member.chairman"}},
 		{SetHall{Place: "A", Plan: seating.Plan{Shape: seating.Round, Seats: 61}}, Refusal{"invalid", "hall.plan"}},
 	} {
 		if got := refusalOf(empty, "admin", test.c); got != test.want {

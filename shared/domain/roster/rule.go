@@ -108,7 +108,7 @@ func decideSetRule(s State, r Rule) ([]Event, error) {
 	}
 	switch {
 	case given != old.Version:
-		return nil, &Refusal{"exists", "rule.version"} // concurrent change
+		return nil, &Refusal{"id_already_used", "rule.version"} // concurrent change
 	case !exists && len(s.VotingRules) >= MaxRules:
 		return nil, &Refusal{"too_many", "rules"}
 	}

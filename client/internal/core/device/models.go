@@ -47,7 +47,7 @@ type RoomsView struct {
 	// user typed. It is "" if no attempt is in progress.
 	JoiningRowKey string
 	// ErrorCode is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
-	// version_old. It is "" if there was no error.
+	// client_too_old. It is "" if there was no error.
 	ErrorCode string
 	// MismatchedRoom is the RoomRow.Key of the remembered room whose server key changed; pass it to ForgetRoom. It is
 	// set only if ErrorCode is key_changed.
@@ -90,7 +90,7 @@ type SignInView struct {
 	Usage Usage
 	// Busy is true while a PIN is being checked.
 	Busy bool
-	// ErrorCode is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if
+	// ErrorCode is why the last attempt failed, e.g. wrong_pin, too_many_attempts, network or key_changed, or signed_out if
 	// the server ended the sign-in. It is "" if there was no error.
 	ErrorCode string
 	// RetryAllowedAt is when the next PIN may be tried; zero means now.

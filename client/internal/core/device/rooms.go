@@ -226,7 +226,7 @@ func (d *Device) ChooseRoom(rowKey string) {
 	}
 }
 
-// JoinRoomAtAddress is like ChooseRoom for a typed or scanned address. It fails with the code "address" if the text is
+// JoinRoomAtAddress is like ChooseRoom for a typed or scanned address. It fails with the code "invalid_address" if the text is
 // not a valid address.
 func (d *Device) JoinRoomAtAddress(text string) error {
 	a, err := discovery.ParseAddress(text)
@@ -253,7 +253,7 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	return nil
 }
 
-const codeInvalidAddress = "address"
+const codeInvalidAddress = "invalid_address"
 
 // ForgetRoom removes a room from the known rooms and deletes all its cached data.
 func (d *Device) ForgetRoom(rowKey string) {

@@ -12,13 +12,13 @@ import (
 
 // Error codes that originate on the device. All other codes come from packages protocol and meeting.
 const (
-	CodeNetwork        = "network"     // the server cannot be reached
-	CodeKeyChanged     = "key_changed" // the server's key differs from the pinned one; nothing was sent
-	CodeNotCached      = "not_kept"    // offline, and the data is not cached
-	CodeBadResponse    = "bad_answer"  // the response violates the protocol
-	CodeFileUnreadable = "file"        // a local file cannot be read
-	CodeClientTooOld   = "version_old" // the server uses a newer protocol
-	CodeServerTooOld   = "server_old"  // the server uses an older protocol
+	CodeNetwork        = "network"         // the server cannot be reached
+	CodeKeyChanged     = "key_changed"     // the server's key differs from the pinned one; nothing was sent
+	CodeNotCached      = "not_cached"      // offline, and the data is not cached
+	CodeBadResponse    = "bad_response"    // the response violates the protocol
+	CodeFileUnreadable = "file_unreadable" // a local file cannot be read
+	CodeClientTooOld   = "client_too_old"  // the server uses a newer protocol
+	CodeServerTooOld   = "server_too_old"  // the server uses an older protocol
 	CodeOther          = "other"
 )
 
@@ -28,10 +28,10 @@ type Error struct {
 	Code string
 	// Detail names the field or cause, for logs and developers.
 	Detail string
-	// RetryAfter is the delay before the next attempt, for slow_down, wrong_pin and unavailable. It is 0 if
+	// RetryAfter is the delay before the next attempt, for too_many_attempts, wrong_pin and unavailable. It is 0 if
 	// unspecified.
 	RetryAfter time.Duration
-	// WipeScope says which data the device must delete when Code is sign_in: protocol.WipeModeKeepUnsentCommands,
+	// WipeScope says which data the device must delete when Code is sign_in_required: protocol.WipeModeKeepUnsentCommands,
 	// protocol.WipeModeDeleteEverything, or "" for none.
 	WipeScope string
 	Err       error

@@ -36,7 +36,7 @@ func TestServerErrorCodesArePreserved(t *testing.T) {
 		"proxy":      {502, "", "<html>", Error{Code: protocol.CodeUnavailable, Detail: "status 502"}},
 		"unknown":    {418, "", "", Error{Code: CodeOther, Detail: "status 418"}},
 		"redirected": {302, "", "", Error{Code: CodeOther, Detail: "status 302"}},
-		"absurd":     {429, "", `{"code":"slow_down","retry_after":999999999}`, Error{Code: "slow_down", RetryAfter: maxRetryAfter}},
+		"absurd":     {429, "", `{"code":"too_many_attempts","retry_after":999999999}`, Error{Code: "too_many_attempts", RetryAfter: maxRetryAfter}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestServer(t, func(w http.ResponseWriter, _ *http.Request) {

@@ -38,9 +38,9 @@ func (svc *RoomService) Org() OrgView {
 
 // orgErrorCodes maps a refusal's code and field to a code whose text explains the case.
 var orgErrorCodes = map[[2]string]string{
-	{"circle", "unit.parent"}: "unit_cycle", {"exists", "unit.name"}: "unit_name_taken", {"too_many", "unit.levels"}: "unit_too_deep",
+	{"delegation_cycle", "unit.parent"}: "unit_cycle", {"id_already_used", "unit.name"}: "unit_name_taken", {"too_many", "unit.levels"}: "unit_too_deep",
 	{"in_use", "unit"}: "org_in_use", {"in_use", "body"}: "org_in_use", {"in_use", "rule"}: "rule_of_body",
-	{"exists", "position"}: "period_overlap", {"exists", "member"}: "period_overlap", {"exists", "member.chairman"}: "two_chairmen",
+	{"id_already_used", "position"}: "period_overlap", {"id_already_used", "member"}: "period_overlap", {"id_already_used", "member.chairman"}: "two_chairmen",
 	{"invalid", "period"}: "period_order", {"invalid", "workbook"}: "workbook", {"invalid", "workbook.header"}: "workbook_header",
 	{"too_many", "workbook.rows"}: "workbook_too_large",
 }

@@ -66,7 +66,7 @@ func isSharingDenied(code string) bool {
 }
 
 // codeStrokeSavedPrivately is the notice code for a shared stroke that was saved privately instead.
-const codeStrokeSavedPrivately = "ink_private"
+const codeStrokeSavedPrivately = "stroke_saved_privately"
 
 func (svc *Service) submitAddStroke(meetingID string, target StrokeDestination, s ink.Stroke) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{Item: target.Layer.Item, Document: target.Layer.Document, Stroke: s})

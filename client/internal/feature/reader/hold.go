@@ -8,7 +8,7 @@ import (
 
 // codeReadingAheadForbidden is the error code for turning past the furthest page presented so far while the chair
 // forbids reading ahead.
-const codeReadingAheadForbidden = "together"
+const codeReadingAheadForbidden = "reading_ahead_forbidden"
 
 // maxAllowedPage returns the last page that the user may open while the chair forbids reading ahead, or 0 for no limit.
 // There is no limit offline, because the presenter's position is unknown.

@@ -48,14 +48,14 @@ type Document struct {
 
 // Error codes that originate on the device.
 const (
-	CodeNoToken            = "token_missing"
+	CodeNoToken            = "no_token"
 	CodeTokenRemoved       = "token_removed"
 	CodeTokenFailed        = "token_failed"
-	CodeWrongPIN           = "token_pin"
-	CodeLastPINTry         = "token_last_try"
-	CodePINLocked          = "token_locked"
-	CodeWrongPassword      = "key_file_password" //nolint:gosec // an error code
-	CodeBadKeyFile         = "key_file"
+	CodeWrongPIN           = "token_wrong_pin"
+	CodeLastPINTry         = "token_last_pin_try"
+	CodePINLocked          = "token_pin_locked"
+	CodeWrongPassword      = "key_file_wrong_password" //nolint:gosec // an error code
+	CodeBadKeyFile         = "bad_key_file"
 	CodeSignServiceMissing = "sign_service_missing"
 	// CodeSignServiceFailed has the program's own message as its Detail.
 	CodeSignServiceFailed = "sign_service_failed"

@@ -72,7 +72,7 @@ func TestCorrectAttendanceFromEditor(t *testing.T) {
 	fillField(s, "correct.excuse", "Ốm")
 	fillField(s, "correct.reason", "Nhầm")
 	s.Tap(i18n.T("correct.save"))
-	if !s.ShowsText(i18n.Refusal("voted")) {
+	if !s.ShowsText(i18n.Refusal("person_voted")) {
 		t.Error("the refusal is not shown")
 	}
 	f.CommandErr = nil

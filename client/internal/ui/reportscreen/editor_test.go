@@ -101,7 +101,7 @@ func (r *textServer) edit(c protocol.PassageChange, done func(protocol.ReportTex
 	case !exists:
 		r.text.PassagesWithDeletedSource = nil
 	case p.ETag != c.ETag:
-		done(protocol.ReportText{}, device.NewError("changed"))
+		done(protocol.ReportText{}, device.NewError("changed_since_read"))
 		return
 	default:
 		r.store(c)

@@ -98,7 +98,7 @@ func templateRejectionText(err error) string {
 	}
 	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
 	switch {
-	case refused.Code == "office_missing":
+	case refused.Code == "libreoffice_missing":
 		return i18n.T("papers.own_doc")
 	case refused.Code != protocol.CodeInvalid:
 		return ""

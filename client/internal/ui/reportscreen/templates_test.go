@@ -23,7 +23,7 @@ func replaceTemplate(s *screentest.Harness) {
 }
 
 func TestRejectedTemplateIsExplained(t *testing.T) {
-	for key, err := range map[string]error{"papers.own_unknown": errUnknownFields, "papers.own_doc": &session.Error{Code: "office_missing"},
+	for key, err := range map[string]error{"papers.own_unknown": errUnknownFields, "papers.own_doc": &session.Error{Code: "libreoffice_missing"},
 		"papers.own_none": &session.Error{Code: protocol.CodeInvalid, Detail: "form"}} {
 		f := fakeClosedMeeting()
 		f.CommandErr = err

@@ -22,7 +22,7 @@ func TestRoomWithChangedServerKeyIsNotReady(t *testing.T) {
 }
 
 func TestManualAddressEntry(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, CommandErr: device.NewError("address")}
+	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, CommandErr: device.NewError("invalid_address")}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	j := s.TopView().(*joinPage)
 	j.address.SetText("khong phai")

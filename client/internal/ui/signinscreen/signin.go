@@ -228,9 +228,9 @@ func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
 	case v.signInView.ErrorCode == "" && v.signInView.SetsProfile:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("signin.sets_profile"), "", nil)}
-	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "slow_down", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
+	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "too_many_attempts", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
 		return nil
-	case v.signInView.ErrorCode == "admitted":
+	case v.signInView.ErrorCode == "admission_accepted":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 	}
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
@@ -317,7 +317,7 @@ func (v *signInPage) updatePINMessage() {
 	left := v.lockoutTimeText()
 	// Clear the error once the lockout has ended.
 	over := left == "" && !v.signInView.RetryAllowedAt.IsZero()
-	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "slow_down") && !over
+	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "too_many_attempts") && !over
 	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.isWrongPINCleared {
 		v.isWrongPINCleared = true
 		v.pinPad.Clear()
@@ -326,7 +326,7 @@ func (v *signInPage) updatePINMessage() {
 	switch {
 	case v.signInView.Busy:
 		v.pinPad.SetMessage(i18n.T("signin.checking"), false)
-	case v.signInView.ErrorCode == "slow_down" && left != "":
+	case v.signInView.ErrorCode == "too_many_attempts" && left != "":
 		v.pinPad.SetMessage(i18n.T("signin.too_often", left), true)
 	case wrong && left != "":
 		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode)+" "+i18n.T("signin.wait", left), true)

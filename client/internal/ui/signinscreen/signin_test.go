@@ -29,14 +29,14 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastSignedInPerson, f.SignInView.ErrorCode, f.SignInView.RetryAllowedAt = "hoa", "slow_down", time.Now().Add(40*time.Second)
+	f.SignInView.LastSignedInPerson, f.SignInView.ErrorCode, f.SignInView.RetryAllowedAt = "hoa", "too_many_attempts", time.Now().Add(40*time.Second)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("slow_down")) {
+	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("too_many_attempts")) {
 		t.Error("the lockout is not explained")
 	}
 	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
 	s.Update()
-	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("slow_down")) || !s.ShowsText(i18n.T("signin.pin_hint")) {
+	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("too_many_attempts")) || !s.ShowsText(i18n.T("signin.pin_hint")) {
 		t.Error("the lockout message remains after the wait")
 	}
 }

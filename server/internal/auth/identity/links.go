@@ -122,7 +122,7 @@ func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.P
 	case linked != "" && (c.Person == "" || c.Person == linked):
 		return nil
 	case linked != "" || l.Account != "":
-		return &roster.Refusal{Code: "exists", What: "link"}
+		return &roster.Refusal{Code: "id_already_used", What: "link"}
 	case e.Disabled:
 		return &roster.Refusal{Code: "bad_state", What: "account"}
 	}

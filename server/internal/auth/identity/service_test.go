@@ -260,7 +260,7 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 	f.must(err)
 	f.addAccount(protocol.DirectoryAccount{ID: "off", Name: "Toàn", Disabled: true})
 	f.addAccount(protocol.DirectoryAccount{ID: "free", Name: "Lan"})
-	for l, want := range map[protocol.IdentityLink]string{{Account: "1", Person: "an"}: "exists", {Account: "free", Person: "an"}: "exists",
+	for l, want := range map[protocol.IdentityLink]string{{Account: "1", Person: "an"}: "id_already_used", {Account: "free", Person: "an"}: "id_already_used",
 		{Account: "off"}: "bad_state", {Account: "9"}: "not_found", {Account: "free", Person: "nobody"}: "not_found"} {
 		if err := f.linkAccount(l.Account, l.Person); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%+v: %v, want %s", l, err, want)

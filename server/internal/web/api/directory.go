@@ -85,7 +85,7 @@ func (h *PeopleHandler) reservePersonID(r httpx.Request, person roster.PersonID)
 	}
 	claimed, err := h.Directory.Claim(r.Context(), person)
 	if err == nil && !claimed {
-		err = httpx.NewError(http.StatusConflict, "exists", "person.id")
+		err = httpx.NewError(http.StatusConflict, "id_already_used", "person.id")
 	}
 	return err
 }

@@ -77,7 +77,7 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 		if len(events) == 0 {
 			return existing, h.saveNewContact(r, body) // a retry of the same request
 		}
-		return out, httpx.NewError(http.StatusConflict, "exists", "person.id")
+		return out, httpx.NewError(http.StatusConflict, "id_already_used", "person.id")
 	}
 	if err := h.reservePersonID(r, body.Person.ID); err != nil {
 		return out, err

@@ -189,7 +189,7 @@ func mapAccountError(err error) *Error {
 // error code can use the status instead.
 func HTTPStatusForCode(code string) int {
 	switch code {
-	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected, protocol.CodeConfidential, protocol.CodeConfidentialOldClient, protocol.CodeRecalled,
+	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected, protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed, protocol.CodeRecalled,
 		string(meeting.ConfidentialElsewhere), string(meeting.NeedsIndependentLAN):
 		return http.StatusForbidden
 	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):

@@ -39,8 +39,8 @@ func TestRotatePages(t *testing.T) {
 		b.TextFieldAt(0).SetText("2-3")
 		b.TapIconButton(i18n.T("desk.turn_over"))
 		b.PressButton(i18n.T("desk.turn_do"))
-		b.Fake.PendingCallbacks[0](device.NewError("document_no_export"))
-		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("document_no_export")) {
+		b.Fake.PendingCallbacks[0](device.NewError("cannot_export_annotations"))
+		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("cannot_export_annotations")) {
 			t.Error("the refusal is not shown on the form")
 		}
 		b.PressButton(i18n.T("desk.turn_do"))

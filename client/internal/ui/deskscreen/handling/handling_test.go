@@ -50,7 +50,7 @@ func TestEditRules(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
 		b.UI.EditRules("m", "i", "d", "Báo cáo", meeting.Handling{})
 		b.TapIconButton("Bảo mật tài liệu này")
-		if b.ShowsText("Bí mật nhà nước độ Mật") || !b.ShowsText(i18n.Refusal("secret_needs_lan")) {
+		if b.ShowsText("Bí mật nhà nước độ Mật") || !b.ShowsText(i18n.Refusal("needs_independent_lan")) {
 			t.Error("the grade is offered outside an independent LAN")
 		}
 		b.TapIconButton("Không lưu trên thiết bị")

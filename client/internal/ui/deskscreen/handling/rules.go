@@ -129,7 +129,7 @@ func (p *rulesPage) buildGrade() []fyne.CanvasObject {
 	case p.saved.Grade != "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("handling.secret"), widget.StyleStrong), help("handling.secret_help")}
 	case !p.lan.Value.IsActive():
-		return []fyne.CanvasObject{help("refusal.secret_needs_lan")}
+		return []fyne.CanvasObject{help("refusal.needs_independent_lan")}
 	}
 	return []fyne.CanvasObject{p.checkBox("handling.secret", p.rules.Grade != "", func(on bool) {
 		if p.rules.Grade = ""; on {
@@ -147,7 +147,7 @@ func (p *rulesPage) submit() {
 		save()
 		return
 	}
-	p.Host.Confirm(widget.Confirmation{Title: i18n.T("handling.secret_ask"), HelpText: i18n.T("refusal.secret_final"),
+	p.Host.Confirm(widget.Confirmation{Title: i18n.T("handling.secret_ask"), HelpText: i18n.T("refusal.grade_is_final"),
 		YesLabel: i18n.T("handling.secret_yes"), NoLabel: i18n.T("common.cancel"), Destructive: true}, save)
 }
 

@@ -21,7 +21,7 @@ func showSignInLog(b harness) {
 		{ID: 7, At: at, What: protocol.SignedIn, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.SignInFromLocalNetwork},
 		{ID: 6, At: at.Add(-time.Minute), What: protocol.PINRenewed, Person: "ha", Name: "Lê Thu Hà", By: "Trần Thu Vân", From: protocol.SignInFromLocalNetwork},
 		{ID: 5, At: at.Add(-time.Hour), What: protocol.SignInRefused, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.SignInFromLocalNetwork, Code: "wrong_pin", Times: 4},
-		{ID: 4, At: at.Add(-9 * time.Hour), What: protocol.SignInRefused, Device: protocol.Device{ID: "b", Name: "Chrome"}, From: protocol.SignInFromOutside, Unencrypted: true, Code: "slow_down", Times: 1},
+		{ID: 4, At: at.Add(-9 * time.Hour), What: protocol.SignInRefused, Device: protocol.Device{ID: "b", Name: "Chrome"}, From: protocol.SignInFromOutside, Unencrypted: true, Code: "too_many_attempts", Times: 1},
 	}}
 	Open(b.Host, b.UI)
 }
