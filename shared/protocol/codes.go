@@ -46,9 +46,9 @@ const (
 const (
 	SignedIn      = "signed_in"
 	SignInRefused = "refused"
-	PINRenewed    = "new_pin" // a secretary reset the PIN, which signed out the person's devices
-	DeviceLost    = "lost"    // a secretary revoked the device; it wipes its data at the next contact
-	DeviceWiped   = "wiped"   // the device confirmed the wipe
+	PINRenewed    = "pin_renewed" // a secretary reset the PIN, which signed out the person's devices
+	DeviceLost    = "lost"        // a secretary revoked the device; it wipes its data at the next contact
+	DeviceWiped   = "wiped"       // the device confirmed the wipe
 	SignedOut     = "signed_out"
 )
 
@@ -105,22 +105,22 @@ func ReconnectPolicyAfterClose(code int) ReconnectPolicy {
 const (
 	// PresenceKindFollowingStatus is the kind of message in which a client tells the server whether its user follows
 	// the presenter's page. It is sent on the event stream of an agenda item.
-	PresenceKindFollowingStatus = "reading"
+	PresenceKindFollowingStatus = "following_status"
 	// PresenceKindFollowerCount is the kind of message that reports how many people follow the presenter and how many
 	// read independently. The server sends it to everyone who may see the agenda item.
-	PresenceKindFollowerCount = "followers"
+	PresenceKindFollowerCount = "follower_count"
 	// PresenceKindPresenterViewport is the kind of message that reports which part of the page the presenter sees. The
 	// server relays it from the presenter to everyone who may see the agenda item.
-	PresenceKindPresenterViewport = "view"
+	PresenceKindPresenterViewport = "presenter_viewport"
 	// PresenceKindLiveStrokes carries strokes that are still being drawn. A client sends its current stroke at most 30
 	// times a second. The server forwards the strokes of all authors to the layer's subscribers. A finished stroke is
 	// sent as an event instead.
-	PresenceKindLiveStrokes = "ink"
+	PresenceKindLiveStrokes = "live_strokes"
 	// PresenceKindLaserPointer is the presenter's pointer on the presented page, sent on the item's stream. It is
 	// never stored and fades unless refreshed.
-	PresenceKindLaserPointer = "laser"
+	PresenceKindLaserPointer = "laser_pointer"
 	// PresenceKindMeetingListChanged notifies a client, on the room stream, that it must fetch the meeting list again.
-	PresenceKindMeetingListChanged = "meetings"
+	PresenceKindMeetingListChanged = "meeting_list_changed"
 )
 
 // Presence is the body of a presence message.

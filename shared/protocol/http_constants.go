@@ -48,7 +48,7 @@ const (
 // The states of a Signature.
 const (
 	// SignatureIntact means that the document is unchanged since signing, except for later signatures.
-	SignatureIntact = "whole"
+	SignatureIntact = "intact"
 	// SignatureChanged means that the document was modified after signing.
 	SignatureChanged = "changed"
 	// SignatureInvalid means that the signature was not made by the signer stated in it, or that it does not cover the

@@ -100,7 +100,7 @@ func FuzzReceive(f *testing.F) {
 	f.Add([]byte(`{"type":"event","stream":"meeting/m1","seq":6,"body":{"kind":"item.moved","v":1,"data":{"id":"i1","before":"i1"}}}`))
 	f.Add([]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`))
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))
-	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meetings"}}`))
+	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meeting_list_changed"}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c := newSubscribedClient(t)
 		if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {

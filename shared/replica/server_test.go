@@ -417,7 +417,7 @@ func (s *fakeServer) flush(b *unsentBatch) {
 	for _, c := range s.conns {
 		if c.subscribedStreams[protocol.RoomStream] {
 			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypePresence, Stream: protocol.RoomStream,
-				Body: []byte(`{"kind":"meetings"}`)})
+				Body: []byte(`{"kind":"meeting_list_changed"}`)})
 		}
 	}
 }

@@ -98,7 +98,7 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	g.add(1) // no countdown yet
 	r := g.startCountdown(4)
 	onMessage := g.countingHandler("page.shown", "vote.opened")
-	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
+	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"live_strokes"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
 		onMessage([]byte(messages))
 	}
 	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 deliveries still missing") {

@@ -214,7 +214,7 @@ func (tr *testRoom) prepareMeeting() error {
 		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
 	}
 	plan := func(ahead bool, mode string) jsonObject {
-		rule := jsonObject{"set": "own", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
+		rule := jsonObject{"set": "custom", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
 		options := []jsonObject{{"key": "agree", "side": "for"}, {"key": "disagree", "side": "against"}}
 		return jsonObject{"question": "Thông qua?", "electors": "members", "in_advance": ahead,
 			"poll": jsonObject{"method": "approve", "mode": mode, "allow_changes": mode != "secret", "options": options, "rule": rule}}

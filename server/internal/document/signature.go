@@ -34,7 +34,7 @@ type SignatureState string
 // Signature states.
 const (
 	// SignatureIntact means that the file is unchanged since signing, apart from later signatures.
-	SignatureIntact SignatureState = "whole"
+	SignatureIntact SignatureState = "intact"
 	// SignatureChanged means that the file was modified after signing.
 	SignatureChanged SignatureState = "changed"
 	// SignatureInvalid means that the signature does not match its certificate, or does not cover the whole file.

@@ -134,6 +134,6 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 				last = string(m.Body)
 			}
 		}
-		assertEqual(t, "followers", last, `{"kind":"followers","follower_count":1}`)
+		assertEqual(t, "followers", last, `{"kind":"follower_count","follower_count":1}`)
 	})
 }

@@ -67,10 +67,10 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		!strings.Contains(header.Get("Content-Disposition"), "bao-cao%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
 		t.Errorf("%v", header)
 	}
-	if _, strokes = delegate.exportAnnotated("open", open, "mine"); describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
+	if _, strokes = delegate.exportAnnotated("open", open, "private"); describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
 		t.Errorf("mine: %s", describeStrokes(strokes))
 	}
-	if _, strokes = chair.exportAnnotated("open", open, "mine"); len(strokes) != 0 {
+	if _, strokes = chair.exportAnnotated("open", open, "private"); len(strokes) != 0 {
 		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
 	}
 
@@ -86,7 +86,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		return "/v1/meetings/" + testMeetingID + "/items/" + item + "/documents/" + hash + "/annotated" + layer
 	}
 	delegate.expectError("GET", path("closed", closed, "?layer=shared"), nil, http.StatusNotFound, protocol.CodeNotFound)
-	delegate.expectError("GET", path("open", closed, "?layer=mine"), nil, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.expectError("GET", path("open", closed, "?layer=private"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
@@ -112,7 +112,7 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 		s.sendCommand(notesStream, "k"+strconv.Itoa(page), cmd)
 	}
 	where := func(hash string) (out string) {
-		_, strokes := delegate.exportAnnotated("open", hash, "mine")
+		_, strokes := delegate.exportAnnotated("open", hash, "private")
 		for _, stroke := range strokes {
 			out += fmt.Sprintf("%s on %d %s%s; ", stroke.ID, stroke.Page, stroke.Subject, strings.TrimPrefix(stroke.Text, "bí mật "+stroke.ID))
 		}
@@ -146,7 +146,7 @@ func TestExportRechecksAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)
 	delegate, guest := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
-	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=mine"
+	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=private"
 	r.BeforeAnnotate = func() {
 		secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
 	}

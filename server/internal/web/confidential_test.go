@@ -177,7 +177,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	if _, page := delegate.fetch("/read/" + testMeetingID + "/open/" + filepath.Base(base)); !bytes.Contains(page, []byte("handling=1")) {
 		t.Errorf("the page without scripts cannot show the document:\n%s", page)
 	}
-	for _, path := range []string{"?handling=1", "/annotated?layer=mine&handling=1", "/original?handling=1", "/pages/1/text?handling=1"} {
+	for _, path := range []string{"?handling=1", "/annotated?layer=private&handling=1", "/original?handling=1", "/pages/1/text?handling=1"} {
 		secretary.expectError("GET", base+path, nil, 403, protocol.CodeConfidential)
 	}
 }

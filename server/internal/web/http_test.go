@@ -210,7 +210,7 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
-	for path, minimum := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=mine": 2 * time.Minute} {
+	for path, minimum := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=private": 2 * time.Minute} {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		req := httptest.NewRequest("GET", "/v1/meetings/m1/items/open/documents/"+open+path, nil)
 		req.Header.Set("Authorization", "Bearer "+d.token)

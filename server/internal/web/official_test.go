@@ -243,7 +243,7 @@ func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 		if !f.status(f.chair, minutesRef).Outdated {
 			t.Error("not outdated after a change")
 		}
-		f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed")
+		f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed_since_read")
 	}
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	autosave := f.edit("phương án hai", "Chọn phương án hai nhé")
@@ -254,7 +254,7 @@ func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	f.mustEdit("phương án hai", "Chọn phương án ba")
 	v := f.step(f.secretary, minutesRef, "/submit", submit)
-	f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed")
+	f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed_since_read")
 	f.step(f.chair, minutesRef, "/approve", protocol.OfficialFile{Version: 1, Hash: v.File.Hash})
 
 	f.secretary.expectError("PUT", f.textPath(), f.edit("phương án ba", "Khác"), 409, "bad_state")

@@ -32,7 +32,7 @@ func TestVersionThatChangedAfterApprovalIsIssuedOnlyOnRequest(t *testing.T) { //
 	issue := protocol.IssueOfficial{Version: 1, Hash: f.scan(ref, 1).Scan.Hash}
 	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Không thống nhất phương án 1"})
 	f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: 2})
-	f.secretary.expectError("POST", f.path(ref, "/issue"), issue, 422, "changed")
+	f.secretary.expectError("POST", f.path(ref, "/issue"), issue, 422, "changed_since_read")
 	f.step(f.secretary, ref, "/issue", protocol.IssueOfficial{Version: 1, Hash: issue.Hash, AcceptOutdated: true})
 	if v := f.step(f.secretary, ref, "/issue", issue); v.State != official.Issued || !f.status(f.secretary, ref).Outdated {
 		t.Errorf("want an issued version that is reported as outdated: %+v", v)

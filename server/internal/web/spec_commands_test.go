@@ -65,8 +65,8 @@ var setupStages = []struct {
 const (
 	addStrokeStep         = "p-an EXAMPLE stroke.add"
 	replaceDocumentStep   = "p-vp EXAMPLE document.replace"
-	prepareGradeVoteStep  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"label":"A"},{"label":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"own"}}}}}`
-	prepareSecretVoteStep = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"own","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
+	prepareGradeVoteStep  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"label":"A"},{"label":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"custom"}}}}}`
+	prepareSecretVoteStep = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"custom","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
 )
 
 // submissionSteps are the steps that precede a command on a submitted document.
@@ -144,8 +144,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"presence.record":               {personOffice, "open", nil},
 	"floor.request":                 {personBinh, "open", nil},
 	"floor.cancel_request":          {personBinh, "open", []string{"p-binh EXAMPLE floor.request"}},
-	"floor.move_request":            {personAn, "open", []string{`p-chi {"kind":"floor.request","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.request"}},
-	"floor.sort_requests":           {personAn, "open", []string{`p-chi {"kind":"floor.request","data":{"item":"i-03","type":"point"}}`, "p-binh EXAMPLE floor.request"}},
+	"floor.move_request":            {personAn, "open", []string{`p-chi {"kind":"floor.request","data":{"item":"i-03","type":"new_point"}}`, "p-binh EXAMPLE floor.request"}},
+	"floor.sort_requests":           {personAn, "open", []string{`p-chi {"kind":"floor.request","data":{"item":"i-03","type":"new_point"}}`, "p-binh EXAMPLE floor.request"}},
 	"floor.give":                    {personAn, "open", []string{"p-binh EXAMPLE floor.request"}},
 	"floor.limit_speech":            {personAn, "open", []string{"p-an EXAMPLE floor.give"}},
 	"floor.end_speech":              {personAn, "open", []string{"p-an EXAMPLE floor.give"}},

@@ -30,9 +30,9 @@ type Kind string
 
 // Kinds of speech. A point of order takes priority over all others.
 const (
-	NewPoint     Kind = "point" // raises something new
-	Reply        Kind = "reply" // responds to an earlier speech
-	PointOfOrder Kind = "order" // concerns procedure
+	NewPoint     Kind = "new_point"      // raises something new
+	Reply        Kind = "reply"          // responds to an earlier speech
+	PointOfOrder Kind = "point_of_order" // concerns procedure
 )
 
 // Valid reports whether k is a known kind.
@@ -43,9 +43,9 @@ type QueueOrder string
 
 // Queue orders. Points of order always come first, and individual requests can be moved manually.
 const (
-	ByArrival     QueueOrder = ""           // first come, first served
-	ByPrecedence  QueueOrder = "precedence" // by the people's order of precedence
-	ByLeastSpoken QueueOrder = "least"      // fewest speeches today first
+	ByArrival     QueueOrder = ""             // first come, first served
+	ByPrecedence  QueueOrder = "precedence"   // by the people's order of precedence
+	ByLeastSpoken QueueOrder = "least_spoken" // fewest speeches today first
 )
 
 // Valid reports whether s is a known order.

@@ -19,14 +19,14 @@ type Tool string
 
 // Drawing tools.
 const (
-	Pen           Tool = "pen"         // 1 to MaxStrokePoints points, drawn as a curve
-	Highlighter   Tool = "highlighter" // like Pen, but wide and translucent
-	TextHighlight Tool = "mark"        // 2 points per line of text: top left and bottom right of its box
-	Line          Tool = "line"        // 2 points
-	Arrow         Tool = "arrow"       // 2 points; the arrowhead is at the second
-	Rect          Tool = "rect"        // 2 points: opposite corners
-	Ellipse       Tool = "ellipse"     // 2 points: opposite corners of the bounding box
-	Note          Tool = "note"        // 1 point: the top left corner of its text
+	Pen           Tool = "pen"            // 1 to MaxStrokePoints points, drawn as a curve
+	Highlighter   Tool = "highlighter"    // like Pen, but wide and translucent
+	TextHighlight Tool = "text_highlight" // 2 points per line of text: top left and bottom right of its box
+	Line          Tool = "line"           // 2 points
+	Arrow         Tool = "arrow"          // 2 points; the arrowhead is at the second
+	Rect          Tool = "rect"           // 2 points: opposite corners
+	Ellipse       Tool = "ellipse"        // 2 points: opposite corners of the bounding box
+	Note          Tool = "note"           // 1 point: the top left corner of its text
 )
 
 // Limits on handwritten annotations. A command that exceeds a limit is refused; existing strokes are never dropped.

@@ -23,7 +23,7 @@ type RSVPReply string
 const (
 	Coming          RSVPReply = "coming"
 	Absent          RSVPReply = "absent"
-	SendsSubstitute RSVPReply = "stand_in" // a stand-in attends instead
+	SendsSubstitute RSVPReply = "substitute" // a stand-in attends instead
 )
 
 // RSVP is a person's latest response to the invitation. All participants may read it, except for Reason.

@@ -16,10 +16,10 @@ type VoteState string
 // The states of a vote.
 const (
 	Prepared          VoteState = "prepared"
-	QuestionDisplayed VoteState = "posed"   // the question is displayed to the participants
-	AcceptingBallots  VoteState = "polling" // ballots are accepted
-	PollClosed        VoteState = "polled"  // closed, not yet tallied
-	Tallied           VoteState = "tallied" // tallied; the chair may see the result
+	QuestionDisplayed VoteState = "question_displayed" // the question is displayed to the participants
+	AcceptingBallots  VoteState = "accepting_ballots"  // ballots are accepted
+	PollClosed        VoteState = "poll_closed"        // closed, not yet tallied
+	Tallied           VoteState = "tallied"            // tallied; the chair may see the result
 	Announced         VoteState = "announced"
 	Cancelled         VoteState = "cancelled" // with a reason
 )
@@ -40,11 +40,11 @@ type CloseCause string
 
 // Values of CloseCause.
 const (
-	ClosedManually   CloseCause = "hand"
-	ClosedByDeadline CloseCause = "time"
-	ClosedAllVoted   CloseCause = "all" // everyone present has voted
+	ClosedManually   CloseCause = "manually"
+	ClosedByDeadline CloseCause = "deadline"
+	ClosedAllVoted   CloseCause = "all_voted" // everyone present has voted
 	// ClosedByManualTally marks a vote that was counted by hand.
-	ClosedByManualTally CloseCause = "count"
+	ClosedByManualTally CloseCause = "manual_tally"
 )
 
 // Limits on votes.

@@ -22,7 +22,7 @@ type Method string
 const (
 	Approve    Method = "approve" // one answer: for, against or neutral
 	ChooseOne  Method = "one"     // one of the options
-	ChooseMany Method = "some"    // up to MaxChoices of the options
+	ChooseMany Method = "many"    // up to MaxChoices of the options
 	Grade      Method = "grade"   // one grade for each option
 )
 

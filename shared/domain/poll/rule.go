@@ -51,7 +51,7 @@ type TieRule string
 const (
 	TieUndecided       TieRule = ""         // undecided, unless Need makes it fail
 	TieChairmanDecides TieRule = "chairman" // the Chairman's own vote decides
-	TieFails           TieRule = "lost"     // the motion fails
+	TieFails           TieRule = "fails"    // the motion fails
 )
 
 // GradeThreshold is a rule for votes in which voters give grades. If the given share of voters gives a low grade, the
@@ -169,7 +169,7 @@ const (
 	RuleSetDeputyRemoval     = "removal"    // removal of a Council deputy
 	RuleSetConfidence        = "confidence" // lấy phiếu tín nhiệm
 	RuleSetStrawPoll         = "straw"      // non-binding
-	RuleSetCustom            = "own"        // a custom rule
+	RuleSetCustom            = "custom"     // a custom rule
 )
 
 // BuiltinRules returns the default voting rules. None is marked Confirmed, so at its first vote a committee is asked to

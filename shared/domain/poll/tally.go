@@ -96,8 +96,8 @@ func (v Verdict) IsNotAdopted() bool { return v == Failed || v == Undecided }
 const (
 	Passed     Verdict = "passed"
 	Failed     Verdict = "failed"
-	Undecided  Verdict = "undecided" // the rule gives no decision; see Reason
-	NonBinding Verdict = "noted"     // the rule is non-binding
+	Undecided  Verdict = "undecided"   // the rule gives no decision; see Reason
+	NonBinding Verdict = "non_binding" // the rule is non-binding
 )
 
 // VerdictReason explains a verdict.
@@ -106,18 +106,18 @@ type VerdictReason string
 // Values of Reason.
 const (
 	Majority               VerdictReason = "majority" // enough votes
-	TooFewVotes            VerdictReason = "short"
-	Tied                   VerdictReason = "equal"        // as many for as against
-	TiedSecret             VerdictReason = "equal_secret" // the Chairman's vote is unknown: repeat the vote openly
-	TiedChairmanAbsent     VerdictReason = "equal_absent"
-	TiedChairmanDidNotVote VerdictReason = "equal_silent"
-	TiedChairmanNeutral    VerdictReason = "equal_neutral"
-	ChairmanVotedFor       VerdictReason = "chairman_for"     // the Chairman's vote broke the tie in favour
-	ChairmanVotedAgainst   VerdictReason = "chairman_against" // the Chairman's vote broke the tie against
-	NoQuorum               VerdictReason = "no_quorum"        // too few members are present
-	MajorityBaseIsZero     VerdictReason = "nobody"           // the base is zero
-	TooManyBallots         VerdictReason = "too_many_ballots" // more secret ballots than were issued
-	TiedForLastSeat        VerdictReason = "equal_last"       // more options tie than there are seats left
+	TooFewVotes            VerdictReason = "too_few_votes"
+	Tied                   VerdictReason = "tied"        // as many for as against
+	TiedSecret             VerdictReason = "tied_secret" // the Chairman's vote is unknown: repeat the vote openly
+	TiedChairmanAbsent     VerdictReason = "tied_chairman_absent"
+	TiedChairmanDidNotVote VerdictReason = "tied_chairman_did_not_vote"
+	TiedChairmanNeutral    VerdictReason = "tied_chairman_neutral"
+	ChairmanVotedFor       VerdictReason = "chairman_for"          // the Chairman's vote broke the tie in favour
+	ChairmanVotedAgainst   VerdictReason = "chairman_against"      // the Chairman's vote broke the tie against
+	NoQuorum               VerdictReason = "no_quorum"             // too few members are present
+	MajorityBaseIsZero     VerdictReason = "majority_base_is_zero" // the base is zero
+	TooManyBallots         VerdictReason = "too_many_ballots"      // more secret ballots than were issued
+	TiedForLastSeat        VerdictReason = "tied_for_last_seat"    // more options tie than there are seats left
 )
 
 // OptionResult is the result for one option of a poll. A poll with the voting method Grade uses the field Grades. All

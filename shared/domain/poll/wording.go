@@ -160,7 +160,7 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 	case TooManyBallots:
 		return phrase("vote.result.too_many_ballots", r.Cast+r.InvalidBallots)
 	case TiedForLastSeat:
-		return phrase("vote.result.equal_last", r.listOptions(p, func(o OptionResult) bool { return o.Tied }))
+		return phrase("vote.result.tied_for_last_seat", r.listOptions(p, func(o OptionResult) bool { return o.Tied }))
 	}
 	return phrase("vote.result."+string(r.Reason), r.For, r.Against)
 }
@@ -169,7 +169,7 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	share := r.Rule.Need.Phrase(r.Rule.Base)
 	switch {
 	case r.Verdict == NonBinding:
-		return phrase("vote.result.noted", r.For, p.inFavourLabelInSentence(), r.Against, r.Cast)
+		return phrase("vote.result.non_binding", r.For, p.inFavourLabelInSentence(), r.Against, r.Cast)
 	case !r.NeedsConfirmation && (r.Reason == ChairmanVotedFor || r.Reason == ChairmanVotedAgainst):
 		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.For, r.Against)
 	case r.Reason == ChairmanVotedFor, r.Reason == ChairmanVotedAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):

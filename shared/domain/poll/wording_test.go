@@ -38,16 +38,16 @@ func TestApprovalWording(t *testing.T) {
 		{majority, poll.Passed, poll.Majority, "passed[7 19 unit.members within.agree " + share + "]"},
 		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
 		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree out_of[10 19] " + share + "]"},
-		{majority, poll.Undecided, poll.Tied, "equal[7 5]"},
+		{majority, poll.Undecided, poll.Tied, "tied[7 5]"},
 		{majority, poll.Passed, poll.ChairmanVotedFor, "chairman_for_confirmed[7 5]"},
 		{majority, poll.Failed, poll.ChairmanVotedAgainst, "chairman_against_confirmed[7 5]"},
-		{majority, poll.Undecided, poll.TiedSecret, "equal_secret[7 5]"},
+		{majority, poll.Undecided, poll.TiedSecret, "tied_secret[7 5]"},
 		{majority, poll.Undecided, poll.NoQuorum, "no_quorum[16 20 13]"},
 		{majority, poll.Undecided, poll.TooManyBallots, "too_many_ballots[17]"},
 		{plurality, poll.Passed, poll.Majority, "passed_most[7 5 within.agree]"},
 		{plurality, poll.Failed, poll.TooFewVotes, "failed_most[7 5 within.agree]"},
-		{plurality, poll.Failed, poll.Tied, "equal[7 5]"},
-		{poll.Rule{}, poll.NonBinding, "", "noted[7 within.agree 5 15]"},
+		{plurality, poll.Failed, poll.Tied, "tied[7 5]"},
+		{poll.Rule{}, poll.NonBinding, "", "non_binding[7 within.agree 5 15]"},
 	} {
 		// Each number in this result is different, so the test fails if two arguments of a phrase are swapped.
 		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
@@ -72,8 +72,8 @@ func TestElectionWording(t *testing.T) {
 		{poll.Result{Verdict: poll.Failed, Needed: 10, Rule: poll.Rule{Base: poll.OfBallotsCast, Need: moreThanHalf}},
 			"not_elected", "elected_short[10 share.more_half[base.cast]]"},
 		{poll.Result{Verdict: poll.Undecided, Reason: poll.TiedForLastSeat, Options: tied},
-			"undecided", "equal_last[result.got[Bình 4], result.got[Chi 4]]"},
-		{poll.Result{Verdict: poll.NonBinding, Cast: 15}, "noted", "noted_options[15]"},
+			"undecided", "tied_for_last_seat[result.got[Bình 4], result.got[Chi 4]]"},
+		{poll.Result{Verdict: poll.NonBinding, Cast: 15}, "non_binding", "noted_options[15]"},
 	} {
 		for _, method := range []poll.Method{poll.ChooseOne, poll.ChooseMany} {
 			p := poll.Poll{Method: method, Options: []poll.Option{{Label: "An"}, {Label: "Bình"}, {Label: "Chi"}}}

@@ -27,7 +27,7 @@ const (
 	VoteBaseCastBallots    = "cast"    // the ballots cast
 	TieUndecided           = ""        // a tie leaves the vote undecided
 	TieChairmanDecides     = "chairman"
-	TieFails               = "lost"
+	TieFails               = "fails"
 )
 
 // Fraction is a fraction above 0 and at most 1. The zero Share may be used as a quorum; it means that no minimum

@@ -34,7 +34,7 @@ const (
 	Submitted SubmissionState = "" // awaits review by a secretary
 	Accepted  SubmissionState = "accepted"
 	Returned  SubmissionState = "returned" // sent back with a comment
-	Retracted SubmissionState = "taken_back"
+	Retracted SubmissionState = "retracted"
 )
 
 // Submission is a file submitted for an item. Only its submitter and the secretaries can see it.

@@ -82,7 +82,7 @@ type State string
 const (
 	Open      State = ""          // assigned, not yet accepted
 	Accepted  State = "accepted"  // in progress
-	Submitted State = "handed_in" // awaiting the assigner's review
+	Submitted State = "submitted" // awaiting the assigner's review
 	Confirmed State = "confirmed" // done
 	Withdrawn State = "withdrawn" // cancelled
 )

@@ -24,10 +24,10 @@ type SignInStage string
 
 // Stages of a device, from choosing a room to being signed in.
 const (
-	StageRoomList SignInStage = "rooms"   // show the room list
-	StageSignIn   SignInStage = "sign_in" // show the sign-in screen
-	StageSignedIn SignInStage = "inside"  // show the meeting list and its screens
-	StageLocked   SignInStage = "locked"  // signed in, but idle: show only the screen that asks for the PIN
+	StageRoomList SignInStage = "room_list" // show the room list
+	StageSignIn   SignInStage = "sign_in"   // show the sign-in screen
+	StageSignedIn SignInStage = "signed_in" // show the meeting list and its screens
+	StageLocked   SignInStage = "locked"    // signed in, but idle: show only the screen that asks for the PIN
 )
 
 // RoomFinder lists the rooms on the network. *discovery.Browser implements it.

@@ -13,11 +13,11 @@ type RoomStatus string
 
 // Room statuses.
 const (
-	RoomChecking    RoomStatus = "asking"
-	RoomReachable   RoomStatus = "ready"
-	RoomUnreachable RoomStatus = "silent"
+	RoomChecking    RoomStatus = "checking"
+	RoomReachable   RoomStatus = "reachable"
+	RoomUnreachable RoomStatus = "unreachable"
 	// RoomKeyChanged means that a different server responds at the room's address.
-	RoomKeyChanged RoomStatus = "changed"
+	RoomKeyChanged RoomStatus = "key_changed"
 )
 
 // RoomRow is one row of the room list.

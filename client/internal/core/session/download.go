@@ -16,9 +16,9 @@ type DownloadVariant string
 
 // Download variants.
 const (
-	OriginalDocument DownloadVariant = ""       // exactly as uploaded
-	WithPrivateNotes DownloadVariant = "mine"   // with the user's own annotations
-	WithSharedNotes  DownloadVariant = "shared" // with the shared annotations
+	OriginalDocument DownloadVariant = ""        // exactly as uploaded
+	WithPrivateNotes DownloadVariant = "private" // with the user's own annotations
+	WithSharedNotes  DownloadVariant = "shared"  // with the shared annotations
 )
 
 // Download returns the request for the document as a PDF.

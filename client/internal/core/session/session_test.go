@@ -328,8 +328,8 @@ func TestPresenceUpdatesView(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() {
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"followers","follower_count":3,"independent_reader_count":-4}`)})
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"viewport_top":0.5,"viewport_height":7}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"follower_count","follower_count":3,"independent_reader_count":-4}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"presenter_viewport","document":"doc","version":1,"page":2,"viewport_top":0.5,"viewport_height":7}`)})
 		})
 		synctest.Wait()
 		v := s.View()

@@ -42,7 +42,7 @@ type UploadStage string
 const (
 	UploadWaiting    UploadStage = "waiting"
 	UploadSending    UploadStage = "sending"
-	UploadProcessing UploadStage = "reading" // the server is processing the file
+	UploadProcessing UploadStage = "processing" // the server is processing the file
 	UploadDone       UploadStage = "done"
 	UploadFailed     UploadStage = "failed"
 )

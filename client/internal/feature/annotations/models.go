@@ -20,10 +20,10 @@ const (
 	ToolRect               = Tool(ink.Rect)
 	ToolEllipse            = Tool(ink.Ellipse)
 	ToolNote               = Tool(ink.Note)
-	ToolEraser        Tool = "eraser" // erases whole strokes
-	ToolPartialEraser Tool = "rubber" // erases only the parts that it touches
-	ToolLasso         Tool = "lasso"  // moves or deletes a selection
-	ToolLaser         Tool = "laser"  // points without drawing
+	ToolEraser        Tool = "eraser"         // erases whole strokes
+	ToolPartialEraser Tool = "partial_eraser" // erases only the parts that it touches
+	ToolLasso         Tool = "lasso"          // moves or deletes a selection
+	ToolLaser         Tool = "laser"          // points without drawing
 )
 
 // InkTool returns the stroke type that the tool draws, or false if it does not draw.

@@ -26,12 +26,12 @@ type ballotStage string
 
 // Ballot stages. A non-secret ballot is sent as an ordinary command and starts at ballotStageSubmitted.
 const (
-	ballotStageChosen    ballotStage = "drawn"   // the choice and seed are saved
-	ballotStageSigned    ballotStage = "signed"  // the blind signature was received
-	ballotStageSubmitted ballotStage = "open"    // a non-secret ballot was queued
-	ballotStageCounted   ballotStage = "counted" // the server has stored it durably
-	ballotStageRefused   ballotStage = "refused" // rejected by the server
-	ballotStageDone      ballotStage = "done"    // verified in the published list; the choice is erased
+	ballotStageChosen    ballotStage = "chosen"    // the choice and seed are saved
+	ballotStageSigned    ballotStage = "signed"    // the blind signature was received
+	ballotStageSubmitted ballotStage = "submitted" // a non-secret ballot was queued
+	ballotStageCounted   ballotStage = "counted"   // the server has stored it durably
+	ballotStageRefused   ballotStage = "refused"   // rejected by the server
+	ballotStageDone      ballotStage = "done"      // verified in the published list; the choice is erased
 )
 
 // ballotRecord is the state of one ballot that the device saves. For a secret ballot, this record is the only data that

@@ -17,10 +17,10 @@ const (
 	BallotNone                 BallotState = ""        // nothing was chosen on this device
 	BallotWaitingForConnection BallotState = "waiting" // saved; will be sent when online
 	BallotSending              BallotState = "sending"
-	BallotCounted              BallotState = "counted" // stored durably on the server
-	BallotLate                 BallotState = "late"    // arrived after the vote closed; not counted
-	BallotRefused              BallotState = "refused" // not counted; see BallotView.ErrorCode
-	BallotOnOtherDevice        BallotState = "away"    // issued to another of the user's devices
+	BallotCounted              BallotState = "counted"         // stored durably on the server
+	BallotLate                 BallotState = "late"            // arrived after the vote closed; not counted
+	BallotRefused              BallotState = "refused"         // not counted; see BallotView.ErrorCode
+	BallotOnOtherDevice        BallotState = "on_other_device" // issued to another of the user's devices
 )
 
 // BallotListCheck says whether the user's secret ballot was found in the list of counted ballots that the server
@@ -32,7 +32,7 @@ const (
 	BallotListUnchecked   BallotListCheck = ""        // not published yet, or nothing to check
 	BallotFoundInList     BallotListCheck = "found"   // the ballot is listed as cast, and the list matches the result
 	BallotMissingFromList BallotListCheck = "missing" // the ballot is missing or altered
-	BallotListInvalid     BallotListCheck = "wrong"   // the list does not match the event log or the result
+	BallotListInvalid     BallotListCheck = "invalid" // the list does not match the event log or the result
 )
 
 // Choice is one option on a ballot.

@@ -48,9 +48,9 @@ type (
 // previewKey returns the key of the preview's row that shows the passage.
 func previewKey(p minutes.Passage) string {
 	switch p.Style {
-	case "issuer", "number", "when":
+	case "issuer", "number", "place_and_date":
 		return letterheadKey
-	case "signed", "recipients":
+	case "signature", "recipients":
 		return signaturesKey
 	}
 	return p.ID
@@ -68,7 +68,7 @@ func previewRows(passages []minutes.Passage) []row {
 			out = append(out, row{key: p.ID, model: p.Text, build: func() fyne.CanvasObject { return buildPreviewPassage(p) }})
 		}
 	}
-	head := letterhead{around["superior"], around["issuer"], around["number"], around["when"]}
+	head := letterhead{around["superior"], around["issuer"], around["number"], around["place_and_date"]}
 	foot := signatures{around["left"], around["left name"], around["right"], around["right name"], around["recipients"]}
 	out[0] = row{key: letterheadKey, model: head, build: head.build}
 	return append(out, row{key: signaturesKey, model: foot, build: foot.build})

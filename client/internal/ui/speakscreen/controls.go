@@ -171,7 +171,7 @@ func (s *floorControls) showOptions() {
 	if v.HasPointOfOrder {
 		objects = append(objects, withdraw("floor.withdraw_order", floor.PointOfOrder))
 	} else {
-		objects = append(objects, button("floor.kind.order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) }))
+		objects = append(objects, button("floor.kind.point_of_order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) }))
 	}
 	if hasOrdinaryRequest {
 		objects = append(objects, withdraw("floor.withdraw", v.RequestKind))

@@ -64,7 +64,7 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	s.TapDialogButton(i18n.T("floor.topic_send"))
 	s.AssertScreenshot("topic-sent-vi-phone")
 	openOptions()
-	s.TapDialogButton(i18n.T("floor.kind.order"))
+	s.TapDialogButton(i18n.T("floor.kind.point_of_order"))
 	f.FloorView.HasPointOfOrder = true
 	openOptions()
 	s.TapDialogButton(i18n.T("floor.withdraw_order"))

@@ -31,16 +31,16 @@ type CertificateProblem string
 
 // Problems reported by BundleError.
 const (
-	NoCertificate CertificateProblem = "no_certificate" // the files contain no certificate
-	NoKey         CertificateProblem = "no_key"         // the files contain no private key
-	EncryptedKey  CertificateProblem = "locked_key"     // a PEM file's key is encrypted
-	WrongPassword CertificateProblem = "password"       // wrong or missing PFX password
-	KeyMismatch   CertificateProblem = "other_key"      // the key matches no certificate
-	SelfSigned    CertificateProblem = "self_signed"    // not issued by a CA
-	NoHostNames   CertificateProblem = "no_names"       // no DNS names or IP addresses
-	WrongKeyUsage CertificateProblem = "purpose"        // not valid for server authentication
-	Expired       CertificateProblem = "ended"          // At is the expiry time
-	NotYetValid   CertificateProblem = "early"          // At is the start of validity
+	NoCertificate CertificateProblem = "no_certificate"  // the files contain no certificate
+	NoKey         CertificateProblem = "no_key"          // the files contain no private key
+	EncryptedKey  CertificateProblem = "encrypted_key"   // a PEM file's key is encrypted
+	WrongPassword CertificateProblem = "wrong_password"  // wrong or missing PFX password
+	KeyMismatch   CertificateProblem = "key_mismatch"    // the key matches no certificate
+	SelfSigned    CertificateProblem = "self_signed"     // not issued by a CA
+	NoHostNames   CertificateProblem = "no_host_names"   // no DNS names or IP addresses
+	WrongKeyUsage CertificateProblem = "wrong_key_usage" // not valid for server authentication
+	Expired       CertificateProblem = "expired"         // At is the expiry time
+	NotYetValid   CertificateProblem = "not_yet_valid"   // At is the start of validity
 )
 
 // BundleError tells the user why the chosen files cannot be used.

@@ -25,7 +25,7 @@ type PassageKind string
 const (
 	KindIssuer       PassageKind = "issuer"
 	KindNumber       PassageKind = "number"
-	KindPlaceAndDate PassageKind = "when"
+	KindPlaceAndDate PassageKind = "place_and_date"
 	KindTitle        PassageKind = "title"
 	KindText         PassageKind = "text"
 	KindCentered     PassageKind = "centered"
@@ -33,7 +33,7 @@ const (
 	KindSubheading   PassageKind = "subheading"
 	KindBlank        PassageKind = "blank" // lines to fill in by hand
 	KindTable        PassageKind = "table" // can be omitted but not edited
-	KindSignature    PassageKind = "signed"
+	KindSignature    PassageKind = "signature"
 	KindRecipients   PassageKind = "recipients"
 )
 
@@ -149,7 +149,7 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 		before = append(before, textFieldRef{id: "number", kind: KindNumber, line: &p.Head.Number})
 	}
 	if p.Head.PlaceAndDate != "" {
-		before = append(before, textFieldRef{id: "when", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
+		before = append(before, textFieldRef{id: "place_and_date", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
 	}
 	before = append(before, textFieldRef{id: "kind", kind: KindTitle, line: &p.Kind}, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {

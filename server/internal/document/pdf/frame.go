@@ -32,9 +32,9 @@ const (
 	opInspect   workerOperation = "inspect"
 	opDraw      workerOperation = "draw"
 	opText      workerOperation = "text"
-	opAnnotate  workerOperation = "write"   // copy with annotations added
-	opRotate    workerOperation = "turn"    // copy with pages rotated
-	opFromImage workerOperation = "picture" // convert a photo or scan to PDF
+	opAnnotate  workerOperation = "annotate"   // copy with annotations added
+	opRotate    workerOperation = "rotate"     // copy with pages rotated
+	opFromImage workerOperation = "from_image" // convert a photo or scan to PDF
 
 	opFragment workerOperation = "fragment" // copy the pages as a part of a joined file
 

@@ -80,7 +80,7 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	return use(ctx, result)
 }
 
-// exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
+// exportAnnotated sends a document with the caller's private annotations (layer=private) or the shared ones
 // (layer=shared).
 func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
 	file, err := h.authorizeDocument(r, confidential.FormCopy)
@@ -132,7 +132,7 @@ func exportFileName(name, change string) string {
 	return name + copyMarker + change + ").pdf"
 }
 
-// strokesForExport returns the pen strokes to export and the names of their authors. layer is "mine" for the
+// strokesForExport returns the pen strokes to export and the names of their authors. layer is "private" for the
 // caller's private annotations, or "shared".
 func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Caller, meetingID, item, hash, layer string) ([]annotate.Stroke, error) {
 	annotations, ok, err := h.Registry.SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
@@ -147,7 +147,7 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 	switch layer {
 	case "shared":
 		shared = true
-	case "mine":
+	case "private":
 		if privateNotes, err = h.Notes.Notes(ctx, caller.ID(), meetingID); err != nil {
 			return nil, err
 		}

@@ -80,7 +80,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 			return h.Reports.toMeetingReportData(record.Build(events)), err
 		},
 		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
-			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "mine")
+			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "private")
 		},
 	}
 }

@@ -120,7 +120,7 @@ var sampleInvitationText = protocol.ReportText{Passages: []protocol.Passage{
 	{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: SampleMeetingStartTime},
 	{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: SampleMeetingStartTime},
 	{Style: "heading", Text: "Chương trình:"}, {Style: "text", Text: "1. Báo cáo tình hình kinh tế - xã hội tháng 11"},
-	{Style: "signed", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signed"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
+	{Style: "signature", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signature"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
 }}
 
 // AddSignatureTrust records the call. Its pending callback responds with the fake's Trust.

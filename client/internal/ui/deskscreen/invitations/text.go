@@ -85,7 +85,7 @@ func plainText(t protocol.ReportText) string {
 }
 
 // stylesThatStartSection is the set of paragraph styles that begin a new section of the invitation text.
-var stylesThatStartSection = map[string]bool{"title": true, "heading": true, "signed": true, "recipients": true}
+var stylesThatStartSection = map[string]bool{"title": true, "heading": true, "signature": true, "recipients": true}
 
 func (p *invitationTextPage) notify(message string) {
 	p.lastActionMessage = message

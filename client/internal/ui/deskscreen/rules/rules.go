@@ -225,7 +225,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(voteCountingBases, r.Base))
 	x.fractionToPass = addVoteFractionField(f, i18n.T("rules.need"), commonVoteFractions, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
 	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Fraction{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
-	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
+	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.fails"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
 	x.standInRule = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
 	x.countingBase.OnChange = x.updateExample
 	f.NonTextControlValues = func() any {
