@@ -43,12 +43,12 @@ var timedRequests = []struct {
 	{"list of all meetings of the top unit", "/v1/units/u0/meetings", fmt.Sprintf(summariesSQL, ""), true},
 	{"calendar of a unit for a month", "/v1/units/u1/meetings?from=2026-11-01&to=2026-11-30", fmt.Sprintf(summariesSQL, "2026-11"), true},
 	{"list of 5,000 people", "/v1/room", `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = 'room'`, true},
-	{"counts of 2,000 tasks", "/v1/task-figures", `SELECT body FROM task`, true},
+	{"counts of 2,000 tasks", "/v1/task-stats", `SELECT body FROM task`, true},
 	{"search in all meetings", "/v1/search?q=ke+hoach", fmt.Sprintf(summariesSQL, ""), true},
 	{"statistics of a year", "/v1/statistics?" + lastYear, countEventsSQL, true},
 	{"statistics of a year for one body", "/v1/statistics?body=b0&" + lastYear, countEventsSQL, true},
-	{"statistics of a year as XLSX", "/v1/statistics/report?form=xlsx&" + lastYear, countEventsSQL, false},
-	{"statistics of a year as PDF", "/v1/statistics/report?form=pdf&" + lastYear, countEventsSQL, false},
+	{"statistics of a year as XLSX", "/v1/statistics/report?format=xlsx&" + lastYear, countEventsSQL, false},
+	{"statistics of a year as PDF", "/v1/statistics/report?format=pdf&" + lastYear, countEventsSQL, false},
 }
 
 func signIn(b *testing.B, room *servertest.Room, person string) *harness.Client {

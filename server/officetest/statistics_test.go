@@ -35,7 +35,7 @@ func reportOnQuarter(o *office) (check func()) {
 		}
 		var docx, pdf, xlsx []byte
 		for format, file := range map[string]*[]byte{"docx": &docx, "pdf": &pdf, "xlsx": &xlsx} {
-			o.call(secretary, http.MethodGet, "/v1/statistics/report?form="+format+"&"+quarter, nil, file)
+			o.call(secretary, http.MethodGet, "/v1/statistics/report?format="+format+"&"+quarter, nil, file)
 		}
 		if !bytes.HasPrefix(pdf, []byte("%PDF")) || !bytes.Contains(xlsx, []byte("xl/workbook.xml")) {
 			o.t.Error("the PDF or the workbook has the wrong format")

@@ -7,7 +7,7 @@ import (
 
 // Endpoints for the audit log. See [H71] and [H73].
 const (
-	ReadAuditLog     Endpoint[None, AuditLog]           = "GET /v1/audit{?person,category,text,refused,from,to,before,form}"
+	ReadAuditLog     Endpoint[None, AuditLog]           = "GET /v1/audit{?person,category,text,refused,from,to,before,format}"
 	ReportActivities Endpoint[DocumentActivities, None] = "POST /v1/audit/activities"
 )
 

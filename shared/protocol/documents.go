@@ -12,15 +12,15 @@ const (
 	GetUploadProgress Endpoint[None, UploadProgress]               = "GET /v1/uploads/{upload}"
 	CancelUpload      Endpoint[None, None]                         = "DELETE /v1/uploads/{upload}"
 	GetDocument       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}{?handling,prefetch}"
-	GetDocumentInfo   Endpoint[None, DocumentInfo]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/info{?handling,edition}"
+	GetDocumentInfo   Endpoint[None, DocumentInfo]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/info{?handling,render_version}"
 	GetRecognition    Endpoint[None, Recognition]                  = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/recognition{?handling}"
 	GetOriginal       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/original"
 	GetAnnotatedCopy  Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/annotated{?layer,handling}"
-	GetPositionMap    Endpoint[None, reanchor.Map]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/carried{?from,handling,edition}"
-	GetPageImage      Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}{?width,handling,edition}"
-	GetPageTile       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/tile{?width,x,y,handling,edition}"
-	GetPageText       Endpoint[None, PageText]                     = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/text{?edition}"
-	RotatePages       Endpoint[RotatePagesRequest, UploadResponse] = "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned"
+	GetPositionMap    Endpoint[None, reanchor.Map]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/position-map{?from,handling,render_version}"
+	GetPageImage      Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}{?width,handling,render_version}"
+	GetPageTile       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/tile{?width,x,y,handling,render_version}"
+	GetPageText       Endpoint[None, PageText]                     = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/text{?render_version}"
+	RotatePages       Endpoint[RotatePagesRequest, UploadResponse] = "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/rotated"
 )
 
 type (
@@ -54,7 +54,7 @@ type (
 		Words string `json:"words"`         // the missing words and numbers
 	}
 
-	// RotatePagesRequest is the body of POST …/documents/{hash}/turned. Degrees is the clockwise rotation: 90, 180, 270
+	// RotatePagesRequest is the body of POST …/documents/{hash}/rotated. Degrees is the clockwise rotation: 90, 180, 270
 	// or -90. Pages lists the 1-based page numbers to rotate; an empty list means all pages.
 	RotatePagesRequest struct {
 		Degrees int   `json:"degrees"`

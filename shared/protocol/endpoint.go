@@ -74,8 +74,8 @@ func (r Request[Reply]) Number(name string, value int64) Request[Reply] {
 	return r.Query(name, strconv.FormatInt(value, 10))
 }
 
-// AsCSV returns the request for the same list as a CSV file. The endpoint must have the parameter "form".
-func (r Request[Reply]) AsCSV() Request[File] { return Request[File]{r.WithQuery("form", "csv")} }
+// AsCSV returns the request for the same list as a CSV file. The endpoint must have the parameter "format".
+func (r Request[Reply]) AsCSV() Request[File] { return Request[File]{r.WithQuery("format", "csv")} }
 
 // Call is a request that is ready to be sent. It is not generic, so that the code that sends it is compiled only once
 // into the browser client.

@@ -10,16 +10,16 @@ import (
 
 // Endpoints that take an official document from draft to issued. See [O4] to [O8].
 const (
-	GetOfficialStatus Endpoint[None, OfficialStatus]           = "GET /v1/meetings/{meeting}/official/{paper}{?item}"
-	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{paper}/submit{?item}"
-	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{paper}/approve{?item}"
-	NumberDocument    Endpoint[NumberOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{paper}/number{?item}"
-	AttachScan        Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{paper}/scan{?item}"
-	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]  = "POST /v1/meetings/{meeting}/official/{paper}/issue{?item}"
-	GetNumberRegister Endpoint[None, NumberRegister]           = "GET /v1/register{?year,paper}"
+	GetOfficialStatus Endpoint[None, OfficialStatus]           = "GET /v1/meetings/{meeting}/official/{kind}{?item}"
+	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{kind}/submit{?item}"
+	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{kind}/approve{?item}"
+	NumberDocument    Endpoint[NumberOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{kind}/number{?item}"
+	AttachScan        Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{kind}/scan{?item}"
+	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]  = "POST /v1/meetings/{meeting}/official/{kind}/issue{?item}"
+	GetNumberRegister Endpoint[None, NumberRegister]           = "GET /v1/register{?year,kind}"
 )
 
-// The routes of an official document are below /v1/meetings/{meeting}/official/{paper}. They take the parameter "item"
+// The routes of an official document are below /v1/meetings/{meeting}/official/{kind}. They take the parameter "item"
 // for the minutes of a restricted item. All of them respond with an OfficialStatus, and all can be retried.
 
 // OfficialStatus is the state of an official document as one person sees it.

@@ -16,7 +16,7 @@ const (
 	SetPIN            Endpoint[ChangePINRequest, None]             = "PUT /v1/people/{person}/pin"
 	ListContacts      Endpoint[None, Contacts]                     = "GET /v1/contacts"
 	SaveContact       Endpoint[roster.Contact, roster.Contact]     = "PUT /v1/people/{person}/contact"
-	PrintPINHandouts  Endpoint[PINHandoutRequest, File]            = "POST /v1/slips"
+	PrintPINHandouts  Endpoint[PINHandoutRequest, File]            = "POST /v1/pin-handouts"
 	ListPersonDevices Endpoint[None, Devices]                      = "GET /v1/people/{person}/devices"
 	ReportDeviceLost  Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}"
 	SignOutDevice     Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}/sign-in"
@@ -36,7 +36,7 @@ type (
 		Positions []org.Position `json:"positions,omitempty"`
 	}
 
-	// PINHandoutRequest is the body of POST /v1/slips, which creates printable slips that tell people their new PINs.
+	// PINHandoutRequest is the body of POST /v1/pin-handouts, which creates printable slips that tell people their new PINs.
 	// Address is the server host:port to print; it defaults to the address that received the request.
 	PINHandoutRequest struct {
 		Address  string       `json:"address,omitempty"`

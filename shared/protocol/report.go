@@ -5,15 +5,15 @@ import "time"
 // Endpoints for generated documents and their templates. The paper of GetReport is a kind with ".pdf" or ".docx".
 // See [H29] to [H32], and [H36].
 const (
-	GetAttendanceList Endpoint[None, File]                = "GET /v1/meetings/{meeting}/attendance{?sitting,form}"
+	GetAttendanceList Endpoint[None, File]                = "GET /v1/meetings/{meeting}/attendance{?sitting,format}"
 	GetSeatCards      Endpoint[None, File]                = "GET /v1/meetings/{meeting}/seat-cards{?address}"
-	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/meetings/{meeting}/papers"
-	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/papers/{paper}{?item,own}"
-	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/papers/{paper}/text{?item}"
-	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/papers/{paper}/text{?item}"
-	SaveTemplate      Endpoint[File, None]                = "PUT /v1/forms/{paper}{?name}"
-	GetSampleTemplate Endpoint[None, File]                = "GET /v1/forms/{paper}/sample"
-	DeleteTemplate    Endpoint[None, None]                = "DELETE /v1/forms/{paper}"
+	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/meetings/{meeting}/templates"
+	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/reports/{kind}{?item,custom_template}"
+	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/reports/{kind}/text{?item}"
+	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/reports/{kind}/text{?item}"
+	SaveTemplate      Endpoint[File, None]                = "PUT /v1/templates/{kind}{?name}"
+	GetSampleTemplate Endpoint[None, File]                = "GET /v1/templates/{kind}/sample"
+	DeleteTemplate    Endpoint[None, None]                = "DELETE /v1/templates/{kind}"
 )
 
 // Kinds of report generated for a meeting. Each is available as PDF and DOCX.

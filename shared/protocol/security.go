@@ -15,7 +15,7 @@ const (
 	ReplaceRecoveryCodes Endpoint[None, Security]              = "POST /v1/security/recovery-codes"
 	ApproveDevice        Endpoint[None, Security]              = "PUT /v1/security/devices/{device}"
 	RejectDevice         Endpoint[None, Security]              = "DELETE /v1/security/devices/{device}"
-	ListAccounts         Endpoint[None, AccountList]           = "GET /v1/accounts{?form}"
+	ListAccounts         Endpoint[None, AccountList]           = "GET /v1/accounts{?format}"
 )
 
 // These codes answer a sign-in whose PIN is correct, when the security profile requires more ([G31]). The client

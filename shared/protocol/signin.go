@@ -13,7 +13,7 @@ const (
 	IssueCacheKey      Endpoint[None, CacheKey]          = "POST /v1/sessions/current/cache-key"
 	GetMe              Endpoint[None, roster.Person]     = "GET /v1/me"
 	IssueAdmissionCode Endpoint[None, SignInUnblockCode] = "POST /v1/people/{person}/admission"
-	ListSignIns        Endpoint[None, SignInLog]         = "GET /v1/sign-ins{?person,refused,from,to,before,form}"
+	ListSignIns        Endpoint[None, SignInLog]         = "GET /v1/sign-ins{?person,refused,from,to,before,format}"
 	IssueSocketTicket  Endpoint[None, SocketTicket]      = "POST /v1/socket-ticket"
 	OpenSocket         Endpoint[None, None]              = "GET /v1/socket{?ticket}"
 )

@@ -8,10 +8,10 @@ import (
 
 // Endpoints for digital signatures. See [O11] to [O13], and [Y6].
 const (
-	UploadSignedFile      Endpoint[File, OfficialStatus]           = "POST /v1/meetings/{meeting}/official/{paper}/signed{?item,version,role}"
-	StartSigning          Endpoint[BeginSigning, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{paper}/signing{?item}"
-	ContinueSigning       Endpoint[SignedDigest, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{paper}/signing/{signing}{?item}"
-	CreateSignServiceURLs Endpoint[SigningTarget, SignServiceURLs] = "POST /v1/meetings/{meeting}/official/{paper}/sign-service{?item}"
+	UploadSignedFile      Endpoint[File, OfficialStatus]           = "POST /v1/meetings/{meeting}/official/{kind}/signed{?item,version,role}"
+	StartSigning          Endpoint[BeginSigning, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing{?item}"
+	ContinueSigning       Endpoint[SignedDigest, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing/{signing}{?item}"
+	CreateSignServiceURLs Endpoint[SigningTarget, SignServiceURLs] = "POST /v1/meetings/{meeting}/official/{kind}/sign-service{?item}"
 	SignServiceDownload   Endpoint[None, File]                     = "GET /v1/sign-service/{token}/{file}"
 	SignServiceUpload     Endpoint[File, SignServiceReceipt]       = "POST /v1/sign-service/{token}"
 	CreateAnswerForm      Endpoint[None, SigningTarget]            = "POST /v1/meetings/{meeting}/answer-form"

@@ -9,7 +9,7 @@ import (
 // Endpoints for the statistics of a period. See [H41] and [H42].
 const (
 	GetStatistics    Endpoint[None, Statistics] = "GET /v1/statistics{?from,until,body,unit}"
-	ExportStatistics Endpoint[None, File]       = "GET /v1/statistics/report{?from,until,body,unit,form}"
+	ExportStatistics Endpoint[None, File]       = "GET /v1/statistics/report{?from,until,body,unit,format}"
 )
 
 // MaxStatisticsYears limits the length of a statistics period.

@@ -4,19 +4,19 @@ import "phonghop/shared/domain/task"
 
 // Endpoints for tasks and their files. See [Z7] to [Z9].
 const (
-	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,over,review,kind,form}"
-	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-figures{?meeting,review,kind}"
+	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,finished,review,kind,format}"
+	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-stats{?meeting,review,kind}"
 	GetTaskCalendar     Endpoint[None, TaskCalendar] = "GET /v1/task-calendar"
 	ReplaceTaskCalendar Endpoint[None, TaskCalendar] = "POST /v1/task-calendar"
 	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"
 	GetCalendarFeed     Endpoint[None, File]         = "GET /v1/calendars/{person}/{key}"
 	GetTaskFile         Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}{?prefetch}"
-	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info{?edition}"
+	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info{?render_version}"
 	GetTaskRecognition  Endpoint[None, Recognition]  = "GET /v1/tasks/{task}/documents/{hash}/recognition"
 	GetTaskOriginal     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/original"
-	GetTaskPageImage    Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}{?width,edition}"
-	GetTaskPageTile     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile{?width,x,y,edition}"
-	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text{?edition}"
+	GetTaskPageImage    Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}{?width,render_version}"
+	GetTaskPageTile     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile{?width,x,y,render_version}"
+	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text{?render_version}"
 )
 
 type (

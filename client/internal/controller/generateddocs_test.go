@@ -65,7 +65,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	if forms := mustFetch(secretary, protocol.ListTemplates.At(id)).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
-	file := mustFetch(secretary, protocol.GetReport.At(id, paper+".docx").Flag("own", true))
+	file := mustFetch(secretary, protocol.GetReport.At(id, paper+".docx").Flag("custom_template", true))
 	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
 		t.Errorf("%s contains %s", file.Name, text)
 	}

@@ -146,7 +146,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 			return len(v.Items) == 2 && v.Items[0].Title == task.TaskReviewItemTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 		})
 	}
-	text := servertest.DOCXText(c, mustFetch(c.secretary, protocol.ExportTasks.At().Query("form", "docx").Flag("review", true)).Data)
+	text := servertest.DOCXText(c, mustFetch(c.secretary, protocol.ExportTasks.At().Query("format", "docx").Flag("review", true)).Data)
 	for _, want := range []string{"có 1 việc chưa kết thúc", "tham mưu văn bản", "Chưa tiếp nhận", "hoàn thiện phương án", "15/02/2040", "Đã hoàn thành"} {
 		if !strings.Contains(text, want) {
 			c.Errorf("the list lacks %q:\n%s", want, text)

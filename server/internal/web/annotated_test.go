@@ -130,7 +130,7 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 
 	var m reanchor.Map
 	carried := func(item, to, from string) string {
-		return "/v1/meetings/m1/items/" + item + "/documents/" + to + "/carried?from=" + from
+		return "/v1/meetings/m1/items/" + item + "/documents/" + to + "/position-map?from=" + from
 	}
 	if delegate.callJSON("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
 		t.Errorf("carried: %+v", m)

@@ -36,7 +36,7 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
 	auditor := addPersonWithRole(t, r, roster.Auditor)
 	for _, form := range []string{"json", "csv"} {
-		if body := auditor.fetchBody("/v1/audit?form=" + form); strings.Contains(body, name) || !strings.Contains(body, hash) || !strings.Contains(body, "nhan-su.pdf") {
+		if body := auditor.fetchBody("/v1/audit?format=" + form); strings.Contains(body, name) || !strings.Contains(body, hash) || !strings.Contains(body, "nhan-su.pdf") {
 			t.Errorf("the log must have the hash of the secret file, and the names of the others only: %s", body)
 		}
 	}

@@ -230,7 +230,7 @@ func TestOnlyAuditorsReadTheAuditLog(t *testing.T) { // [H71] [H74]
 		t.Errorf("filtered page = %+v", page)
 	}
 	log.expect("reading", "log_read auditor |category=document,sign_in&person=delegate&text=BAO-CAO thuong ky")
-	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(auditor.fetchBody("/v1/audit?form=csv&category=rights&text=auditor"), "\ufeff")))
+	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(auditor.fetchBody("/v1/audit?format=csv&category=rights&text=auditor"), "\ufeff")))
 	in.FieldsPerRecord = -1
 	if rows, err := in.ReadAll(); err != nil || len(rows) < 5 || !slices.Equal(rows[4][4:7], []string{"Cấp quyền", "auditor", "Giám sát"}) {
 		t.Errorf("CSV = %q, %v", rows, err)

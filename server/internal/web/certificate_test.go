@@ -117,12 +117,12 @@ func TestCertificateUpload(t *testing.T) {
 	if err := trusted(); err != nil {
 		t.Errorf("a browser: %v", err)
 	}
-	if first, _, _ := strings.Cut(page, `action="/certificate/drop"`); strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
+	if first, _, _ := strings.Cut(page, `action="/certificate/remove"`); strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
 		t.Error("remove button is not inside a details element")
 	}
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.readUntil(protocol.TypeStream)
-	if _, page = b.send("/certificate/drop", nil, b.baseURL); strings.Contains(page, "https://localhost:") || trusted() == nil {
+	if _, page = b.send("/certificate/remove", nil, b.baseURL); strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
 	}
 

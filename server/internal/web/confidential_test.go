@@ -142,7 +142,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 			t.Errorf("with %+v the content is in %v", rules, found)
 		}
 	}
-	secretary.expectError("POST", filePath(testMeetingID, "open", hash)+"/turned", protocol.RotatePagesRequest{Degrees: 90}, 403, protocol.CodeConfidential)
+	secretary.expectError("POST", filePath(testMeetingID, "open", hash)+"/rotated", protocol.RotatePagesRequest{Degrees: 90}, 403, protocol.CodeConfidential)
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	r.Stop()
 	r.Start()

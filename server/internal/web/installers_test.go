@@ -85,7 +85,7 @@ func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 	if resp := plainHTTPRequest(t, "GET", plain.URL+"/app/apk", nil, nil); resp.StatusCode != http.StatusNotFound {
 		t.Errorf("download without encryption: %d", resp.StatusCode)
 	}
-	if _, page := admin.send("/installers/drop", url.Values{"id": {"apk"}}, admin.baseURL); strings.Contains(page, "/app/apk") || !strings.Contains(page, "/app/exe") {
+	if _, page := admin.send("/installers/remove", url.Values{"id": {"apk"}}, admin.baseURL); strings.Contains(page, "/app/apk") || !strings.Contains(page, "/app/exe") {
 		t.Errorf("after the removal: %s", page)
 	}
 	if status, _ := visitor.open("/app/apk"); status != http.StatusNotFound {

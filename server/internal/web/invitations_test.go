@@ -278,7 +278,7 @@ func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 func TestInvitationToCancelledMeetingIsNotGenerated(t *testing.T) { // [C38]
 	f := newPublishedFixture(t)
 	f.secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
-	path := "/v1/meetings/" + testMeetingID + "/papers/invitation"
+	path := "/v1/meetings/" + testMeetingID + "/reports/invitation"
 	f.secretary.expectError("GET", path+".docx", nil, http.StatusConflict, string(meeting.BadState))
 	f.delegate.expectError("GET", path+".pdf", nil, http.StatusConflict, string(meeting.BadState))
 }

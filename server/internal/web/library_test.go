@@ -74,7 +74,7 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 	expectHidden()
 	for _, c := range routeCases {
 		if path, ok := strings.CutPrefix(c.route, "GET /v1/meetings/{meeting}"); ok {
-			path = strings.NewReplacer("{item}", "folder", "{hash}", hash, "{page}", "1", "{paper}", "minutes", "{", "", "}", "").Replace(path) + "?q=diary&width=200"
+			path = strings.NewReplacer("{item}", "folder", "{hash}", hash, "{page}", "1", "{kind}", "minutes", "{", "", "}", "").Replace(path) + "?q=diary&width=200"
 			got, missing := admin.callJSON("GET", "/v1/meetings/"+id+path, nil, nil), admin.callJSON("GET", "/v1/meetings/missing"+path, nil, nil)
 			if got != missing || got < 400 {
 				t.Errorf("%s: status %d, and %d for a meeting that does not exist", c.route, got, missing)

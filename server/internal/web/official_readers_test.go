@@ -72,7 +72,7 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 
 func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
 	f := newPublishedFixture(t)
-	const path = "/v1/meetings/" + testMeetingID + "/papers/invitation.pdf"
+	const path = "/v1/meetings/" + testMeetingID + "/reports/invitation.pdf"
 	download := func(d *testDevice) []byte {
 		resp := d.do("GET", path, nil, nil)
 		defer func() { _ = resp.Body.Close() }()

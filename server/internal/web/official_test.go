@@ -163,7 +163,7 @@ func (f *officialFixture) register(query string) string {
 }
 
 func (f *officialFixture) textPath() string {
-	return "/v1/meetings/" + f.meetingID + "/papers/minutes/text"
+	return "/v1/meetings/" + f.meetingID + "/reports/minutes/text"
 }
 
 // edit returns the change that replaces the first passage of the minutes that contains old.
@@ -317,7 +317,7 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 		}
 	}
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
-	if v := f.scan(minutesRef, 2); v.Number.Serial != 71 || !strings.HasSuffix(f.register("?paper=minutes"), "minutes 70 cancelled, minutes 71 approved") {
+	if v := f.scan(minutesRef, 2); v.Number.Serial != 71 || !strings.HasSuffix(f.register("?kind=minutes"), "minutes 70 cancelled, minutes 71 approved") {
 		t.Errorf("a cancelled number must stay in the register: %s", f.register(""))
 	}
 	if v := f.scan(meeting.OfficialRef{Type: official.Notice}, 1); v.Number.Serial != 1 {

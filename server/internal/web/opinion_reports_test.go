@@ -46,15 +46,15 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	if bytes.Equal(blank, h.members[0].getPDF(own(0))) {
 		t.Error("the own answer is not on the form")
 	}
-	for _, path := range []string{of, of + "?form=forms", own(0)} {
+	for _, path := range []string{of, of + "?format=forms", own(0)} {
 		h.secretary.expectError("GET", path, nil, 409, string(meeting.BadState))
 	}
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
-	h.members[1].expectError("GET", of+"?form=forms", nil, 403, protocol.CodeNotAllowed)
+	h.members[1].expectError("GET", of+"?format=forms", nil, 403, protocol.CodeNotAllowed)
 	h.secretary.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
 	h.waitUntilTallied("v1")
 	h.secretary.getPDF(of)
-	h.secretary.getPDF(of + "?form=forms")
+	h.secretary.getPDF(of + "?format=forms")
 	answered, silent := h.secretary.getPDF(own(0)), h.secretary.getPDF(own(2))
 	if !bytes.Equal(answered, h.members[0].getPDF(own(0))) || bytes.Equal(answered, silent) {
 		t.Error("secretary's copy of the form differs from the voter's")
@@ -62,7 +62,7 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.members[1].expectError("GET", of, nil, 409, string(meeting.BadState))
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.secretary.expectError("GET", of+"/nobody", nil, 404, protocol.CodeNotFound)
-	h.secretary.expectError("GET", of+"?form=all", nil, 400, protocol.CodeInvalid)
+	h.secretary.expectError("GET", of+"?format=all", nil, 400, protocol.CodeInvalid)
 	h.secretary.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	h.members[1].getPDF(of)
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
@@ -74,7 +74,7 @@ func TestUnansweredOpinionPollHasNoForms(t *testing.T) {
 	h.secretary.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
 	h.waitUntilTallied("v1")
 	h.secretary.getPDF(votesPath + "v1/opinions")
-	h.secretary.expectError("GET", votesPath+"v1/opinions?form=forms", nil, 404, protocol.CodeNotFound)
+	h.secretary.expectError("GET", votesPath+"v1/opinions?format=forms", nil, 404, protocol.CodeNotFound)
 	h.openVote("v2", poll.Secret)
 	h.secretary.expectError("GET", votesPath+"v2/opinions", nil, 404, protocol.CodeNotFound)
 }

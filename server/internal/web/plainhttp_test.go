@@ -140,7 +140,7 @@ func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/slips", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
+	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/pin-handouts", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
 	if resp.StatusCode != http.StatusForbidden {
 		t.Errorf("PIN handouts over plain HTTP: status = %d, want 403", resp.StatusCode)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func newEditor(d *testDevice, reportKind string) *reportEditor {
-	e := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/papers/" + reportKind + "/text"}
+	e := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/reports/" + reportKind + "/text"}
 	e.load()
 	return e
 }

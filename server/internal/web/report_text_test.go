@@ -74,7 +74,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
-	first := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/papers/minutes/text"}
+	first := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/reports/minutes/text"}
 	second := &reportEditor{testDevice: other, path: first.path}
 	first.load()
 	second.load()

@@ -25,7 +25,7 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.runCommand(testMeetingID, meeting.Publish{})
-	path := "/v1/meetings/" + testMeetingID + "/papers/"
+	path := "/v1/meetings/" + testMeetingID + "/reports/"
 	get := func(name string) []byte {
 		t.Helper()
 		resp := d.do("GET", path+name, nil, nil)
@@ -69,7 +69,7 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 		}
 	}
 	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
-		"resolution.docx": `nghi-quyet-du-thao_20[\d-]+\.docx`, "../attendance?form=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
+		"resolution.docx": `nghi-quyet-du-thao_20[\d-]+\.docx`, "../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
 		resp := d.do("GET", strings.Replace(path+name, "papers/../", "", 1), nil, nil)
 		_ = resp.Body.Close()
 		if got := resp.Header.Get("Content-Disposition"); !regexp.MustCompile("''" + want + "$").MatchString(got) {
@@ -91,9 +91,9 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		if err := errors.Join(err, z.Close()); err != nil {
 			t.Fatal(err)
 		}
-		return d.readResponse("PUT", "/v1/forms/minutes?name=M%E1%BA%ABu.docx", &file)
+		return d.readResponse("PUT", "/v1/templates/minutes?name=M%E1%BA%ABu.docx", &file)
 	}
-	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
+	d.expectError("GET", path+"minutes.docx?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
 	for _, content := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
 		if status, text := saveTemplate(content); status != http.StatusNoContent {
 			t.Fatalf("saving the template: status = %d, %s, want 204", status, text)
@@ -108,14 +108,14 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
-	if _, text := d.readResponse("PUT", "/v1/forms/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
+	if _, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.ReportTemplates
 	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
 		t.Errorf("the forms: %+v", all)
 	}
-	status, data := d.readResponse("GET", path+"minutes.docx?own", nil)
+	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)
 	archive, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
 	if err != nil {
 		t.Fatal(status, err)
@@ -123,11 +123,11 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if text, err := fs.ReadFile(archive, "word/document.xml"); err != nil || !strings.Contains(string(text), "Về Phiên họp thường kỳ") {
 		t.Errorf("filled in: %s, %v", text, err)
 	}
-	d.expectError("GET", path+"minutes.pdf?own", nil, http.StatusNotFound, protocol.CodeNotFound)
-	if status, text := d.readResponse("DELETE", "/v1/forms/minutes", nil); status != http.StatusNoContent {
+	d.expectError("GET", path+"minutes.pdf?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
+	if status, text := d.readResponse("DELETE", "/v1/templates/minutes", nil); status != http.StatusNoContent {
 		t.Errorf("taken away: %d, %s", status, text)
 	}
-	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
+	d.expectError("GET", path+"minutes.docx?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
 }
 
 // readResponse sends a raw body and returns the status and the raw response.

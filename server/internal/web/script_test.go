@@ -24,7 +24,7 @@ func TestScriptReachesOnlyTheChairAndSecretaries(t *testing.T) { // [C25]
 		if got := contains(d.rawGet("/v1/meetings/m1")); got != allowed {
 			t.Errorf("%s receives the script over HTTP: %v", person, got)
 		}
-		for _, path := range []string{"/v1/meetings", "/read/m1", "/v1/search?q=" + script, "/v1/meetings/m1/search?q=" + script, "/v1/meetings/m1/papers/minutes/text"} {
+		for _, path := range []string{"/v1/meetings", "/read/m1", "/v1/search?q=" + script, "/v1/meetings/m1/search?q=" + script, "/v1/meetings/m1/reports/minutes/text"} {
 			if contains(d.rawGet(path)) {
 				t.Errorf("%s gets the script from %s", person, path)
 			}

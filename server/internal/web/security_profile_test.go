@@ -362,7 +362,7 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 	if a := list.Accounts[0]; a.ID != servertest.Chair || a.Created.Sub(created).Abs() > time.Hour || a.LastUsed.Sub(used).Abs() > time.Hour {
 		t.Errorf("%+v, want created %v and used %v", a, created, used)
 	}
-	file := admin.readText("GET", "/v1/accounts?form=csv", "", nil)
+	file := admin.readText("GET", "/v1/accounts?format=csv", "", nil)
 	for _, want := range []string{"Quản trị,secretary,Trần Thu Vân,Đang hoạt động,,TOTP,", "Người dùng,delegate,Lưu Thị Hoài Ngân,Đã khóa,"} {
 		if !strings.Contains(file, want) {
 			t.Errorf("no %q in\n%s", want, file)

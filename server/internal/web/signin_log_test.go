@@ -62,7 +62,7 @@ func TestSignInAuditLog(t *testing.T) {
 	admin.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
 	newSignedInDevice(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
-	resp := admin.do("GET", "/v1/sign-ins?form=csv", nil, nil)
+	resp := admin.do("GET", "/v1/sign-ins?format=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {

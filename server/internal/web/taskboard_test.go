@@ -31,7 +31,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {nonParticipantAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
-		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?form=docx"+c.query, nil)
+		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?format=docx"+c.query, nil)
 		if status != http.StatusOK {
 			t.Fatalf("%+v: %d %s", c, status, data)
 		}
@@ -46,12 +46,12 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	for _, step := range []string{"first", "latest"} {
 		lead.taskCommand(servertest.Delegate, step, task.Report{Ref: task.Ref{Task: "t-open"}, Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step}})
 	}
-	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?form=docx&review", nil)
+	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
 	if text := servertest.DOCXText(t, []byte(review)); !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
 		t.Errorf("the review lacks the latest report: %s", text)
 	}
 	var figures protocol.TaskStats
-	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
+	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 }

@@ -111,17 +111,17 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	const items = "/v1/meetings/m1/items/"
 	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
 	var created protocol.UploadResponse
-	if got := d.callJSON("POST", items+"open/documents/"+open+"/turned", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
+	if got := d.callJSON("POST", items+"open/documents/"+open+"/rotated", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
 		t.Errorf("turned: %d %+v", got, created)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
-		d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
+		d.expectError("POST", items+"open/documents/"+open+"/rotated", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
 	}
-	d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
+	d.expectError("POST", items+"open/documents/"+open+"/rotated", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
+	newSignedInDevice(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/rotated", turn, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := newSignedInDevice(t, r, servertest.Delegate)
-	other.expectError("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
-	other.expectError("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
+	other.expectError("POST", items+"closed/documents/"+closed+"/rotated", turn, http.StatusNotFound, protocol.CodeNotFound)
+	other.expectError("POST", items+"open/documents/"+closed+"/rotated", turn, http.StatusNotFound, protocol.CodeNotFound)
 }

@@ -362,18 +362,18 @@ func TestVoteReport(t *testing.T) { // [Q13]
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
 	}
-	if status := h.chair.callJSON("GET", votesPath+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
+	if status := h.chair.callJSON("GET", votesPath+"v1/report?format=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
-	if status := h.members[1].callJSON("GET", votesPath+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
+	if status := h.members[1].callJSON("GET", votesPath+"v1/report?format=json", nil, &later); status != 200 || len(later.Choices) != 1 {
 		t.Errorf("a member later: %d, %+v", status, later)
 	}
-	resp := h.members[1].do("GET", votesPath+"v1/report?form=docx", nil, nil)
+	resp := h.members[1].do("GET", votesPath+"v1/report?format=docx", nil, nil)
 	file, err := io.ReadAll(resp.Body)
 	if _ = resp.Body.Close(); err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
 		t.Errorf("for Word: %d, %v, %q", resp.StatusCode, err, file[:min(len(file), 40)])
 	}
-	h.members[1].expectError("GET", votesPath+"v1/report?form=doc", nil, 400, protocol.CodeInvalid)
+	h.members[1].expectError("GET", votesPath+"v1/report?format=doc", nil, 400, protocol.CodeInvalid)
 	h.members[1].expectError("GET", votesPath+"v9/report", nil, 404, protocol.CodeNotFound)
 }

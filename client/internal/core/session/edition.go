@@ -67,7 +67,7 @@ func (p documentPart) callFor(edition int64) protocol.Call {
 	if edition == 0 || p.byteRange != "" {
 		return call
 	}
-	return call.WithQuery("edition", strconv.FormatInt(edition, 10))
+	return call.WithQuery("render_version", strconv.FormatInt(edition, 10))
 }
 
 // isDocumentPartCached reports whether the cache has the document part from the current renderer version.

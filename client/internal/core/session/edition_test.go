@@ -41,7 +41,7 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 		time.Sleep(time.Minute)
 		fetched := f.requestedDocumentPaths()[before:]
 		for _, path := range fetched {
-			if !strings.HasSuffix(path, "edition=2") {
+			if !strings.HasSuffix(path, "render_version=2") {
 				t.Errorf("asked for %s", path)
 			}
 		}

@@ -22,7 +22,7 @@ func TasksToReview(meetingKind string) protocol.Request[protocol.TaskStats] {
 func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error)) {
 	kind := svc.device.SessionView().Meetings[meetingID].Kind
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		list, err := session.Fetch(ctx, s, protocol.ExportTasks.At().Query("form", "pdf").Flag("review", true).Query("kind", kind))
+		list, err := session.Fetch(ctx, s, protocol.ExportTasks.At().Query("format", "pdf").Flag("review", true).Query("kind", kind))
 		if err != nil {
 			done("", err)
 			return

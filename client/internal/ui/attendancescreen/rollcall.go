@@ -119,5 +119,5 @@ func (v *rollCallPage) countPeopleWithoutRecordedPresence() (n int) {
 
 // exportAttendanceList fetches the attendance list as a file and lets the user save it.
 func (v *rollCallPage) exportAttendanceList(format string) {
-	v.Shell.Download(protocol.GetAttendanceList.At(v.meetingID).Query("form", format), "")
+	v.Shell.Download(protocol.GetAttendanceList.At(v.meetingID).Query("format", format), "")
 }

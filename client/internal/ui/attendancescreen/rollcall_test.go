@@ -45,8 +45,8 @@ func TestRollCall(t *testing.T) {
 	s.Update()
 	s.Tap(i18n.T("attendance.table"))
 	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/attendance?form=xlsx")
-	if saved != "attendance /v1/meetings/m/attendance?form=xlsx" {
+	s.ExpectCommands("GET /v1/meetings/m/attendance?format=xlsx")
+	if saved != "attendance /v1/meetings/m/attendance?format=xlsx" {
 		t.Errorf("saved file: %q", saved)
 	}
 	f.AttendanceView.CanRecordAttendance = false // the meeting has been closed in the meantime

@@ -392,7 +392,7 @@ func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
 	s.OpenAgenda("m")
 	f.RecordedCommands = nil
 	press(s, "papers.kind.invitation")
-	s.ExpectCommands("GET /v1/meetings/m/papers/invitation.pdf")
+	s.ExpectCommands("GET /v1/meetings/m/reports/invitation.pdf")
 }
 
 func TestTypedNumber(t *testing.T) {

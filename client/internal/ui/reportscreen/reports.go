@@ -148,6 +148,6 @@ func (v *reportsPage) export(report, format string, item meeting.ItemID) {
 		if isCustom {
 			format = "docx"
 		}
-		v.Shell.Download(protocol.GetReport.At(v.meetingID, report+"."+format).Query("item", string(item)).Flag("own", isCustom), "")
+		v.Shell.Download(protocol.GetReport.At(v.meetingID, report+"."+format).Query("item", string(item)).Flag("custom_template", isCustom), "")
 	})
 }

@@ -59,8 +59,8 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/papers/minutes.docx")
-	if len(saved) != 1 || saved[0] != "minutes.docx /v1/meetings/m/papers/minutes.docx" {
+	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx")
+	if len(saved) != 1 || saved[0] != "minutes.docx /v1/meetings/m/reports/minutes.docx" {
 		t.Errorf("saved file: %q", saved)
 	}
 	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("papers.apart", i.Number, i.Title)) {
@@ -69,7 +69,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.word_own"))
 	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/papers/minutes.docx?own=1")
+	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx?custom_template=1")
 	s.Pop()
 	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
 	s.Update()
@@ -90,7 +90,7 @@ func TestManageCustomTemplates(t *testing.T) {
 	f.TemplateRows = nil
 	s.Tap(i18n.T("papers.own_drop"))
 	s.RunQueuedWork()
-	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "DELETE /v1/forms/minutes")
+	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "DELETE /v1/templates/minutes")
 	if s.ShowsText(i18n.T("papers.own_drop")) {
 		t.Error("the deleted template is still listed")
 	}

@@ -42,7 +42,7 @@ func TestDownloadSampleTemplate(t *testing.T) {
 	s.Options.SaveFile = func(_ fyne.Window, name string, _ []byte, _ func(error)) { saved = name }
 	s.Tap(i18n.T("papers.own_sample"))
 	s.RunQueuedWork()
-	if s.ExpectCommands("GET /v1/forms/minutes/sample"); saved != "sample" {
+	if s.ExpectCommands("GET /v1/templates/minutes/sample"); saved != "sample" {
 		t.Errorf("saved %q", saved)
 	}
 }

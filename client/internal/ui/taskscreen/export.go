@@ -54,5 +54,5 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 }
 
 func (v *taskExportPage) save(format string) {
-	v.Shell.Download(protocol.ExportTasks.At().Query("form", format).Flag("over", v.includeClosed), "danh-sach-viec."+format)
+	v.Shell.Download(protocol.ExportTasks.At().Query("format", format).Flag("finished", v.includeClosed), "danh-sach-viec."+format)
 }

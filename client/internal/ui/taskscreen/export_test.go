@@ -83,15 +83,15 @@ func TestExportTaskList(t *testing.T) {
 	s.RunQueuedWork()
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/tasks?form=xlsx", "GET /v1/tasks?form=docx")
-	if want := []string{"danh-sach-viec.xlsx /v1/tasks?form=xlsx", "danh-sach-viec.docx /v1/tasks?form=docx"}; !slices.Equal(saved, want) {
+	s.ExpectCommands("GET /v1/tasks?format=xlsx", "GET /v1/tasks?format=docx")
+	if want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}; !slices.Equal(saved, want) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.TopView().(*taskExportPage).includeClosed = true
 	f.CommandErr = device.NewError("network")
 	s.Tap(i18n.T("papers.pdf"))
 	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/tasks?form=pdf&over=1")
+	s.ExpectCommands("GET /v1/tasks?format=pdf&finished=1")
 	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {
 		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
 	}

@@ -234,13 +234,13 @@ func TestChairDownloadsVoteRecord(t *testing.T) {
 	c.openVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.paper")
 	tapButton(t, canvas, "vote.chair.word")
-	wantCalls(t, saved, "v1/report?form=pdf data", "v1/report?form=docx data")
+	wantCalls(t, saved, "v1/report?format=pdf data", "v1/report?format=docx data")
 	if !slices.ContainsFunc(findAll[*widget.Chip](canvas), func(*widget.Chip) bool { return true }) {
 		t.Error("nothing tells that it was saved")
 	}
 	o.err = device.NewError("network")
 	tapButton(t, canvas, "vote.chair.table")
-	wantCalls(t, saved, "v1/report?form=pdf data", "v1/report?form=docx data")
+	wantCalls(t, saved, "v1/report?format=pdf data", "v1/report?format=docx data")
 }
 
 func TestSecretaryPreparesVote(t *testing.T) {

@@ -40,12 +40,12 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 	saves := vote.Result != nil && c.saveFile != nil
 	protocolAs := func(format string) func() {
 		return func() {
-			c.actions.Download(protocol.GetVoteReport.At(vote.Args()...).Query("form", format), c.saveDownload)
+			c.actions.Download(protocol.GetVoteReport.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
 	opinionsAs := func(format string) func() {
 		return func() {
-			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("form", format), c.saveDownload)
+			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
 	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, opinionsAs(protocol.OpinionReportSummary))

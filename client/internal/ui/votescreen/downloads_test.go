@@ -59,8 +59,8 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 			card.OnTapped()
 		}
 	}
-	wantCalls(t, o.calls, "v1/opinions?form=summary", "v1/opinions?form=forms", "v1/opinions/p01")
-	want := []string{"v1/opinions?form=summary (4)", "v1/opinions?form=forms (4)", "v1/opinions/p01 (4)"}
+	wantCalls(t, o.calls, "v1/opinions?format=summary", "v1/opinions?format=forms", "v1/opinions/p01")
+	want := []string{"v1/opinions?format=summary (4)", "v1/opinions?format=forms (4)", "v1/opinions/p01 (4)"}
 	if !slices.Equal(*stored, want) {
 		t.Errorf("kept %q", *stored)
 	}

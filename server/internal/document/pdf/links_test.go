@@ -31,14 +31,14 @@ func TestLinks(t *testing.T) {
 		linkAnnotationObject("100 300 200 320", "/A<</S/Launch/F(calc.exe)>>"),
 		linkAnnotationObject("100 300 200 320", "/Dest[99 0 R/Fit]"),
 		linkAnnotationObject("100 300 200 320", ""),
-		linkAnnotationObject("200 300 100 320", uriAction("https://turned.round")),
+		linkAnnotationObject("200 300 100 320", uriAction("https://rotated.round")),
 		"<</Type/Annot/Subtype/Text/Rect[1 1 9 9]>>",
 	}
 	text := readText(t, newPool(t, nil), onePageFile(t, a4MediaBox+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"), 1)
 	box := func(y float32) document.Box { return document.Box{X: 100, Y: y, W: 100, H: 20} }
 	want := []document.Link{
 		{Box: box(122), Page: 1}, {Box: box(222), Page: 1}, {Box: box(322), URI: "https://example.gov.vn/a?b=1"},
-		{Box: box(422), URI: "mailto:vanthu@example.gov.vn"}, {Box: box(522), URI: "https://turned.round"},
+		{Box: box(422), URI: "mailto:vanthu@example.gov.vn"}, {Box: box(522), URI: "https://rotated.round"},
 	}
 	if !reflect.DeepEqual(text.Links, want) {
 		t.Errorf("links %+v,\nwant %+v", text.Links, want)

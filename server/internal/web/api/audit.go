@@ -60,7 +60,7 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	}
 	h.Log.MarkAlertsRead(r.Caller.ID())
 	room := h.Registry.Roster().State()
-	if r.Query("form") == "csv" {
+	if r.Query("format") == "csv" {
 		table := report.SignIns{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 		return sendGenerated(r, "Nhật ký giám sát.csv", table.AuditCSV)
 	}
@@ -110,14 +110,14 @@ func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query
 func readAuditLog(r httpx.Request, log *audit.Log, q audit.Query, find func(context.Context, audit.Query) ([]protocol.AuditRecord, error)) (records []protocol.AuditRecord, head string, err error) {
 	filters := r.URL.Query()
 	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
-	switch filters.Get("form") {
+	switch filters.Get("format") {
 	case "csv":
 		entry.Action, q.BeforeID, q.Limit = protocol.AuditLogExported, 0, maxExportedSignIns+1
 	case "", "json":
 	default:
-		return nil, "", httpx.NewBadRequestError("form")
+		return nil, "", httpx.NewBadRequestError("format")
 	}
-	filters.Del("form")
+	filters.Del("format")
 	entry.Detail, _ = url.QueryUnescape(filters.Encode()) // cannot fail on the result of Encode
 	if err := log.Record(r.Context(), entry); err != nil {
 		return nil, "", err

@@ -41,7 +41,7 @@ func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 
 // loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller may not see its stream.
 func (h *ReportHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
-	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("paper")), Item: meeting.ItemID(r.Query("item"))}
+	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("kind")), Item: meeting.ItemID(r.Query("item"))}
 	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
 }
 
@@ -214,7 +214,7 @@ func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.Numbe
 	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
 		return out, httpx.ErrNotAllowed
 	}
-	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.Query("paper"))
+	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.Query("kind"))
 	if param := r.Query("year"); param != "" {
 		var err error
 		if year, err = strconv.Atoi(param); err != nil {

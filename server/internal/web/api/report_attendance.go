@@ -38,13 +38,13 @@ func (h *ReportHandler) serveAttendanceList(r httpx.Request) error {
 	if len(data.Meeting.Sittings) > 1 {
 		file.Part = "buổi " + strconv.Itoa(sitting.Number)
 	}
-	switch r.Query("form") {
+	switch r.Query("format") {
 	case "", "pdf":
 		return sendGenerated(r, file.Name("pdf"), list.PDF)
 	case "xlsx":
 		return sendGenerated(r, file.Name("xlsx"), list.XLSX)
 	}
-	return httpx.NewBadRequestError("form")
+	return httpx.NewBadRequestError("format")
 }
 
 // requestedSitting returns the sitting with the 1-based number in param, or the last one if param is "".

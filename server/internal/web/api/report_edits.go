@@ -69,7 +69,7 @@ func (h *ReportHandler) loadEdits(ctx context.Context, meetingID, kind string, i
 
 // serveReportText returns a generated document's passages with manual edits applied.
 func (h *ReportHandler) serveReportText(r httpx.Request) (out protocol.ReportText, err error) {
-	doc, err := h.buildReport(r, r.PathValue("paper"))
+	doc, err := h.buildReport(r, r.PathValue("kind"))
 	if err != nil {
 		return out, err
 	}
@@ -122,7 +122,7 @@ func passageETag(text, source string) string {
 func (h *ReportHandler) editReportText(r httpx.Request, body protocol.PassageChange) (out protocol.ReportText, err error) {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
-	doc, err := h.buildReport(r, r.PathValue("paper"))
+	doc, err := h.buildReport(r, r.PathValue("kind"))
 	if err != nil {
 		return out, err
 	}

@@ -41,10 +41,10 @@ func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	format := cmp.Or(r.Query("form"), "pdf")
+	format := cmp.Or(r.Query("format"), "pdf")
 	write, ok := map[string]func(io.Writer) error{"pdf": vote.PDF, "docx": vote.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
 	if !ok {
-		return httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("format")
 	}
 	return sendGenerated(r, voteFile("Biểu quyết", vote.Vote).Name(format), write)
 }
@@ -93,10 +93,10 @@ func (h *ReportHandler) serveOpinionPollReport(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	form := r.Query("form")
+	form := r.Query("format")
 	switch {
 	case form != "" && form != protocol.OpinionReportSummary && form != protocol.OpinionReportForms:
-		return httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("format")
 	case form == protocol.OpinionReportForms && !voteReport.CanManage:
 		return httpx.ErrNotAllowed
 	case voteReport.Result == nil:

@@ -153,7 +153,7 @@ var errMeetingCancelled = httpx.NewError(http.StatusConflict, string(meeting.Bad
 // serveMeetingReport sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
 // room's custom template.
 func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
-	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
+	kind, format, _ := strings.Cut(r.PathValue("kind"), ".")
 	if kind == protocol.ReportInvitation && format == "pdf" {
 		state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
 		if err != nil {
@@ -182,7 +182,7 @@ func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
 	if format == "docx" {
 		write = doc.DOCX
 	}
-	if r.URL.Query().Has("own") {
+	if r.URL.Query().Has("custom_template") {
 		template, ok, err := h.KV.Open(r.Context(), templateKeyPrefix+kind)
 		if err != nil {
 			return err
@@ -194,7 +194,7 @@ func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
 	}
 	err = h.sendLarge(r, requested.file(doc).Name(format), write)
 	if errors.Is(err, decree30.ErrTemplate) {
-		return httpx.NewBadRequestError("form") // the template has no field of this document
+		return httpx.NewBadRequestError("template") // the template has no field of this document
 	}
 	return err
 }
@@ -230,7 +230,7 @@ func templateStorageKey(r httpx.Request) (string, error) {
 	if !r.Caller.Person.IsSecretary() {
 		return "", httpx.ErrNotAllowed
 	}
-	kind := r.PathValue("paper")
+	kind := r.PathValue("kind")
 	if _, known := reportKinds[kind]; !known {
 		return "", httpx.ErrNotFound
 	}
@@ -263,14 +263,14 @@ func (h *ReportHandler) validateTemplate(r httpx.Request, data []byte) (docx []b
 		data, err = h.Documents.ConvertToDOCX(r.Context(), data)
 		var refusal *document.Refusal
 		if errors.As(err, &refusal) && refusal.Code != document.CodeLibreOfficeMissing || len(data) > protocol.MaxTemplate {
-			return nil, httpx.NewBadRequestError("form")
+			return nil, httpx.NewBadRequestError("template")
 		} else if err != nil {
 			return nil, err
 		}
 	}
-	unknown, err := decree30.UnknownFields(data, protocol.TemplateFields(r.PathValue("paper")))
+	unknown, err := decree30.UnknownFields(data, protocol.TemplateFields(r.PathValue("kind")))
 	if err != nil {
-		return nil, httpx.NewBadRequestError("form")
+		return nil, httpx.NewBadRequestError("template")
 	}
 	if len(unknown) > 0 {
 		return nil, httpx.NewBadRequestError(protocol.UnknownTemplateFieldsPrefix + strings.Join(unknown, " "))
@@ -283,7 +283,7 @@ func (h *ReportHandler) serveSampleTemplate(r httpx.Request) error {
 	if _, err := templateStorageKey(r); err != nil {
 		return err
 	}
-	kind := r.PathValue("paper")
+	kind := r.PathValue("kind")
 	return sendGenerated(r, protocol.ReportFile{Kind: kind, Part: "mẫu"}.Name("docx"), decree30.SampleTemplate(kind).DOCX)
 }
 
@@ -344,7 +344,7 @@ func (h *ReportHandler) serveTaskList(r httpx.Request) error {
 			return err
 		}
 	}
-	format := r.Query("form")
+	format := r.Query("format")
 	write := list.XLSX
 	switch format {
 	case "xlsx":
@@ -353,7 +353,7 @@ func (h *ReportHandler) serveTaskList(r httpx.Request) error {
 	case "docx":
 		write = list.Document().DOCX
 	default:
-		return httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("format")
 	}
 	return h.sendLarge(r, task.TaskReviewItemTitle+"."+format, write)
 }

@@ -195,7 +195,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 	if err := h.writeAuditEntryIgnoringCancel(r, record); err != nil {
 		return err
 	}
-	if r.Query("form") != "csv" {
+	if r.Query("format") != "csv" {
 		r.WriteJSON(http.StatusOK, list)
 		return nil
 	}

@@ -98,7 +98,7 @@ func (h *PeopleHandler) listSignIns(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	if r.Query("form") == "csv" {
+	if r.Query("format") == "csv" {
 		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 		return sendGenerated(r, "Nhật ký đăng nhập.csv", table.CSV)
 	}

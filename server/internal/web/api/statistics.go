@@ -35,9 +35,9 @@ func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistic
 
 // serveReport sends the statistics as a workbook, or as an official report in PDF or DOCX.
 func (h *StatisticsHandler) serveReport(r httpx.Request) error {
-	format, query := r.Query("form"), parseStatisticsQuery(r)
+	format, query := r.Query("format"), parseStatisticsQuery(r)
 	if format != "xlsx" && format != "pdf" && format != "docx" {
-		return httpx.NewBadRequestError("form")
+		return httpx.NewBadRequestError("format")
 	}
 	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
 	if err != nil {

@@ -42,7 +42,7 @@ func (h *TaskHandler) Register(r *httpx.Router) {
 // parseTaskQuery reads the task query from the URL.
 func parseTaskQuery(r httpx.Request) engine.TaskQuery {
 	q := r.URL.Query()
-	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("over"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
+	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("finished"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
 }
 
 // serveTaskStats returns task counts for charts.

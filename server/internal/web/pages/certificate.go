@@ -43,7 +43,7 @@ var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/h
 <p class="help">{{.T "certificate.files_help"}}</p>
 <label for="password">{{.T "certificate.password"}}</label><input id="password" name="password" type="password" autocomplete="off" maxlength="200">
 <button>{{.T "certificate.take"}}</button></form>
-{{if .Address}}<details><summary>{{.T "certificate.drop"}}</summary><p>{{.T "certificate.drop_help"}}</p><form method="post" action="/certificate/drop"><button>{{.T "certificate.drop"}}</button></form></details>{{end}}
+{{if .Address}}<details><summary>{{.T "certificate.drop"}}</summary><p>{{.T "certificate.drop_help"}}</p><form method="post" action="/certificate/remove"><button>{{.T "certificate.drop"}}</button></form></details>{{end}}
 {{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`)
 
 type certificatePageData struct {

@@ -34,7 +34,7 @@ var installersPage = newPageTemplate("installers", `<body><main><p><a href="/joi
 <label for="files">{{.T "installers.files"}}</label><input id="files" name="files" type="file" multiple required accept=".apk,.exe,.msi,.dmg,.deb,.rpm">
 <p class="help">{{.T "installers.files_help"}}</p><button>{{.T "installers.upload"}}</button></form>
 {{range .Stored}}<h2>{{.Label}}</h2><p class="help"><a href="/app/{{.ID}}">{{.Name}}</a>, {{.Size}}, {{.Day}}</p><pre>SHA-256 {{.SHA256}}</pre>
-<form method="post" action="/installers/drop"><button class="plain" name="id" value="{{.ID}}">{{$.T "installers.remove"}} {{.Label}}</button></form>
+<form method="post" action="/installers/remove"><button class="plain" name="id" value="{{.ID}}">{{$.T "installers.remove"}} {{.Label}}</button></form>
 {{else}}<p>{{.T "installers.none"}}</p>{{end}}</main></body>`)
 
 type installersPageData struct {

@@ -266,7 +266,7 @@ func (d documentPageData) Next() int {
 // meet the rules of a confidential document.
 func (d documentPageData) ImageURL() string {
 	return "/v1/meetings/" + d.ID + "/items/" + d.Item + "/documents/" + d.Hash + "/pages/" + strconv.Itoa(d.Page) +
-		"?edition=" + strconv.Itoa(document.RendererVersion) + "&" + protocol.HandlingParam + "=1&width="
+		"?render_version=" + strconv.Itoa(document.RendererVersion) + "&" + protocol.HandlingParam + "=1&width="
 }
 
 func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {

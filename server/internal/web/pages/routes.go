@@ -54,7 +54,7 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Show the institution's certificate", Produces: "html"})
 	r.HandleHTTP("POST /certificate", h.requireAdminForPage(h.installCertificate),
 		httpx.Route{Summary: "Install the institution's certificate", Consumes: "multipart/form-data", Produces: "html"})
-	r.HandleHTTP("POST /certificate/drop", h.requireAdminForPage(h.removeCertificate),
+	r.HandleHTTP("POST /certificate/remove", h.requireAdminForPage(h.removeCertificate),
 		httpx.Route{Summary: "Remove the institution's certificate", Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /app/{installer}", h.serveInstaller,
 		httpx.Route{Summary: "Download an installer of the client", Public: true, Produces: "*/*"})
@@ -62,7 +62,7 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Show the client's installers", Produces: "html"})
 	r.HandleHTTP("POST /installers", h.requireAdminForPage(h.uploadInstallers),
 		httpx.Route{Summary: "Upload installers of the client", Consumes: "multipart/form-data", Produces: "html"})
-	r.HandleHTTP("POST /installers/drop", h.requireAdminForPage(h.removeInstaller),
+	r.HandleHTTP("POST /installers/remove", h.requireAdminForPage(h.removeInstaller),
 		httpx.Route{Summary: "Remove an installer", Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
 	r.HandleHTTP("GET /recovery", h.requireAdminForPage(h.showRecovery),
 		httpx.Route{Summary: "Show the recovery sheet for backups", Produces: "html"})

@@ -89,7 +89,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			t.Errorf("copied: %q", got)
 		}
 		b.PressButton(i18n.T("papers.word"))
-		if saved != "invitation.docx /v1/meetings/m/papers/invitation.docx" {
+		if saved != "invitation.docx /v1/meetings/m/reports/invitation.docx" {
 			t.Errorf("saved: %q", saved)
 		}
 		b.PressButton(i18n.T("desk.invitation_ics"))

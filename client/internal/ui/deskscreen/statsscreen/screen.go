@@ -91,7 +91,7 @@ func (s *Screen) save(format string) {
 	}
 	s.isSaving, s.saveErr = true, nil
 	s.redraw()
-	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("form", format), func(file protocol.File, err error) {
+	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("format", format), func(file protocol.File, err error) {
 		if finish(err); err == nil {
 			s.host.Save(name, file.Data, s.host.Lifecycle.MainThreadCallback(finish))
 		}

@@ -120,7 +120,7 @@ func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 			b.PressButton(i18n.T("stats.export"))
 			b.PickOption(i18n.T("stats.pdf"))
 			request := f.Requests[len(f.Requests)-1]
-			request.Respond(protocol.File{Data: []byte(request.Query("form"))}, fileErr)
+			request.Respond(protocol.File{Data: []byte(request.Query("format"))}, fileErr)
 			if failed := fileErr != nil; b.ShowsText(i18n.ErrorMessage(unavailable)) != failed || (f.SavedFile == "") != failed {
 				t.Errorf("with the error %v, saved %q", fileErr, f.SavedFile)
 			}
