@@ -2,7 +2,7 @@
 // import Fyne; the client's i18n package reads it.
 //
 // {0}, {1}, ... are placeholders for values. Keys ending in ".one" and ".other" are the singular and plural forms,
-// which are identical in Vietnamese. Keys under "toolkit." are Fyne's own strings.
+// which are identical in Vietnamese. Keys under "fyne." are Fyne's own strings.
 package translations
 
 import _ "embed" // the files below

@@ -37,23 +37,23 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 		step{"a delegate makes a request, and the secretary sees it", func() error {
 			d, s := c.delegate, c.secretary
 			return runAll(
-				c.tap(d, c.label("call.title")),
-				c.tap(d, c.label("call.kind.water")),
-				c.waitForText(d, c.label("call.state.called")),
+				c.tap(d, c.label("service.title")),
+				c.tap(d, c.label("service.kind.water")),
+				c.waitForText(d, c.label("service.state.called")),
 				func() error { c.Server.Kill(); return nil },
-				c.tap(d, c.label("call.kind.pen")),
+				c.tap(d, c.label("service.kind.pen")),
 				func() error { return c.RestartServer(c.ctx) },
-				c.tap(s, c.label("call.title")),
-				c.waitForText(s, c.label("call.kind.pen")),
-				c.tap(s, c.label("call.seen")),
-				c.waitForText(d, c.label("call.state.seen")),
+				c.tap(s, c.label("service.title")),
+				c.waitForText(s, c.label("service.kind.pen")),
+				c.tap(s, c.label("service.seen")),
+				c.waitForText(d, c.label("service.state.seen")),
 			)
 		}},
 		step{"the secretary takes notes", func() error {
 			s := c.secretary
 			return runAll(
 				c.tap(s, c.label("common.back")),
-				c.tap(s, c.label("noting.title")),
+				c.tap(s, c.label("notes.title")),
 				c.typeText(s, "De nghi bo sung so lieu"),
 				c.pressKeys(s, "Return"),
 				c.waitForText(s, "De nghi bo sung so lieu"),

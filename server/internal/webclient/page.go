@@ -32,10 +32,10 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
- data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "plain.title"}}" data-help="{{.T "browser.help"}}">
+ data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
 <main id="boot"><img src="{{.Assets.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
 <progress id="boot-progress" max="1" value="0" aria-label="{{.T "browser.loading"}}"></progress><p id="boot-text" role="status">{{.T "browser.loading"}}</p>
-<noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "plain.title"}}</a></p></noscript></main>
+<noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "noscript.title"}}</a></p></noscript></main>
 <input id="keyboard" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="done" tabindex="-1">
 <textarea id="keyboard-lines" autocomplete="off" autocapitalize="sentences" autocorrect="off" spellcheck="false" tabindex="-1"></textarea>
 <main id="mirror" aria-owns="keyboard keyboard-lines" hidden></main><div id="announcements" aria-live="polite"></div><div id="focus-ring" hidden></div>

@@ -64,8 +64,8 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
 	}
-	for link, want := range map[session.ConnState]string{session.ConnLive: "answer.thanks", session.ConnOffline: "state.will_send", session.ConnConnecting: "state.will_send"} {
-		if got := (Status{ConnState: link}).ConfirmationMessageKey("answer.thanks"); got != want {
+	for link, want := range map[session.ConnState]string{session.ConnLive: "rsvp.thanks", session.ConnOffline: "state.will_send", session.ConnConnecting: "state.will_send"} {
+		if got := (Status{ConnState: link}).ConfirmationMessageKey("rsvp.thanks"); got != want {
 			t.Errorf("%s: %q", link, got)
 		}
 	}

@@ -24,7 +24,7 @@ type MaintenanceAlerts struct {
 }
 
 var backupMessageKeys = map[string]string{
-	"late": "upkeep.backup_late", "missing": "upkeep.backup_missing", "full": "upkeep.backup_full", "denied": "upkeep.backup_denied",
+	"late": "maintenance.backup_late", "missing": "maintenance.backup_missing", "full": "maintenance.backup_full", "denied": "maintenance.backup_denied",
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
@@ -42,7 +42,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	if u.Backup != "" {
 		out.BackupMessageKey = backupMessageKeys[u.Backup]
 		if out.BackupMessageKey == "" { // includes codes from a newer server
-			out.BackupMessageKey = "upkeep.backup_failed"
+			out.BackupMessageKey = "maintenance.backup_failed"
 		}
 	}
 	out.LastBackup, out.DamagedDocuments, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate

@@ -25,7 +25,7 @@ func TestMaintenanceAlerts(t *testing.T) {
 		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
 	got := maintenanceAlerts(v)
-	if got.BackupMessageKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.DamagedDocuments != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
+	if got.BackupMessageKey != "maintenance.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.DamagedDocuments != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
 		t.Errorf("%+v", got)
 	}
 }

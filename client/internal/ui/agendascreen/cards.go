@@ -51,9 +51,9 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	switch {
 	case i.NotYetSeenByUser:
-		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
+		out = append(out, widget.NewChip(i18n.T("reading_list.new"), widget.ChipNotice))
 	case i.AddedAfterInvitation:
-		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
+		out = append(out, widget.NewChip(i18n.T("reading_list.late"), widget.ChipNeutral))
 	}
 	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
 	if renewed >= 0 && !(i.IsCurrent && len(i.Documents) > 1) {
@@ -126,7 +126,7 @@ func (v *Page) buildServiceCallAndMinutesCards() []fyne.CanvasObject {
 	if !v.view.IsSecretary || v.view.Phase == meeting.Draft {
 		return out
 	}
-	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("noting.title"), Subtitle: i18n.T("noting.lead"), ShowChevron: true, Compact: true},
+	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("notes.title"), Subtitle: i18n.T("notes.lead"), ShowChevron: true, Compact: true},
 		func() { v.OpenMinutes(v.MeetingID) }))
 }
 
@@ -137,7 +137,7 @@ func (v *Page) reportsCard() fyne.CanvasObject {
 	if !held || v.view.CancellationReason != "" || !v.view.IsSecretary && !v.view.IsChair || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), ShowChevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("reports.title"), Subtitle: i18n.T("reports.which"), ShowChevron: true},
 		func() { v.OpenReports(v.MeetingID) })
 }
 

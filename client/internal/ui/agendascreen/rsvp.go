@@ -33,7 +33,7 @@ func (v *Page) scheduleChangePanel() fyne.CanvasObject {
 		details = i18n.T("schedule.before", before)
 	}
 	if reason != "" {
-		details = i18n.Join("\n", i18n.T("answer.because", reason), details)
+		details = i18n.Join("\n", i18n.T("rsvp.because", reason), details)
 	}
 	return widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleHeading), widget.NewText(details, widget.StyleBody))).WithColors(theme.CardBackground, color)
 }
@@ -50,21 +50,21 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 		if v.roleOfConsoleToOpenNext() == "" && !v.view.CheckIn.NeedsCheckIn() { // check-in has priority for a user who is in the room
 			kind = widget.ButtonFilled
 		}
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading)}
 		if moved := v.view.Rescheduled; i.NeedsAnswer() && !v.view.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(v.view.Starts) {
 			objects = append(objects, widget.NewText(i18n.T("schedule.answer_again"), widget.StyleBody))
 		} else if i.Reminded {
-			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
+			objects = append(objects, widget.NewText(i18n.T("rsvp.reminded"), widget.StyleBody))
 		}
 		objects = append(objects, v.BuildInvitationReplyButtons(v.MeetingID, kind, func() { v.isEditingInvitationReply = false }))
 		return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 	}
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
-	caption := i18n.T("answer.said", word)
+	caption := i18n.T("rsvp.said", word)
 	if i.Answer.Reply == meeting.SendsSubstitute {
-		caption = i18n.T("answer.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
+		caption = i18n.T("rsvp.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
 	}
-	change := widget.NewButton(i18n.T("answer.change"), widget.ButtonOutlined, func() {
+	change := widget.NewButton(i18n.T("rsvp.change"), widget.ButtonOutlined, func() {
 		v.isEditingInvitationReply = true
 		v.Shell.Update()
 	})
@@ -98,7 +98,7 @@ func (a *Area) submitInvitationReply(meetingID string, reply meeting.GiveRSVP, o
 	if onAnswered != nil {
 		onAnswered()
 	}
-	a.Shell.ShowSent(a.Agenda.Meetings().Status, "answer.thanks")
+	a.Shell.ShowSent(a.Agenda.Meetings().Status, "rsvp.thanks")
 	a.Shell.Update()
 	return true
 }
@@ -154,11 +154,11 @@ func (v *invitationReplyForm) buildFieldsIfNeeded() {
 		f.OnCancelled = v.Shell.Pop
 		return f
 	}
-	v.nameField = field(i18n.T("answer.stand_in_name"))
-	v.positionField = field(i18n.T("answer.stand_in_position"))
-	reason := i18n.T("answer.reason")
+	v.nameField = field(i18n.T("rsvp.stand_in_name"))
+	v.positionField = field(i18n.T("rsvp.stand_in_position"))
+	reason := i18n.T("rsvp.reason")
 	if v.reply == meeting.SendsSubstitute {
-		reason = i18n.T("answer.reason_if_any")
+		reason = i18n.T("rsvp.reason_if_any")
 	}
 	v.reasonField = field(reason)
 	v.draft = pane.NewDraft(v.Shell.Drafts, "answer/"+v.meetingID+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
@@ -169,7 +169,7 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
 	if v.reply == meeting.SendsSubstitute {
-		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
+		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
 	}
 	objects = append(objects, v.reasonField, v.reasonButtons(),
 		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
@@ -180,7 +180,7 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 // reasonButtons returns one button for each common reason for absence. Tapping a button enters that reason in the form.
 func (v *invitationReplyForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
+	for _, key := range []string{"rsvp.away", "rsvp.other_meeting", "rsvp.ill", "rsvp.private"} {
 		out = append(out, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.reasonField.SetText(i18n.T(key)) }))
 	}
 	return widget.NewWrappingRow(8, out...)

@@ -22,21 +22,21 @@ func fakeWithInvitation(i agenda.InvitationStatus) *screentest.Fake {
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("answer.coming"))
+	s.Tap(i18n.T("rsvp.coming"))
 	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("answer.coming"))
+	s.Tap(i18n.T("rsvp.coming"))
 	s.ExpectCommands("answer m coming|||")
 }
 
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.Tap(i18n.T("answer.absent"))
+	s.Tap(i18n.T("rsvp.absent"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
-	s.Tap(i18n.T("answer.away"))
+	s.Tap(i18n.T("rsvp.away"))
 	s.Fake.CommandErr = device.NewError("unavailable")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
@@ -50,7 +50,7 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 	if _, list := s.TopView().(*homescreen.Page); !list {
 		t.Error("an accepted reply does not return to the list")
 	}
-	s.Tap(i18n.T("answer.stand_in"))
+	s.Tap(i18n.T("rsvp.stand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
 	v = s.TopView().(*invitationReplyForm)
@@ -67,25 +67,25 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 func TestAgendaShowsInvitationReply(t *testing.T) {
 	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.ShowsText(i18n.T("answer.coming")) {
+	if s.ShowsText(i18n.T("rsvp.coming")) {
 		t.Error("the list asks again after a reply")
 	}
 	s.OpenAgenda("m")
-	if !s.ShowsText(i18n.T("answer.said", i18n.T("answer.absent"))) {
+	if !s.ShowsText(i18n.T("rsvp.said", i18n.T("rsvp.absent"))) {
 		t.Error("the reply is not shown")
 	}
-	s.Tap(i18n.T("answer.change"))
+	s.Tap(i18n.T("rsvp.change"))
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("answer.coming"))
+	s.Tap(i18n.T("rsvp.coming"))
 	s.ExpectCommands("answer m coming|||")
 	f.MeetingView.Phase = meeting.Open
 	s.Update()
-	if s.ShowsText(i18n.T("answer.change")) || s.ShowsText(i18n.T("answer.title")) {
+	if s.ShowsText(i18n.T("rsvp.change")) || s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.InvitationStatus{}
 	s.Update()
-	if s.ShowsText(i18n.T("answer.title")) {
+	if s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a user who is not invited is asked to reply")
 	}
 }
@@ -93,15 +93,15 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("answer.stand_in"))
+	s.Tap(i18n.T("rsvp.stand_in"))
 	s.TopView().(*invitationReplyForm).nameField.SetText("Nguyễn Thị Ưỡn")
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("answer.absent"))
+	s.Tap(i18n.T("rsvp.absent"))
 	if got := s.TopView().(*invitationReplyForm).reasonField.Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)
 	}
 	s.Pop()
-	s.Tap(i18n.T("answer.stand_in"))
+	s.Tap(i18n.T("rsvp.stand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n " + string(meeting.SendsSubstitute) + "||Nguyễn Thị Ưỡn|")
 	if len(f.TextsByName) != 0 {

@@ -53,7 +53,7 @@ func (a *App) connectConsoleCallbacks() {
 	}
 	if consoles.ServerStatus != nil {
 		a.Settings.OpenServerConsole = func() {
-			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleTranslationKey: "machine.title"})
+			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleTranslationKey: "server_status.title"})
 		}
 	}
 }

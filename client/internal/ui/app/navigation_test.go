@@ -75,13 +75,13 @@ func TestSearchHitOpensPage(t *testing.T) {
 	if _, ok := s.TopView().(*homescreen.Page); !ok || appUnderTest(s).pendingSearchHit != nil {
 		t.Errorf("top view = %T", s.TopView())
 	}
-	s.Tap(i18n.N("finding.pages", 14))
+	s.Tap(i18n.N("search_meetings.pages", 14))
 	if s.TopViewTypeName() != "*readerscreen.searchScreen" || f.SearchedMeetingID != "o0" {
 		t.Errorf("the button for all hits opens %T", s.TopView())
 	}
 	s.Pop()
 	s.Pop()
-	s.Tap(i18n.T("finding.more"))
+	s.Tap(i18n.T("search_meetings.more"))
 	if !s.HasRecordedCommand("find more") {
 		t.Errorf("commands: %v", f.RecordedCommands)
 	}

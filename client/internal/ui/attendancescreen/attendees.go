@@ -97,10 +97,10 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NoticeColor
 	}
 	if r.StandInFor != "" {
-		parts = append(parts, i18n.T("answer.account_for", r.StandInFor))
+		parts = append(parts, i18n.T("rsvp.account_for", r.StandInFor))
 	}
 	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
-		parts = append(parts, i18n.T("answer.because", r.InvitationResponse.Reason))
+		parts = append(parts, i18n.T("rsvp.because", r.InvitationResponse.Reason))
 	}
 	cell.Text = display.JoinWithDots(parts...)
 	return cell

@@ -240,7 +240,7 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if s.showsAnnouncementText() {
 		n := s.announcements[0]
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("notice.read"), func() { s.dismissAnnouncement(n) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("announcement.read"), func() { s.dismissAnnouncement(n) }))
 	}
 	if s.view.Status.ConnState == session.ConnOffline {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))

@@ -37,7 +37,7 @@ func (s *Screen) showWaiting(kind waitingbar.Kind) {
 	switch {
 	case kind == waitingbar.Announcements:
 		n := s.announcements[0]
-		s.confirm(widget.Confirmation{Title: i18n.T("notice.heading"), HelpText: display.AnnouncementText(n), YesLabel: i18n.T("notice.read"), NoLabel: i18n.T("common.close")},
+		s.confirm(widget.Confirmation{Title: i18n.T("announcement.heading"), HelpText: display.AnnouncementText(n), YesLabel: i18n.T("announcement.read"), NoLabel: i18n.T("common.close")},
 			func() { s.dismissAnnouncement(n) })
 		return
 	case kind == waitingbar.Vote && s.options.Votes != nil:

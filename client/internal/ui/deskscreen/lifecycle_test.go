@@ -93,11 +93,11 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		b.AssertCalls("POST /v1/meetings/m/commands Reschedule{Place:Hội trường Starts:2026-12-01T08:00 Ends:2026-12-01T11:30 Reason:Chủ tọa đi công tác}")
 		b.Fake.InvitationEmails = desktest.SampleInvitations()
 		b.Fake.PendingCallbacks[0](nil)
-		if !b.ShowsText(i18n.N("letters.old_count", 1)) || !b.ShowsText(i18n.T("letters.changed", "thời gian, chương trình")) {
+		if !b.ShowsText(i18n.N("emails.old_count", 1)) || !b.ShowsText(i18n.T("emails.changed", "thời gian, chương trình")) {
 			t.Error("the holder of an old invitation is not shown")
 		}
 		b.UI.Back()
-		b.PressButton(i18n.T("letters.update")) // the editor keeps warning
+		b.PressButton(i18n.T("emails.update")) // the editor keeps warning
 	})
 }
 
@@ -136,13 +136,13 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 			b.Fake.PendingCallbacks[attempt](result)
 		}
 		b.AssertCalls("POST /v1/meetings/m/commands Cancel{Reason:Bão}", "POST /v1/meetings/m/commands Cancel{Reason:Bão}")
-		if !b.ShowsText(i18n.T("letters.cancel_unknown")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("letters.send_cancel", 1)) {
+		if !b.ShowsText(i18n.T("emails.cancel_unknown")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("emails.send_cancel", 1)) {
 			t.Error("those who were not told are missing, or e-mail is offered without a mail server")
 		}
 		b.TapCard("Lê Thu Hà")
 		b.Fake.RecordedCalls = nil
-		b.PressButton(i18n.T("letters.copy_one"))
-		b.PressButton(i18n.T("letters.copy"))
+		b.PressButton(i18n.T("emails.copy_one"))
+		b.PressButton(i18n.T("emails.copy"))
 		b.AssertCalls("POST /v1/meetings/m/invitations/copies {Form:text Person:ha}", "POST /v1/meetings/m/invitations/copies {Form:text}")
 	})
 }
@@ -168,5 +168,5 @@ func TestLifecycleScreenshots(t *testing.T) {
 	meetingSuite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)
 	meetingSuite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { tapButtonAtOnce(b, i18n.T("schedule.cancel")) })
 	meetingSuite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
-	meetingSuite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.TapCard(i18n.T("letters.notify")) })
+	meetingSuite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.TapCard(i18n.T("emails.notify")) })
 }

@@ -224,7 +224,7 @@ func TestConnectionStateIsShown(t *testing.T) {
 
 // showMaintenanceAlerts shows all maintenance alerts at once.
 func showMaintenanceAlerts(b harness) {
-	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{BackupMessageKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
+	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{BackupMessageKey: "maintenance.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
 		DamagedDocuments: 2, DamagedTitles: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, BallotsLost: true, CertificateDeadline: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), LostTitles: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
 	b.Host.Refresh()
 }

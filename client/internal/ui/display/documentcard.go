@@ -56,9 +56,9 @@ func ConfidentialLabel(d agenda.DocumentRow) string {
 func readingProgressText(d agenda.DocumentRow) string {
 	switch {
 	case d.HasUnreadVersion():
-		return i18n.T("toread.read_old", d.LastReadPage)
+		return i18n.T("reading_list.read_old", d.LastReadPage)
 	case d.LastReadPage > 0:
-		return i18n.T("toread.read_to", d.LastReadPage)
+		return i18n.T("reading_list.read_to", d.LastReadPage)
 	}
 	return ""
 }

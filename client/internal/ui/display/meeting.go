@@ -53,9 +53,9 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
-		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
+		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
 	case d.LastReadPage == 0 && markUnopened:
-		return []*widget.Chip{widget.NewChip(i18n.T("toread.unread"), widget.ChipNeutral)}
+		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.unread"), widget.ChipNeutral)}
 	}
 	return nil
 }
@@ -64,13 +64,13 @@ func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip 
 func InvitationReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
-		return i18n.T("answer.coming"), icons.Check
+		return i18n.T("rsvp.coming"), icons.Check
 	case meeting.Absent:
-		return i18n.T("answer.absent"), icons.X
+		return i18n.T("rsvp.absent"), icons.X
 	case meeting.SendsSubstitute:
-		return i18n.T("answer.stand_in"), icons.Users
+		return i18n.T("rsvp.stand_in"), icons.Users
 	}
-	return i18n.T("answer.none"), icons.Clock
+	return i18n.T("rsvp.none"), icons.Clock
 }
 
 // SeatState returns how a seat is drawn, based on its occupant's state.
@@ -103,9 +103,9 @@ func MeetingAndItem(meetingTitle, itemNumber string) string {
 func AnnouncementText(n requests.Announcement) string {
 	audience := MeetingAndItem("", n.ItemNumber)
 	if n.Private {
-		audience = i18n.T("notice.private")
+		audience = i18n.T("announcement.private")
 	}
-	return i18n.T("notice.from", JoinWithDots(audience, n.SenderName), n.Text)
+	return i18n.T("announcement.from", JoinWithDots(audience, n.SenderName), n.Text)
 }
 
 // SpeakerTime returns the text and style of a speaker's clock.

@@ -15,7 +15,7 @@ func SearchHitLabel(h protocol.MeetingHit) string {
 	case protocol.HitInPage:
 		place = h.Title
 	case protocol.HitInConclusion:
-		place = i18n.T("finding.conclusion")
+		place = i18n.T("search_meetings.conclusion")
 	case protocol.HitInNote:
 		place = JoinWithDots(i18n.T("search.my_note"), h.Title)
 	case protocol.HitInQuestion:

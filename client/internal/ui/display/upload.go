@@ -44,7 +44,7 @@ func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID strin
 	case admin.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
-		row.Set(widget.Running, part, i18n.T("handin.sending"))
+		row.Set(widget.Running, part, i18n.T("submission.sending"))
 	}
 	if u.Stage != admin.UploadFailed && u.Stage != admin.UploadDone {
 		return row

@@ -14,7 +14,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-	if !s.TapIcon(i18n.T("handin.read")) {
+	if !s.TapIcon(i18n.T("submission.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
 	v := s.TopView().(*fileViewer)
@@ -28,7 +28,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	}
 	s.Pop()
 	f.Doc, f.DocumentLoadErr = nil, device.NewError("not_found")
-	s.TapIcon(i18n.T("handin.read"))
+	s.TapIcon(i18n.T("submission.read"))
 	if !s.ShowsText(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")
 	}
@@ -38,7 +38,7 @@ func TestScreenReaderGetsThePageText(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3, PageText: screentest.PageWithText("Budget")}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.TapIcon(i18n.T("handin.read"))
+	s.TapIcon(i18n.T("submission.read"))
 	r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
 	r.WaitFor("Budget", s.RunOneQueuedFunc)
 	f.Doc.PageText = screentest.PageWithText("Annex")

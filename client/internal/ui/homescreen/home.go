@@ -120,8 +120,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 		}
 	}
 	objects = append(objects, v.buildMeetingSection("meetings.today", today)...)
-	objects = append(objects, v.buildReadingListSection("toread.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.readingList)...)
-	objects = append(objects, v.buildReadingListSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
+	objects = append(objects, v.buildReadingListSection("reading_list.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.readingList)...)
+	objects = append(objects, v.buildReadingListSection("reading_list.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
 	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
 	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.ButtonOutlined, func() {
@@ -210,7 +210,7 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 			continue
 		}
 		if listed == v.meetingSearch.maxListedMeetings {
-			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, func() {
+			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, func() {
 				v.meetingSearch.maxListedMeetings += pastMeetingsPageSize
 				v.Shell.Redraw()
 			})))
@@ -223,7 +223,7 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 		out = append(out, v.buildMeetingCards(v.meetingsView.Past[i:i+1], false)...)
 	}
 	if listed == 0 {
-		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleSecondary))
 	}
 	return out
 }
@@ -256,9 +256,9 @@ func (v *Page) auditSection() []fyne.CanvasObject {
 // monthLabel returns the month heading for a planned start time.
 func monthLabel(starts time.Time) string {
 	if starts.IsZero() {
-		return i18n.T("finding.undated")
+		return i18n.T("search_meetings.undated")
 	}
-	return i18n.T("finding.month", starts.Local().Format("01/2006"))
+	return i18n.T("search_meetings.month", starts.Local().Format("01/2006"))
 }
 
 // buildMeetingCards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered
@@ -270,11 +270,11 @@ func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
 		if m.CancellationReason != "" {
-			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("answer.because", m.CancellationReason))
+			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
 		if m.Unseen {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipNotice))
 		}
 		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), unansweredOpinionRequestChips(m), buildInvitationReplyChips(m.Invitation))
 		for _, f := range m.Roles {
@@ -337,7 +337,7 @@ func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
 	}
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.SendsSubstitute {
-		word = i18n.T("answer.standing_in")
+		word = i18n.T("rsvp.standing_in")
 	}
 	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
 }

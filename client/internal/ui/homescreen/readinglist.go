@@ -31,7 +31,7 @@ func (a *Area) buildReadingListSection(titleKey string, entriesOf func(agenda.Re
 		out = append(out, a.buildReadingListCard(e))
 	}
 	if len(rows) > maxReadingListPreviewEntries {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("reading_list.all", len(rows)), widget.ButtonOutlined, func() {
 			a.Shell.Push(&readingListPage{Area: a, scroll: pane.NewScroll(), titleTranslationKey: titleKey, selectEntries: entriesOf})
 		})))
 	}
@@ -49,19 +49,19 @@ func (a *Area) buildReadingListCard(e agenda.ReadingListEntry) fyne.CanvasObject
 	case agenda.UpdateKindSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.MeetingTitle
 		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.meetingVenue(e.MeetingID))
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.time"), widget.ChipNotice))
 	case agenda.UpdateKindItem:
 		data.Badge = widget.Badge{Text: e.ItemNumber}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = i18n.T("state.restricted")
 		}
 		data.Subtitle = display.JoinWithDots(e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{}))
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.item"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.item"), widget.ChipNotice))
 	case agenda.UpdateKindDocument:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.document"), widget.ChipNotice))
 	}
 	if e.UserResponsibility != "" {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.UserResponsibility)), widget.ChipAccent))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list."+string(e.UserResponsibility)), widget.ChipAccent))
 	}
 	if e.Kind == "" || e.Kind == agenda.UpdateKindVersion {
 		data.Chips = append(data.Chips, display.ReadingStatusChips(e.Document, true)...)
@@ -117,7 +117,7 @@ func (v *readingListPage) Draw() fyne.CanvasObject {
 		objects = append(objects, v.buildReadingListCard(e))
 	}
 	if len(v.rows) == 0 {
-		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("toread.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("reading_list.none"), "", nil))
 	}
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }

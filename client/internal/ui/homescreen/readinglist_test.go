@@ -23,7 +23,7 @@ func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 		t.Fatalf("a document entry opens %T", s.TopView())
 	}
 	s.ExpectCommands("open m", "document i2 d1 0 1")
-	if !s.ShowsText(i18n.T("toread.opened_new", 14)) {
+	if !s.ShowsText(i18n.T("reading_list.opened_new", 14)) {
 		t.Error("opening a new version shows no toast")
 	}
 	s.Pop()
@@ -33,7 +33,7 @@ func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	s.Fake.RecordedCommands = nil
 	s.Pop()
 	s.ExpectCommands("saw m", "leave m")
-	s.Tap(i18n.N("toread.all", 4))
+	s.Tap(i18n.N("reading_list.all", 4))
 	s.Tap("Phiên họp chuyên đề về chuyển đổi số") // the changed time
 	if v, ok := s.TopView().(*agendascreen.Page); !ok || v.MeetingID != "n" {
 		t.Fatalf("a schedule change opens %T", s.TopView())
@@ -41,7 +41,7 @@ func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	s.Pop()
 	f.ReadingListView = agenda.ReadingListView{}
 	s.Update()
-	if !s.ShowsText(i18n.T("toread.none")) {
+	if !s.ShowsText(i18n.T("reading_list.none")) {
 		t.Error("an empty list shows no message")
 	}
 }

@@ -55,7 +55,7 @@ func newMeetingSearch(a *Area) *meetingSearch {
 
 // buildQueryField creates the search field with an initial text.
 func (f *meetingSearch) buildQueryField(text string) {
-	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("finding.hint"))
+	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("search_meetings.hint"))
 	f.queryField.SetText(text)
 	f.queryField.OnChanged = func(string) {
 		f.stopDebounceTimer()
@@ -132,7 +132,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 		all := slices.Sorted(maps.Keys(years))
 		slices.Reverse(all)
 		all = all[:min(len(all), maxFilterChoices)]
-		caption := []string{i18n.T("finding.any_year")}
+		caption := []string{i18n.T("search_meetings.any_year")}
 		for _, y := range all {
 			caption = append(caption, strconv.Itoa(y))
 		}
@@ -145,7 +145,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 	if len(kinds) > 1 {
 		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
-		out = append(out, input.NewChoice(append([]string{i18n.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
+		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
 			in := f.filter
 			in.Kind = append([]string{""}, all...)[i]
 			f.setFilter(in)
@@ -189,14 +189,14 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
-			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
+			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
 	if v.HasMore && !v.IsSearching {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, f.Search.FindMoreMeetings)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, f.Search.FindMoreMeetings)))
 	}
 	return out
 }
@@ -210,12 +210,12 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	case v.IsSearching && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
-		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleStrong))
 	case len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
 	}
 	if v.SearchedCacheOnly {
-		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("finding.kept"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("search_meetings.kept"), "", nil))
 	}
 	return out
 }
@@ -224,7 +224,7 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 func (f *meetingSearch) buildUnitFilterButton() fyne.CanvasObject {
 	caption := f.filter.Unit
 	if caption == "" {
-		caption = i18n.T("finding.any_unit")
+		caption = i18n.T("search_meetings.any_unit")
 	}
 	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonOutlined, func() {
 		f.Shell.Push(&organizationUnitPicker{meetingSearch: f, scroll: pane.NewScroll()})
@@ -244,14 +244,14 @@ func (v *organizationUnitPicker) Model() any {
 	return v.units
 }
 
-func (v *organizationUnitPicker) Title() string { return i18n.T("finding.unit") }
+func (v *organizationUnitPicker) Title() string { return i18n.T("search_meetings.unit") }
 
 func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{v.row(i18n.T("finding.any_unit"), "")}
+	objects := []fyne.CanvasObject{v.row(i18n.T("search_meetings.any_unit"), "")}
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.Shell.Pop, i18n.T("finding.unit")), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.Shell.Pop, i18n.T("search_meetings.unit")), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {

@@ -53,13 +53,13 @@ func TestMeetingSearch(t *testing.T) {
 func TestMeetingSearchByUnit(t *testing.T) {
 	f := screentest.FakeWithManyMeetings()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("finding.any_unit"))
+	s.Tap(i18n.T("search_meetings.any_unit"))
 	s.Tap("Sở Xây dựng")
-	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("finding.none")) || s.ShowsText(i18n.T("meetings.coming")) {
+	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("search_meetings.none")) || s.ShowsText(i18n.T("meetings.coming")) {
 		t.Fatalf("commands: %v", f.RecordedCommands)
 	}
 	s.Tap("Sở Xây dựng")
-	s.Tap(i18n.T("finding.any_unit"))
+	s.Tap(i18n.T("search_meetings.any_unit"))
 	if !s.HasRecordedCommand(`find "" in 0 ""`) || !s.ShowsText(i18n.T("meetings.coming")) {
 		t.Errorf("the unit filter was not cleared; commands: %v", f.RecordedCommands)
 	}

@@ -33,7 +33,7 @@ func screenCases() []screentest.Case {
 		{"finding-vi", screentest.FakeWithSearchResults, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"finding-vi-200", screentest.FakeWithSearchResults, screentest.VietnameseOptions(2), screentest.TabletSize, nil},
 		{"finding-en-phone-dark", screentest.FakeWithSearchResults, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
-		{"finding-units-vi-phone", screentest.FakeWithManyMeetings, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { s.Tap(i18n.T("finding.any_unit")) }},
+		{"finding-units-vi-phone", screentest.FakeWithManyMeetings, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { s.Tap(i18n.T("search_meetings.any_unit")) }},
 		{"takeover-vi", fakeWithColleagueMeetings, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Tap(i18n.T("takeover.title")) }},
 		{"takeover-ask-en-phone", fakeWithColleagueMeetings, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, func(s *screentest.Harness) {
 			s.Tap(i18n.T("takeover.title"))
@@ -48,10 +48,10 @@ func screenCases() []screentest.Case {
 		{"meetings-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-news-en-phone", screentest.FakeWithNewDocuments, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
 		{"errands-vi-200", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(2), screentest.TabletSize, func(s *screentest.Harness) {
-			s.Push(&readingListPage{Area: areaUnderTest(s), scroll: pane.NewScroll(), titleTranslationKey: "toread.news", selectEntries: func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }})
+			s.Push(&readingListPage{Area: areaUnderTest(s), scroll: pane.NewScroll(), titleTranslationKey: "reading_list.news", selectEntries: func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }})
 		}},
 		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
-		{"handin-read-phone", fakeWithSubmittedPages, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { s.TapIcon(i18n.T("handin.read")) }},
+		{"handin-read-phone", fakeWithSubmittedPages, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { s.TapIcon(i18n.T("submission.read")) }},
 	}
 }

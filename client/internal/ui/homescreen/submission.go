@@ -34,7 +34,7 @@ func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.Can
 	if len(submissions) == 0 || a.Shell.Options.PickFiles == nil {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("handin.title"), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("submission.title"), widget.StyleHeading))}
 	for _, x := range submissions {
 		out = append(out, a.submissionPanel(x))
 	}
@@ -48,12 +48,12 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("handin.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
 	} else if request.Awaited {
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("handin.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
 	}
 	if request.Awaited && !request.Reminded.IsZero() {
-		objects = append(objects, widget.NewText(i18n.T("handin.reminded"), widget.StyleBody))
+		objects = append(objects, widget.NewText(i18n.T("submission.reminded"), widget.StyleBody))
 	}
 	for n, p := range request.Submissions {
 		if p.State == string(secretariat.Returned) && n < len(request.Submissions)-1 {
@@ -64,9 +64,9 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
-	kind, word, edge := widget.ButtonOutlined, "handin.more", theme.BorderColor
+	kind, word, edge := widget.ButtonOutlined, "submission.more", theme.BorderColor
 	if request.Awaited && len(request.Uploads) == 0 {
-		kind, word, edge = widget.ButtonFilled, "handin.do", theme.AccentColor
+		kind, word, edge = widget.ButtonFilled, "submission.do", theme.AccentColor
 	}
 	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Upload)
 	objects = append(objects, widget.NewWrappingRow(theme.Gap, give))
@@ -75,20 +75,20 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
 func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
-	icon, color, caption := icons.Clock, theme.SecondaryTextColor, i18n.T("handin.waits")
+	icon, color, caption := icons.Clock, theme.SecondaryTextColor, i18n.T("submission.waits")
 	switch secretariat.SubmissionState(p.State) {
 	case secretariat.Accepted:
-		icon, color, caption = icons.Check, theme.PositiveColor, i18n.T("handin.accepted")
+		icon, color, caption = icons.Check, theme.PositiveColor, i18n.T("submission.accepted")
 	case secretariat.Returned:
-		icon, color, caption = icons.Undo2, theme.NegativeColor, i18n.T("handin.returned", p.Text)
+		icon, color, caption = icons.Undo2, theme.NegativeColor, i18n.T("submission.returned", p.Text)
 	}
-	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("handin.read"), func() {
+	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("submission.read"), func() {
 		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) {
 			return a.LoadDocument(request.Meeting, meeting.ItemID(request.Item), p.Hash)
 		})
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
-		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("handin.take_back"), func() {
+		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("submission.take_back"), func() {
 			withdraw := meeting.WithdrawSubmission{Item: meeting.ItemID(request.Item), Submission: secretariat.SubmissionID(p.ID)}
 			a.Shell.Host.Send(session.Command(request.Meeting, withdraw), a.Shell.ShowCommandResult)
 		}).WithLabelBeside())

@@ -36,8 +36,8 @@ func TestSubmitFilesWithOneTap(t *testing.T) {
 		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
 	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)
-	s.Tap(i18n.T("handin.do"))
-	if !s.TapIcon(i18n.T("handin.take_back")) {
+	s.Tap(i18n.T("submission.do"))
+	if !s.TapIcon(i18n.T("submission.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}
 	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "POST /v1/meetings/x/commands WithdrawSubmission{Item:i5 Submission:h2}"} {

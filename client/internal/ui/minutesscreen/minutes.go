@@ -49,7 +49,7 @@ type minutesPage struct {
 	notes           *pane.Component
 }
 
-func (v *minutesPage) Title() string { return i18n.T("noting.title") }
+func (v *minutesPage) Title() string { return i18n.T("notes.title") }
 
 // Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not
 // rebuilt. The components that show this data are updated separately.
@@ -73,11 +73,11 @@ func (v *minutesPage) rebuildChangedComponents() {
 func (v *minutesPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.notesView.CanTakeNotes {
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("notes.not_yours"), "", nil)), nil)
 	}
 	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
-		v.newNoteField = input.NewTextField("", i18n.T("noting.hint"))
+		v.newNoteField = input.NewTextField("", i18n.T("notes.hint"))
 		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.newNoteField)
 		v.newNoteField.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
 		v.newNoteField.OnSubmitted = func(string) { v.addNote() }
@@ -86,7 +86,7 @@ func (v *minutesPage) Draw() fyne.CanvasObject {
 	}
 	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
 	b := pane.FillScrollWithColumn(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
-		widget.NewButton(i18n.T("noting.take"), widget.ButtonFilled, v.addNote)), v.notes.Object())
+		widget.NewButton(i18n.T("notes.take"), widget.ButtonFilled, v.addNote)), v.notes.Object())
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	v.rebuildChangedComponents()
 	return widget.NewTopMiddleBottomLayout(top, b, nil)
@@ -100,9 +100,9 @@ func (v *minutesPage) focusNoteField() {
 
 // buildHeader shows the item and the speaker that the next note will refer to.
 func (v *minutesPage) buildHeader() fyne.CanvasObject {
-	speaker := i18n.T("noting.nobody")
+	speaker := i18n.T("notes.nobody")
 	if v.notesView.Speaker != "" {
-		speaker = i18n.T("noting.speaks", v.notesView.Speaker)
+		speaker = i18n.T("notes.speaks", v.notesView.Speaker)
 	}
 	if !v.notesView.TypingSince.IsZero() {
 		speaker = display.JoinWithDots(datefmt.Time(v.notesView.TypingSince.Local()), v.notesView.Speaker)
@@ -114,7 +114,7 @@ func (v *minutesPage) buildHeader() fyne.CanvasObject {
 // noteItemLabel returns the number and title of an item, or the "no item" label.
 func noteItemLabel(p minutes.ItemForNotes) string {
 	if p.ID == "" {
-		return i18n.T("noting.no_item")
+		return i18n.T("notes.no_item")
 	}
 	return display.JoinWithDots(i18n.T("agenda.item", p.Number), p.Title)
 }
@@ -139,9 +139,9 @@ func (v *minutesPage) addNote() {
 
 // buildNoteList builds the list of notes and the button that filters it by item.
 func (v *minutesPage) buildNoteList() fyne.CanvasObject {
-	which := i18n.T("noting.all")
+	which := i18n.T("notes.all")
 	if v.selectedItem != "" {
-		which = i18n.T("noting.only", v.notesView.Target.Number)
+		which = i18n.T("notes.only", v.notesView.Target.Number)
 	}
 	actions := []fyne.CanvasObject{widget.NewButton(which, widget.ButtonOutlined, v.openItemPicker).WithIcon(icons.List)}
 	if on := v.notesView.Target; on.ID != "" {
@@ -152,20 +152,20 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
 	if r := v.lastRemovedNote; r != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", datefmt.Time(r.At.Local())), i18n.T("noting.restore"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
 			v.Shell.ShowCommandResult(v.Minutes.RestoreNote(v.meetingID, *r))
 			v.lastRemovedNote = nil
 			v.Shell.Update()
 		}))
 	}
 	if v.notesView.Total == 0 {
-		objects = append(objects, widget.NewText(i18n.T("noting.none"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary))
 	}
 	for _, r := range v.notesView.Rows {
 		objects = append(objects, v.noteRow(r))
 	}
 	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
-		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonOutlined, func() {
 			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
 		}))
@@ -179,10 +179,10 @@ func (v *minutesPage) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 		number = i18n.T("agenda.item", r.ItemNumber)
 	}
 	if r.AuthorName != "" {
-		by = i18n.T("noting.by", r.AuthorName)
+		by = i18n.T("notes.by", r.AuthorName)
 	}
 	if r.Edited {
-		edited = i18n.T("noting.mended")
+		edited = i18n.T("notes.mended")
 	}
 	mark := widget.Badge{Text: display.NameInitials(r.Speaker)}
 	if r.Speaker == "" {
@@ -206,7 +206,7 @@ type noteItemPicker struct {
 	scroll *widget.Scroll
 }
 
-func (v *noteItemPicker) Title() string { return i18n.T("noting.which") }
+func (v *noteItemPicker) Title() string { return i18n.T("notes.which") }
 
 func (v *noteItemPicker) Model() any {
 	v.items = v.Minutes.NoteTargets(v.page.meetingID)
@@ -222,11 +222,11 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 			v.page.focusNoteField()
 		})
 	}
-	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("noting.all"), Subtitle: i18n.T("noting.all_help")})}
+	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("notes.all"), Subtitle: i18n.T("notes.all_help")})}
 	for _, p := range v.items {
 		data := widget.CardData{Badge: widget.Badge{Text: p.Number, IsCurrent: p.Running}, Title: p.Title}
 		if p.NoteCount > 0 {
-			data.Subtitle = i18n.N("noting.count", p.NoteCount)
+			data.Subtitle = i18n.N("notes.count", p.NoteCount)
 		}
 		objects = append(objects, card(p.ID, data))
 	}
@@ -243,13 +243,13 @@ type noteEditor struct {
 	scroll *widget.Scroll
 }
 
-func (v *noteEditor) Title() string { return i18n.T("noting.mend") }
+func (v *noteEditor) Title() string { return i18n.T("notes.mend") }
 
 func (v *noteEditor) Model() any { return i18n.CurrentLanguage() }
 
 func (v *noteEditor) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "noting/"+v.page.meetingID+"/"+string(v.row.ID), func() *input.TextField {
-		text := input.NewTextArea(i18n.T("noting.mend"), "", 5)
+		text := input.NewTextArea(i18n.T("notes.mend"), "", 5)
 		text.SetText(v.row.Text)
 		text.OnSubmitted = func(string) { v.save() }
 		return text
@@ -257,7 +257,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680,
 		widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
 		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(i18n.T("noting.remove"), widget.ButtonOutlined, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
+			widget.NewButton(i18n.T("notes.remove"), widget.ButtonOutlined, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
 }
 
 func (v *noteEditor) save() {

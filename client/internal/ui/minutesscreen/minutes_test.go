@@ -20,7 +20,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("noting.title"))
+	s.Tap(i18n.T("notes.title"))
 	page := s.TopView().(*minutesPage)
 	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
 		t.Fatal("the text field is not focused")
@@ -47,10 +47,10 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	}
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView // somebody needs something meanwhile
 	s.Update()
-	if !s.ShowsText(i18n.N("call.waiting", 2)) {
+	if !s.ShowsText(i18n.N("service.waiting", 2)) {
 		t.Error("pending service calls are not shown while taking notes")
 	}
-	s.Tap(i18n.T("noting.all"))
+	s.Tap(i18n.T("notes.all"))
 	s.Tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
 	page.newNoteField.SetText("Bổ sung")
 	page.newNoteField.OnSubmitted("")
@@ -69,8 +69,8 @@ func TestEditAndRestoreNote(t *testing.T) {
 	mending.Field.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
 	s.Tap(i18n.T("common.save"))
 	s.Tap("Phát tài liệu bổ sung tại phòng họp")
-	s.Tap(i18n.T("noting.remove"))
-	s.Tap(i18n.T("noting.restore"))
+	s.Tap(i18n.T("notes.remove"))
+	s.Tap(i18n.T("notes.restore"))
 	did := slices.DeleteFunc(f.RecordedCommands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
 	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
 		t.Errorf("%q", did)

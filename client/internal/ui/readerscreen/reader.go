@@ -32,7 +32,7 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	}
 	a.Shell.Push(newPage(a, meetingID))
 	if d.HasUnreadVersion() {
-		a.Shell.ShowToast(i18n.T("toread.opened_new", d.LastReadPage))
+		a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
 	}
 }
 

@@ -124,7 +124,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 			r.fitModeButton())
 	}
 	if r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance {
-		out = append(out, widget.NewButton(i18n.T("call.title"), widget.ButtonOutlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
+		out = append(out, widget.NewButton(i18n.T("service.title"), widget.ButtonOutlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
 	}
 	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)

@@ -85,7 +85,7 @@ func (v *editor) Draw() fyne.CanvasObject {
 	switch {
 	case !v.saver.loaded && v.saver.err != nil:
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, v.saver.reload).WithIcon(icons.RefreshCw)
-		failed := widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.ErrorMessage(v.saver.err), retry)
+		failed := widget.EmptyState(icons.CloudOff, i18n.T("reports.text_failed"), i18n.ErrorMessage(v.saver.err), retry)
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(pane.NewScroll(), pane.ListWidth, failed), nil)
 	case !v.saver.loaded:
 		return widget.NewTopMiddleBottomLayout(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
@@ -241,9 +241,9 @@ func (v *editor) downloads() []fyne.CanvasObject {
 	button := func(labelKey, format string) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() { v.reports.export(key.kind, format, key.item) }).WithIcon(icons.Download)
 	}
-	out := []fyne.CanvasObject{button("papers.pdf", "pdf"), button("papers.word", "docx")}
+	out := []fyne.CanvasObject{button("reports.pdf", "pdf"), button("reports.word", "docx")}
 	if _, exists := v.reports.customTemplate(key.kind); exists {
-		out = append(out, button("papers.word_own", formatCustomTemplate))
+		out = append(out, button("reports.word_own", formatCustomTemplate))
 	}
 	return out
 }

@@ -45,7 +45,7 @@ func fakeWithMinutesText() *screentest.Fake {
 func openMinutesEditor(s *screentest.Harness) {
 	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
 	openReports(s)
-	s.Tap(i18n.T("papers.open"))
+	s.Tap(i18n.T("reports.open"))
 	s.RunQueuedWork()
 }
 
@@ -215,16 +215,16 @@ func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
 func TestAddOmitAndRevertPassages(t *testing.T) {
 	s := newEditorFixture(t, fakeWithMinutesText())
 	tapPassage(s.Harness, chairText)
-	s.tap("papers.leave_out")
+	s.tap("reports.leave_out")
 	s.wantStored("chair", "")
 	s.tap("editor.revert")
 	s.wantStored("chair", chairText)
 	s.pressKey(fyne.KeyDown)
-	s.tap("papers.add")
+	s.tap("reports.add")
 	s.TypeText("Đoạn thêm.")
 	s.pressKey(fyne.KeyDown)
 	s.TypeText("A. ")
-	s.tap("papers.forget")
+	s.tap("reports.forget")
 	s.fireTimer()
 	s.wantStored("h+", "Đoạn thêm.")
 	s.fireTimer()
@@ -245,7 +245,7 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.fireTimer()
 	s.wantShown(i18n.T("editor.kept"))
 	s.Fake.RecordedCommands = nil
-	s.tap("papers.pdf")
+	s.tap("reports.pdf")
 	s.ExpectCommands() // the file would lack the edit
 	s.Pop()
 	s.RunQueuedWork()
@@ -253,19 +253,19 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.fireTimer()
 	s.wantStored("chair", chairText+" Một Hai")
 
-	s.tap("papers.open")
+	s.tap("reports.open")
 	tapPassage(s.Harness, chairText+" Một Hai")
 	s.server.offline = true
 	s.TypeText(" Ba")
 	s.Pop()
 	s.RunQueuedWork()
 	screensUnderTest(s.Harness).autosavers, s.server.offline = nil, false // as after a restart
-	s.tap("papers.open")
+	s.tap("reports.open")
 	s.wantStored("chair", chairText+" Một Hai Ba")
 }
 
 func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
-	for choice, want := range map[string]string{"editor.keep": chairText + " Một", "papers.undo": "Chủ tọa: người khác."} {
+	for choice, want := range map[string]string{"editor.keep": chairText + " Một", "reports.undo": "Chủ tọa: người khác."} {
 		f := fakeWithMinutesText()
 		f.ReportText.Passages[5].SourceChanged = false
 		s := newEditorFixture(t, f)
@@ -285,7 +285,7 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 
 func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 	const generated = "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố."
-	for choice, want := range map[string]string{"editor.keep": "Địa điểm: Phòng khánh tiết. A", "papers.undo": generated} {
+	for choice, want := range map[string]string{"editor.keep": "Địa điểm: Phòng khánh tiết. A", "reports.undo": generated} {
 		s := newEditorFixture(t, fakeWithMinutesText())
 		tapPassage(s.Harness, "Địa điểm: Phòng khánh tiết.")
 		s.TypeText(" A")

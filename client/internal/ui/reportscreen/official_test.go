@@ -237,7 +237,7 @@ func (c clickCounter) comeBackAs(person meeting.PersonID) {
 	c.Update()
 	expectText(c.Harness, i18n.T("issuing.waiting"))
 	c.count()
-	c.Tap(i18n.T("papers.kind.minutes") + " · Phiên họp")
+	c.Tap(i18n.T("reports.kind.minutes") + " · Phiên họp")
 }
 
 func TestClicksFromClosingToIssued(t *testing.T) {
@@ -261,7 +261,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
 			t.Run(name, func(t *testing.T) {
 				c := newClickCounter(t, size, name == "digital")
-				c.click("papers.kind.minutes", "issuing.submit", "issuing.submit_anyway")
+				c.click("reports.kind.minutes", "issuing.submit", "issuing.submit_anyway")
 				c.comeBackAs(chairID)
 				signAndNumber(c)
 				c.click("issuing.issue", "issuing.issue_and_mail")
@@ -284,7 +284,7 @@ func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
 	if got := c.TopViewTypeName(); got != "*agendascreen.Page" {
 		t.Errorf("going back shows %s", got)
 	}
-	expectText(c.Harness, i18n.T("issuing.step_submit"), i18n.T("papers.title"))
+	expectText(c.Harness, i18n.T("issuing.step_submit"), i18n.T("reports.title"))
 }
 
 func TestChairReturnsWithAReason(t *testing.T) {
@@ -350,7 +350,7 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	s.TypeText(" Một")
 	s.Pop()
 	s.RunQueuedWork()
-	press(s.Harness, "papers.kind.minutes", "issuing.submit", "issuing.submit_anyway")
+	press(s.Harness, "reports.kind.minutes", "issuing.submit", "issuing.submit_anyway")
 	if latestMinutes(s.Harness).State != "" {
 		t.Fatal("the minutes were submitted without the edit")
 	}
@@ -391,7 +391,7 @@ func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
 	installFileDialogs(s)
 	s.OpenAgenda("m")
 	f.RecordedCommands = nil
-	press(s, "papers.kind.invitation")
+	press(s, "reports.kind.invitation")
 	s.ExpectCommands("GET /v1/meetings/m/reports/invitation.pdf")
 }
 

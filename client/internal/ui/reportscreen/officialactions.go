@@ -24,7 +24,7 @@ type actionButton struct {
 }
 
 var actionButtons = map[officialdocs.Action]actionButton{
-	officialdocs.ActionEdit:             {"papers.open", icons.Pencil, (*officialPage).edit, false},
+	officialdocs.ActionEdit:             {"reports.open", icons.Pencil, (*officialPage).edit, false},
 	officialdocs.ActionSubmit:           {"issuing.submit", icons.Send, (*officialPage).submit, true},
 	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*officialPage).requestComments, true},
 	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*officialPage).openCommentForm, false},

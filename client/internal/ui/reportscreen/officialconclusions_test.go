@@ -22,7 +22,7 @@ func TestChairApprovesAConclusionBeforeTheSubmission(t *testing.T) {
 	s := screentest.New(t, fakeAfter(chairID)(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	expectText(s, i18n.T("issuing.step_conclude"))
-	press(s, "papers.kind.minutes")
+	press(s, "reports.kind.minutes")
 	expectText(s, "Thống nhất kế hoạch.")
 	press(s, "conclusion.approve")
 	expectText(s, i18n.T("issuing.help_not_submitted"))

@@ -16,11 +16,11 @@ import (
 func documentName(r officialdocs.Row) string {
 	switch {
 	case r.ItemTitle != "":
-		return i18n.T("papers.apart", r.ItemNumber, r.ItemTitle)
+		return i18n.T("reports.apart", r.ItemNumber, r.ItemTitle)
 	case r.Ref.Item != "":
 		return i18n.T("issuing.item_minutes")
 	}
-	return i18n.T("papers.kind." + string(r.Ref.Type))
+	return i18n.T("reports.kind." + string(r.Ref.Type))
 }
 
 func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {

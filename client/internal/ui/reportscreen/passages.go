@@ -122,7 +122,7 @@ func (o *openPassage) setText(text string) {
 func (o *openPassage) update(p minutes.Passage) {
 	o.content = o.field
 	if p.Style == "table" {
-		o.content = widget.NewPanel(widget.Column(8, widget.NewText(cmp.Or(p.Text, p.GeneratedText), widget.StyleBody), widget.NewText(i18n.T("papers.table"), widget.StyleSecondary)))
+		o.content = widget.NewPanel(widget.Column(8, widget.NewText(cmp.Or(p.Text, p.GeneratedText), widget.StyleBody), widget.NewText(i18n.T("reports.table"), widget.StyleSecondary)))
 	} else if !p.Matches(o.field.Text()) {
 		o.setText(p.Text)
 	}
@@ -138,7 +138,7 @@ func (o *openPassage) update(p minutes.Passage) {
 func (v *editor) textRows() []row {
 	out := make([]row, 0, len(v.passages)+2)
 	out = append(out, row{key: "help", build: func() fyne.CanvasObject {
-		return widget.WithPadding(14, 6, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
+		return widget.WithPadding(14, 6, widget.NewText(i18n.T("reports.tap"), widget.StyleSecondary))
 	}})
 	for _, p := range v.passages {
 		if o := v.open; p.ID == o.passageID() {
@@ -162,11 +162,11 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	}
 	switch {
 	case p.Edited && p.Text == "" && p.GeneratedText != "":
-		text, style, note = p.GeneratedText, style.Colored(theme.SecondaryTextColor), i18n.T("papers.left_out")
+		text, style, note = p.GeneratedText, style.Colored(theme.SecondaryTextColor), i18n.T("reports.left_out")
 	case p.Edited && p.At.IsZero():
 		note = i18n.T("editor.edited")
 	case p.Edited:
-		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
+		note = i18n.T("reports.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
 	}
 	var passage *widget.Passage
 	passage = widget.NewPassage(text, style, note, func() {
@@ -196,13 +196,13 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
-		buttons = append(buttons, widget.NewButton(i18n.T("papers.add"), widget.ButtonOutlined, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
+		buttons = append(buttons, widget.NewButton(i18n.T("reports.add"), widget.ButtonOutlined, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
 	}
 	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
 	}
 	if p.Text != "" {
-		buttons = append(buttons, v.editButton("papers.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
+		buttons = append(buttons, v.editButton("reports.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
 	}
 	if !p.NeedsReview() {
 		return widget.NewWrappingRow(8, buttons...)
@@ -220,15 +220,15 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 	switch {
 	case p.Orphaned:
 		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonOutlined, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
-		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("papers.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
+		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("reports.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
 	case p.Conflict:
-		caption := i18n.T("papers.source_news")
+		caption := i18n.T("reports.source_news")
 		if !p.At.IsZero() {
-			caption = i18n.T("papers.quicker", cmp.Or(p.By, "?"))
+			caption = i18n.T("reports.quicker", cmp.Or(p.By, "?"))
 		}
-		return panel(caption, cmp.Or(p.ServerText, i18n.T("papers.left_out")), v.editButton("papers.undo", p.ID, edits.Discard), v.editButton("editor.keep", p.ID, edits.KeepMine))
+		return panel(caption, cmp.Or(p.ServerText, i18n.T("reports.left_out")), v.editButton("reports.undo", p.ID, edits.Discard), v.editButton("editor.keep", p.ID, edits.KeepMine))
 	case p.ErrorCode != "":
 		return panel(i18n.T("editor.refused"), i18n.Refusal(p.ErrorCode), v.editButton("common.retry", p.ID, edits.KeepMine), v.editButton("editor.discard", p.ID, edits.Discard))
 	}
-	return panel(i18n.T("papers.source_news"), p.GeneratedText, v.editButton("papers.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
+	return panel(i18n.T("reports.source_news"), p.GeneratedText, v.editButton("reports.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
 }

@@ -56,7 +56,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.year)), "", nil))
 	}
 	for _, kind := range official.AllKinds() {
-		objects = append(objects, titled("papers.kind."+string(kind), v.buildEntries(kind))...)
+		objects = append(objects, titled("reports.kind."+string(kind), v.buildEntries(kind))...)
 	}
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }

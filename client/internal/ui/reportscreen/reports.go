@@ -46,10 +46,10 @@ func (v *reportsPage) Model() any {
 	return reportsModel{v.view.Title, v.view.Items, v.rows, v.vacancies, v.view.Status, v.templates.Value.Templates, i18n.CurrentLanguage()}
 }
 
-func (v *reportsPage) Title() string { return i18n.T("papers.title") }
+func (v *reportsPage) Title() string { return i18n.T("reports.title") }
 
 func (v *reportsPage) Draw() fyne.CanvasObject {
-	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
+	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("reports.help"), widget.StyleSecondary))
 	for _, vacancy := range v.vacancies {
 		if vacancy.BlocksWork {
 			objects = append(objects, v.buildVacancyBanner(v.meetingID, vacancy))
@@ -72,7 +72,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			func() { v.openRegister(v.view.Now.Year()) }))
 	}
 	if v.Agenda.Meetings().CanCreate && v.Shell.Options.PickFiles != nil {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), ShowChevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("reports.own"), Subtitle: i18n.T("reports.own_what"), ShowChevron: true},
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
 	objects = append(objects[:headerLen:headerLen], inRowsOfTwo(objects[headerLen:])...)
@@ -124,12 +124,12 @@ func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.Canv
 	}
 	openKey := "approving.look"
 	if v.view.IsSecretary {
-		openKey = "papers.open"
+		openKey = "reports.open"
 	}
 	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openText(row) }).WithIcon(icons.Pencil)
-	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
+	actions := []fyne.CanvasObject{read, get("reports.pdf", "pdf"), get("reports.word", "docx")}
 	if _, own := v.customTemplate(kind); own {
-		actions = append(actions, get("papers.word_own", formatCustomTemplate))
+		actions = append(actions, get("reports.word_own", formatCustomTemplate))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, card, widget.NewWrappingRow(theme.Gap, actions...)))
 }

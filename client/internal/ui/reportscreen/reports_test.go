@@ -37,7 +37,7 @@ func openReports(s *screentest.Harness) {
 // openTemplates navigates to the custom templates screen.
 func openTemplates(s *screentest.Harness) {
 	openReports(s)
-	s.Tap(i18n.T("papers.own"))
+	s.Tap(i18n.T("reports.own"))
 }
 
 // The secretary can download each document with two taps from the agenda.
@@ -50,30 +50,30 @@ func TestExportGeneratedDocuments(t *testing.T) {
 		done(nil)
 	}
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("papers.title"))
+	s.Tap(i18n.T("reports.title"))
 	for _, paper := range protocol.ReportKinds() {
-		if !s.ShowsText(i18n.T("papers.kind." + paper)) {
+		if !s.ShowsText(i18n.T("reports.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}
 	}
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("papers.word"))
+	s.Tap(i18n.T("reports.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx")
 	if len(saved) != 1 || saved[0] != "minutes.docx /v1/meetings/m/reports/minutes.docx" {
 		t.Errorf("saved file: %q", saved)
 	}
-	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("papers.apart", i.Number, i.Title)) {
+	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("reports.apart", i.Number, i.Title)) {
 		t.Error("a restricted item has no minutes of its own")
 	}
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("papers.word_own"))
+	s.Tap(i18n.T("reports.word_own"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx?custom_template=1")
 	s.Pop()
 	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
 	s.Update()
-	if s.ShowsText(i18n.T("papers.title")) {
+	if s.ShowsText(i18n.T("reports.title")) {
 		t.Error("a delegate is offered the generated documents")
 	}
 }
@@ -85,23 +85,23 @@ func TestManageCustomTemplates(t *testing.T) {
 	openTemplates(s)
 	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("papers.own_replace"))
-	s.Tap(i18n.T("papers.own_choose"))
+	s.Tap(i18n.T("reports.own_replace"))
+	s.Tap(i18n.T("reports.own_choose"))
 	f.TemplateRows = nil
-	s.Tap(i18n.T("papers.own_drop"))
+	s.Tap(i18n.T("reports.own_drop"))
 	s.RunQueuedWork()
 	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "DELETE /v1/templates/minutes")
-	if s.ShowsText(i18n.T("papers.own_drop")) {
+	if s.ShowsText(i18n.T("reports.own_drop")) {
 		t.Error("the deleted template is still listed")
 	}
 	s.Pop()
-	if s.ShowsText(i18n.T("papers.word_own")) {
+	if s.ShowsText(i18n.T("reports.word_own")) {
 		t.Error("a deleted template is offered for export")
 	}
 	f.MeetingsView.CanCreate = false
 	s.Update()
 	s.Redraw()
-	if s.ShowsText(i18n.T("papers.own")) {
+	if s.ShowsText(i18n.T("reports.own")) {
 		t.Error("a user who cannot create meetings is offered the templates")
 	}
 }

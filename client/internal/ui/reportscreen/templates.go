@@ -34,10 +34,10 @@ func (v *templatesPage) Model() any {
 	return []any{v.reports.templates, v.rejectedKind, v.rejection, i18n.CurrentLanguage()}
 }
 
-func (v *templatesPage) Title() string { return i18n.T("papers.own") }
+func (v *templatesPage) Title() string { return i18n.T("reports.own") }
 
 func (v *templatesPage) Draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.own_help"), widget.StyleBody)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("reports.own_help"), widget.StyleBody)}
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildTemplateRow(report))
 	}
@@ -50,19 +50,19 @@ func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	}
 	var actions []fyne.CanvasObject
 	if v.Shell.Options.SaveFile != nil {
-		actions = append(actions, button("papers.own_sample", icons.Download, func() { v.Shell.Download(protocol.GetSampleTemplate.At(kind), "") }))
+		actions = append(actions, button("reports.own_sample", icons.Download, func() { v.Shell.Download(protocol.GetSampleTemplate.At(kind), "") }))
 	}
-	caption, choose := i18n.T("papers.own_usual"), func() { v.chooseTemplateFile(kind) }
+	caption, choose := i18n.T("reports.own_usual"), func() { v.chooseTemplateFile(kind) }
 	if f, own := v.reports.customTemplate(kind); own {
 		caption = display.JoinWithDots(f.Name, f.UploaderName, datefmt.Date(f.UploadedAt.Local()))
-		actions = append(actions, button("papers.own_replace", icons.Upload, choose),
-			button("papers.own_drop", icons.Trash2, func() { v.Shell.Host.Send(protocol.DeleteTemplate.At(kind).Call, v.resultHandler(kind)) }))
+		actions = append(actions, button("reports.own_replace", icons.Upload, choose),
+			button("reports.own_drop", icons.Trash2, func() { v.Shell.Host.Send(protocol.DeleteTemplate.At(kind).Call, v.resultHandler(kind)) }))
 	} else {
-		actions = append(actions, button("papers.own_choose", icons.Upload, choose))
+		actions = append(actions, button("reports.own_choose", icons.Upload, choose))
 	}
 	fields := "{{" + strings.Join(protocol.TemplateFields(kind), "}}, {{") + "}}"
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
-		widget.NewText(i18n.T("papers.own_fields", fields), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("reports.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
+		widget.NewText(i18n.T("reports.own_fields", fields), widget.StyleSecondary)}
 	if v.rejectedKind == kind && v.rejection != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerError, v.rejection, "", nil))
 	}
@@ -99,11 +99,11 @@ func templateRejectionText(err error) string {
 	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
 	switch {
 	case refused.Code == "libreoffice_missing":
-		return i18n.T("papers.own_doc")
+		return i18n.T("reports.own_doc")
 	case refused.Code != protocol.CodeInvalid:
 		return ""
 	case hasUnknownFields:
-		return i18n.T("papers.own_unknown", fields)
+		return i18n.T("reports.own_unknown", fields)
 	}
-	return i18n.T("papers.own_none")
+	return i18n.T("reports.own_none")
 }

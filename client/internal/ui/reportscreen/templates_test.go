@@ -18,13 +18,13 @@ var errUnknownFields = &session.Error{Code: protocol.CodeInvalid, Detail: "form:
 func replaceTemplate(s *screentest.Harness) {
 	openTemplates(s)
 	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.doc"}}) }
-	s.Tap(i18n.T("papers.own_replace"))
+	s.Tap(i18n.T("reports.own_replace"))
 	s.RunQueuedWork()
 }
 
 func TestRejectedTemplateIsExplained(t *testing.T) {
-	for key, err := range map[string]error{"papers.own_unknown": errUnknownFields, "papers.own_doc": &session.Error{Code: "libreoffice_missing"},
-		"papers.own_none": &session.Error{Code: protocol.CodeInvalid, Detail: "form"}} {
+	for key, err := range map[string]error{"reports.own_unknown": errUnknownFields, "reports.own_doc": &session.Error{Code: "libreoffice_missing"},
+		"reports.own_none": &session.Error{Code: protocol.CodeInvalid, Detail: "form"}} {
 		f := fakeClosedMeeting()
 		f.CommandErr = err
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -40,7 +40,7 @@ func TestDownloadSampleTemplate(t *testing.T) {
 	openTemplates(s)
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, _ []byte, _ func(error)) { saved = name }
-	s.Tap(i18n.T("papers.own_sample"))
+	s.Tap(i18n.T("reports.own_sample"))
 	s.RunQueuedWork()
 	if s.ExpectCommands("GET /v1/templates/minutes/sample"); saved != "sample" {
 		t.Errorf("saved %q", saved)

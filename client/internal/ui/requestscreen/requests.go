@@ -22,12 +22,12 @@ import (
 // nor handle them.
 func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 	v := a.Requests.AssistanceRequests(meetingID)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), ShowChevron: true, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("service.title"), Subtitle: i18n.T("service.lead"), ShowChevron: true, Compact: true}
 	switch {
 	case v.CanHandleRequests && len(v.OpenRequests) > 0:
-		data.Subtitle = i18n.N("call.waiting", len(v.OpenRequests))
+		data.Subtitle = i18n.N("service.waiting", len(v.OpenRequests))
 	case v.CanHandleRequests:
-		data.Subtitle = i18n.T("call.nobody")
+		data.Subtitle = i18n.T("service.nobody")
 	case !v.CanRequestAssistance:
 		return nil
 	case len(v.OwnRequests) > 0:
@@ -38,14 +38,14 @@ func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 }
 
 func serviceRequestKindLabel(kind secretariat.ServiceKind) string {
-	return i18n.T("call.kind." + string(kind))
+	return i18n.T("service.kind." + string(kind))
 }
 
 func serviceRequestStateLabel(c secretariat.ServiceRequest) string {
 	if c.State == secretariat.ServiceRequestNew {
-		return i18n.T("call.state.called")
+		return i18n.T("service.state.called")
 	}
-	return i18n.T("call.state." + string(c.State))
+	return i18n.T("service.state." + string(c.State))
 }
 
 // PendingCallsSection returns a banner with the oldest pending assistance request, for screens on which a secretary
@@ -56,7 +56,7 @@ func (a *Area) PendingCallsSection(meetingID string) display.Section {
 		if len(calls) == 0 {
 			return nil
 		}
-		text := display.JoinWithDots(i18n.N("call.waiting", len(calls)), serviceRequestKindLabel(calls[0].Kind), calls[0].Requester.Name)
+		text := display.JoinWithDots(i18n.N("service.waiting", len(calls)), serviceRequestKindLabel(calls[0].Kind), calls[0].Requester.Name)
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, i18n.T("common.open"), func() { a.Open(meetingID) })}
 	}}
 }
@@ -68,7 +68,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 		return nil
 	}
 	n := all[0]
-	return widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("notice.read"), func() {
+	return widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("announcement.read"), func() {
 		a.Requests.DismissAnnouncement(meetingID, n.ID)
 		a.Shell.Update()
 	})
@@ -85,7 +85,7 @@ type serviceRequestPage struct {
 	scroll       *widget.Scroll
 }
 
-func (v *serviceRequestPage) Title() string { return i18n.T("call.title") }
+func (v *serviceRequestPage) Title() string { return i18n.T("service.title") }
 
 func (v *serviceRequestPage) Model() any {
 	v.requestsView = v.Requests.AssistanceRequests(v.meetingID)
@@ -95,14 +95,14 @@ func (v *serviceRequestPage) Model() any {
 func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonOutlined, func() {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item, scroll: pane.NewScroll()})
-		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.ButtonOutlined, func() {
+		}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonOutlined, func() {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
 	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleCardTitle))
+		objects = append(objects, widget.NewText(i18n.T("service.nobody"), widget.StyleCardTitle))
 	}
 	for _, c := range v.requestsView.OpenRequests {
 		objects = append(objects, v.buildPendingRequestPanel(c))
@@ -120,7 +120,7 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	}
 	seat := ""
 	if c.SeatNumber > 0 {
-		seat = i18n.T("call.seat", c.SeatNumber)
+		seat = i18n.T("service.seat", c.SeatNumber)
 	}
 	seen := ""
 	if c.State == secretariat.ServiceRequestSeen {
@@ -131,28 +131,28 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
-	buttons := []fyne.CanvasObject{mark("call.done", widget.ButtonOutlined, secretariat.ServiceRequestDone)}
+	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonOutlined, secretariat.ServiceRequestDone)}
 	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
-		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonOutlined, func() {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID, scroll: pane.NewScroll()})
 		}).WithHeight(widget.ButtonHeightLarge))
 	}
 	if c.State == secretariat.ServiceRequestNew {
-		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.ButtonOutlined, secretariat.ServiceRequestSeen)}, buttons...)
+		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonOutlined, secretariat.ServiceRequestSeen)}, buttons...)
 	}
 	return widget.NewPanel(widget.Column(8, append(objects, widget.NewWrappingRow(theme.Gap, buttons...))...))
 }
 
 // buildOwnRequestsSection returns the status of the user's own assistance requests and the controls to make a new one.
 func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("call.need"), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("service.need"), widget.StyleHeading)}
 	for _, c := range v.requestsView.OwnRequests {
 		caption := widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), serviceRequestStateLabel(c)), widget.StyleBody)
 		if !c.IsPending() {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonOutlined, func() {
 			v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.ServiceRequestWithdrawn))
 		})))
 	}
@@ -163,7 +163,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 		}
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
-		text := input.NewTextField(i18n.T("call.ask"), "")
+		text := input.NewTextField(i18n.T("service.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
@@ -199,19 +199,19 @@ type announcementForm struct {
 	scroll               *widget.Scroll
 }
 
-func (v *announcementForm) Title() string { return i18n.T("notice.title") }
+func (v *announcementForm) Title() string { return i18n.T("announcement.title") }
 
 func (v *announcementForm) Model() any { return i18n.CurrentLanguage() }
 
 func (v *announcementForm) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
+	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("announcement.text"), "", 3) })
 	objects := []fyne.CanvasObject{v.Field}
 	if v.recipient.ID != "" {
-		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.recipient.Name), widget.StyleHeading), v.Field}
+		objects = []fyne.CanvasObject{widget.NewText(i18n.T("announcement.to", v.recipient.Name), widget.StyleHeading), v.Field}
 	}
 	if v.item != "" {
 		at := map[bool]int{true: 1}[v.isAboutCurrentAgendaItem]
-		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.isAboutCurrentAgendaItem = i == 1 }))
+		objects = append(objects, input.NewChoice([]string{i18n.T("announcement.all"), i18n.T("announcement.item")}, at, func(i int) { v.isAboutCurrentAgendaItem = i == 1 }))
 	}
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
 		append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))...), nil)
@@ -231,7 +231,7 @@ func (v *announcementForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "notice.sent")
+	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "announcement.sent")
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
@@ -243,7 +243,7 @@ type recipientPicker struct {
 	scroll     *widget.Scroll
 }
 
-func (v *recipientPicker) Title() string { return i18n.T("notice.alone") }
+func (v *recipientPicker) Title() string { return i18n.T("announcement.alone") }
 
 func (v *recipientPicker) Model() any {
 	v.recipients = v.Requests.AnnouncementRecipients(v.meetingID)

@@ -20,18 +20,18 @@ func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf
 func TestServiceRequestTakesOneTap(t *testing.T) {
 	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("call.title"))
+	s.Tap(i18n.T("service.title"))
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("call.kind.pen"))
-	s.Tap(i18n.T("call.withdraw"))
+	s.Tap(i18n.T("service.kind.pen"))
+	s.Tap(i18n.T("service.withdraw"))
 	s.ExpectCommands("call pen ", "mark c0 withdrawn")
 
 	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("call.title"))
+	s.Tap(i18n.T("service.title"))
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("call.seen"))
-	s.Tap(i18n.T("call.answer"))
+	s.Tap(i18n.T("service.seen"))
+	s.Tap(i18n.T("service.answer"))
 	s.TopView().(*announcementForm).Field.SetText("Trang 14")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
@@ -45,12 +45,12 @@ func TestPrivateAnnouncement(t *testing.T) {
 	f.RequestsView.OpenRequests[0].RequesterRemoved = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("call.title"))
-	if s.ShowsText(i18n.T("call.answer")) {
+	s.Tap(i18n.T("service.title"))
+	if s.ShowsText(i18n.T("service.answer")) {
 		t.Error("a removed participant can be answered")
 	}
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("notice.alone"))
+	s.Tap(i18n.T("announcement.alone"))
 	s.Tap("Trần Thị An")
 	s.TopView().(*announcementForm).Field.SetText("Có điện thoại gấp")
 	s.Tap(i18n.T("common.send"))
@@ -63,9 +63,9 @@ func TestAnnouncementStaysUntilDismissed(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("notice.read"))
+	s.Tap(i18n.T("announcement.read"))
 	s.ExpectCommands("away w")
-	if s.ShowsText(i18n.T("notice.read")) {
+	if s.ShowsText(i18n.T("announcement.read")) {
 		t.Error("the dismissed announcement is still shown")
 	}
 }

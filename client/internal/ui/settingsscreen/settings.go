@@ -53,7 +53,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
 			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.ButtonOutlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.title"), widget.ButtonOutlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
 		}
 		if v.currentUser.Has(roster.Auditor) && v.OpenAuditLog != nil {
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonOutlined, v.OpenAuditLog).WithIcon(icons.Eye)))

@@ -20,7 +20,7 @@ func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 		o.Consoles.ServerStatus = func(fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
 		s := screentest.New(t, f, o, screentest.TabletSize)
 		s.OpenSettings()
-		if s.ShowsText(i18n.T("machine.title")) != desk {
+		if s.ShowsText(i18n.T("server_status.title")) != desk {
 			t.Errorf("secretary = %t: the server console button has the wrong visibility", desk)
 		}
 		if desk {

@@ -19,14 +19,14 @@ func (s *Shell) withUnencryptedWarning(screens fyne.CanvasObject) fyne.CanvasObj
 	if !s.Options.Unencrypted {
 		return screens
 	}
-	s.unencryptedWarning = widget.NewBanner(widget.BannerError, i18n.T("clear.banner_short"), "", nil)
+	s.unencryptedWarning = widget.NewBanner(widget.BannerError, i18n.T("plain_http.banner_short"), "", nil)
 	return widget.NewTopMiddleBottomLayout(s.unencryptedWarning, screens, nil)
 }
 
 // translateUnencryptedWarning updates the warning to the current language.
 func (s *Shell) translateUnencryptedWarning() {
 	if s.unencryptedWarning != nil {
-		s.unencryptedWarning.SetText(i18n.T("clear.banner_short"))
+		s.unencryptedWarning.SetText(i18n.T("plain_http.banner_short"))
 	}
 }
 

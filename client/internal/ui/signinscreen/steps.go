@@ -103,7 +103,7 @@ func (v *signInPage) drawNameField() fyne.CanvasObject {
 	v.searchField = nil
 	return pane.FillScrollWithColumn(v.scroll, formWidth, slices.Concat(
 		[]fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), secondaryText(i18n.T("signin.names_hidden"))}, v.errorBanner(),
-		v.form.build(input.NewTextField, []string{i18n.T("plain.who")}, false, func(name string) {
+		v.form.build(input.NewTextField, []string{i18n.T("noscript.who")}, false, func(name string) {
 			v.typedName = strings.TrimSpace(name)
 			v.Shell.Window.Canvas().Unfocus()
 			v.Shell.Redraw()

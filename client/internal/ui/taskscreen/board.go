@@ -134,7 +134,7 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			out = append(out, v.taskCard(r))
 		}
 		if left -= len(g.Rows); left < 0 {
-			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.ButtonOutlined, func() {
+			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, func() {
 				v.maxListedTasks += tasksPageSize
 				v.refreshList()
 			}))...)

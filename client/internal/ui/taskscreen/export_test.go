@@ -79,9 +79,9 @@ func TestExportTaskList(t *testing.T) {
 		t.Fatal("the board has no export button")
 	}
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("papers.excel"))
+	s.Tap(i18n.T("reports.excel"))
 	s.RunQueuedWork()
-	s.Tap(i18n.T("papers.word"))
+	s.Tap(i18n.T("reports.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=xlsx", "GET /v1/tasks?format=docx")
 	if want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}; !slices.Equal(saved, want) {
@@ -89,7 +89,7 @@ func TestExportTaskList(t *testing.T) {
 	}
 	s.TopView().(*taskExportPage).includeClosed = true
 	f.CommandErr = device.NewError("network")
-	s.Tap(i18n.T("papers.pdf"))
+	s.Tap(i18n.T("reports.pdf"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=pdf&finished=1")
 	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {

@@ -231,7 +231,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
 	}
 	if r.HasUnseenChange && !r.NeedsAction {
-		add(i18n.T("toread.new"), widget.ChipNotice, icons.Bell)
+		add(i18n.T("reading_list.new"), widget.ChipNotice, icons.Bell)
 	}
 	if r.HasUnsentCommand {
 		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)

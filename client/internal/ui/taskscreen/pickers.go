@@ -198,7 +198,7 @@ func (v *datePicker) Draw() fyne.CanvasObject {
 	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
 	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Calendar.TodayDate)
 	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
-	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
+	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("search_meetings.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
 	none := widget.NewButton(i18n.T("task.no_due"), widget.ButtonOutlined, func() { v.pick("") })
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 560, head, grid, widget.NewWrappingRow(theme.Gap, none)), nil)
 }

@@ -144,7 +144,7 @@ func formatMonth(month string) string {
 	if len(month) != len("2006-01") {
 		return month
 	}
-	return i18n.T("finding.month", month[5:]+"/"+month[:4])
+	return i18n.T("search_meetings.month", month[5:]+"/"+month[:4])
 }
 
 func addStats(a, b task.Stats) task.Stats {

@@ -150,7 +150,7 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	r.Body = http.MaxBytesReader(w, r.Body, maxCertificateBytes)
 	if err := r.ParseMultipartForm(maxCertificateBytes); err != nil { //nolint:gosec // bounded above
 		// The upload is too large to be a certificate.
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, h.commonPageDataFor(r).T("certificate.flaw."+string(pki.NoCertificate)), "")
+		h.renderCertificate(w, r, http.StatusUnprocessableEntity, h.commonPageDataFor(r).T("certificate.problem."+string(pki.NoCertificate)), "")
 		return nil //nolint:nilerr // the page shows the error
 	}
 	files, err := readUploads(r.MultipartForm.File["files"])
@@ -161,7 +161,7 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	var bundleErr *pki.BundleError
 	switch {
 	case errors.As(err, &bundleErr):
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.flaw."+string(bundleErr.Problem)), datefmt.Date(bundleErr.At.In(workday.VietnamTimeZone))), "")
+		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.problem."+string(bundleErr.Problem)), datefmt.Date(bundleErr.At.In(workday.VietnamTimeZone))), "")
 		return nil
 	case err != nil:
 		return err

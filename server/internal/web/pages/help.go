@@ -16,7 +16,7 @@ var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System
 <p><a class="go" href="{{.File}}">{{.T (print "help.get." .Kind)}}</a></p>
 {{with .Steps}}<ol>{{range .}}<li>{{.}}</li>{{end}}</ol>{{end}}{{with .LastSentence}}<p>{{.}}</p>{{end}}{{with .Command}}<pre>{{.}}</pre>{{end}}</section>{{end}}
 <body><main><h1>{{.T "help.browser"}}</h1>
-{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}
+{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}
 {{if .Code}}<p>{{.T "help.why"}}</p><p>{{.T "help.compare"}}</p><p><code>{{.Code}}</code></p>
 {{range .Detected}}{{template "steps" .}}{{end}}
 <p><a class="go plain" href="{{.RoomURL}}">{{.T "help.after"}}</a></p>
@@ -25,9 +25,9 @@ var helpPage = newPageTemplate("help", `{{define "steps"}}<section id="{{.System
 {{if not .Unencrypted}}<p class="help"><a href="{{.RoomURL}}certificate">{{.T "help.certificate"}}</a></p>{{end}}{{end}}
 <h2>{{.T "help.clock.name"}}</h2><p>{{.T "help.clock.steps"}}</p>
 <h2>{{.T "help.wifi.name"}}</h2><p>{{.T "help.wifi.steps"}}</p>
-<h2>{{.T "help.old.name"}}</h2><p>{{.T "help.old.steps"}}</p><p><a class="go plain" href="{{.RoomURL}}read">{{.T "plain.title"}}</a></p>
+<h2>{{.T "help.old.name"}}</h2><p>{{.T "help.old.steps"}}</p><p><a class="go plain" href="{{.RoomURL}}read">{{.T "noscript.title"}}</a></p>
 {{if not .Unencrypted}}<p class="help"><a href="{{.RoomURL}}installers">{{.T "help.installers"}}</a></p>{{end}}
-<p class="help"><a href="{{.RoomURL}}join">{{.T "plain.back"}}</a></p></main></body>`)
+<p class="help"><a href="{{.RoomURL}}join">{{.T "noscript.back"}}</a></p></main></body>`)
 
 type helpPageData struct {
 	commonPageData

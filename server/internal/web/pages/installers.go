@@ -27,7 +27,7 @@ const installerTransferTimeout = 30 * time.Minute
 const maxInstallersPerUpload = 16
 
 // installersPage lets administrators manage the installers that the join page offers.
-var installersPage = newPageTemplate("installers", `<body><main><p><a href="/join">{{.T "plain.back"}}</a></p><h1>{{.T "installers.title"}}</h1>
+var installersPage = newPageTemplate("installers", `<body><main><p><a href="/join">{{.T "noscript.back"}}</a></p><h1>{{.T "installers.title"}}</h1>
 {{range .Errors}}<p class="wrong" role="alert">{{.}}</p>{{end}}{{range .Successes}}<p class="done" role="status">{{.}}</p>{{end}}
 <p>{{.T "installers.what"}}</p>
 <form method="post" action="/installers" enctype="multipart/form-data">

@@ -35,8 +35,8 @@ func (h *Handler) serveClientFile(w http.ResponseWriter, r *http.Request) {
 
 // joinPage is the page that the room's QR code opens.
 var joinPage = newPageTemplate("join", `<body><main><h1>{{.Title}}</h1>
-{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}
-{{if .HasWebClient}}<p><a class="go" href="/">{{.T "web.enter"}}</a></p>{{end}}<p><a class="go plain" href="/read">{{.T "plain.title"}}</a></p>
+{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}
+{{if .HasWebClient}}<p><a class="go" href="/">{{.T "web.enter"}}</a></p>{{end}}<p><a class="go plain" href="/read">{{.T "noscript.title"}}</a></p>
 {{if not .Unencrypted}}<p>{{if .HasWebClient}}{{.T "web.or_app"}}{{else}}{{.T "web.open"}}{{end}}</p>
 <p><code>https://{{.Host}}</code></p><p>{{.T "web.code"}}</p><p><code>{{.Code}}</code></p>{{end}}
 {{range .Installers}}<p><a class="go plain" href="/app/{{.ID}}">{{$.T "web.get_app"}} {{.Label}}, {{.Size}}</a></p>

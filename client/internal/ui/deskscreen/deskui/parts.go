@@ -38,8 +38,8 @@ func TextLineWithIcon(icon icons.Name, text string) fyne.CanvasObject {
 
 // AddContactInputs adds the e-mail and phone fields to the form.
 func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) {
-	mail = f.AddInput(i18n.T("letters.mail"), "", c.Mail, false, roster.MaxMail)
-	phone = f.AddInput(i18n.T("letters.phone"), "", c.Phone, false, 2*roster.MaxPhone)
+	mail = f.AddInput(i18n.T("emails.mail"), "", c.Mail, false, roster.MaxMail)
+	phone = f.AddInput(i18n.T("emails.phone"), "", c.Phone, false, 2*roster.MaxPhone)
 	check := func(bad string, of func(string) roster.Contact) func(string) string {
 		return func(typed string) string {
 			if _, err := of(typed).Normalize(); err != nil {
@@ -48,8 +48,8 @@ func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) 
 			return ""
 		}
 	}
-	mail.Validate = check("letters.bad_mail", func(typed string) roster.Contact { return roster.Contact{Mail: typed} })
-	phone.Validate = check("letters.bad_phone", func(typed string) roster.Contact { return roster.Contact{Phone: typed} })
+	mail.Validate = check("emails.bad_mail", func(typed string) roster.Contact { return roster.Contact{Mail: typed} })
+	phone.Validate = check("emails.bad_phone", func(typed string) roster.Contact { return roster.Contact{Phone: typed} })
 	return mail, phone
 }
 

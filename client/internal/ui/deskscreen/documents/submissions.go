@@ -67,7 +67,7 @@ func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
-		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
 	}
 	return widget.NewWrappingRow(theme.Gap, objects...)
 }

@@ -82,7 +82,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	}
 	var objects []fyne.CanvasObject
 	if v.Phase != meeting.Draft && v.CancellationReason == "" && v.InvitationResponses.InviteeCount() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("rsvp.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participantPages.OpenInvitationReplies))
 	}
 	objects = append(objects, ed.invitationPages.EmailCard()...)
 	draft := v.Phase == meeting.Draft && v.DraftDeletion.At.IsZero()

@@ -44,7 +44,7 @@ func TestCancelledMeetingShowsNoReplies(t *testing.T) {
 		v := desktest.ViewWithInvitationReplies()
 		v.CancellationReason = reason
 		suite.Run(t, v, func(b harness) {
-			if got := b.ShowsText(i18n.T("answer.list")); got != want {
+			if got := b.ShowsText(i18n.T("rsvp.list")); got != want {
 				t.Errorf("cancellation reason %q: replies shown = %t", reason, got)
 			}
 		})

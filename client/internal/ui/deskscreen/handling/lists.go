@@ -26,7 +26,7 @@ func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[
 		if r.IsLoaded {
 			objects = append(objects, build(r)...)
 		}
-		again := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, r.Reload).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonOutlined, r.Reload).WithIcon(icons.RefreshCw)
 		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.NewWrappingRow(theme.Gap, again), objects...)
 	})
 }
@@ -76,7 +76,7 @@ func (p Pages) OpenRegister() {
 		for _, e := range slices.Backward(r.Value.Entries) {
 			title := e.Title
 			if title == "" {
-				title = i18n.T("plain.hidden")
+				title = i18n.T("noscript.hidden")
 			}
 			lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
 				widget.NewText(i18n.JoinWithDots(datefmt.TimeAndDate(e.At.In(workday.VietnamTimeZone)), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}

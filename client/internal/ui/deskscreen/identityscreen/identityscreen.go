@@ -68,7 +68,7 @@ func (p *pages) buildOverview() fyne.CanvasObject {
 	objects := slices.Concat([]fyne.CanvasObject{secondary(i18n.T("identity.help"))}, p.accountsCard(), p.buildProvider(ldap), p.buildProvider(oidc))
 	var footer fyne.CanvasObject
 	if now != (protocol.IdentitySettings{}) {
-		footer = row(button("machine.check_again", icons.RefreshCw, func() { p.send(protocol.CheckIdentityProvider.At()) }))
+		footer = row(button("server_status.check_again", icons.RefreshCw, func() { p.send(protocol.CheckIdentityProvider.At()) }))
 	}
 	return p.layout(i18n.T("identity.title"), footer, objects...)
 }

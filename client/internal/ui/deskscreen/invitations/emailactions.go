@@ -30,7 +30,7 @@ func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
 
 // confirmAndWithdrawInvitations withdraws all invitations after a confirmation.
 func (inv *Pages) confirmAndWithdrawInvitations() {
-	inv.host.Confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), HelpText: i18n.T("letters.withdraw_help"), YesLabel: i18n.T("letters.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	inv.host.Confirm(widget.Confirmation{Title: i18n.T("emails.withdraw_ask"), HelpText: i18n.T("emails.withdraw_help"), YesLabel: i18n.T("emails.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
 }
 
@@ -41,7 +41,7 @@ func (inv *Pages) setNotice(message string) {
 
 // downloadPhoneList saves the participants' phone list on the device.
 func (inv *Pages) downloadPhoneList() {
-	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("letters.phones_file"), inv.setNotice)
+	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("emails.phones_file"), inv.setNotice)
 }
 
 // openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
@@ -62,31 +62,31 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
 			widget.NewText(i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)), widget.StyleBody)}
 		if p.Code != "" && p.ServerReply != "" {
-			objects = append(objects, widget.NewText(i18n.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
 		}
-		key, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
+		key, which := "emails.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
 		case inv.isCancelled():
-			key = "letters.send_cancel_one"
+			key = "emails.send_cancel_one"
 		case inv.status.Value.Withdrawn && p.State != "":
-			key, which.Withdraw = "letters.withdraw_again", true
+			key, which.Withdraw = "emails.withdraw_again", true
 		case p.State != "":
-			key = "letters.send_again"
+			key = "emails.send_again"
 		}
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!inv.status.IsPending())
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy_one"), widget.ButtonOutlined, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonOutlined, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
 		if inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
 		if inv.services.Agenda.Meetings().CanAdminister {
-			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("emails.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
 		if inv.status.Err != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
 		}
-		message := []fyne.CanvasObject{widget.NewText(i18n.T("letters.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
+		message := []fyne.CanvasObject{widget.NewText(i18n.T("emails.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
 		return pane.WideLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), deskui.PanelsSideBySide(objects, message))
 	})
 }
@@ -95,14 +95,14 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 func deliveryDetails(invitee protocol.Invitee) string {
 	switch {
 	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailTryAgainLater):
-		return i18n.T("letters.late") // it was retried until it was too late
-	case invitee.Code != "" && i18n.HasTranslation("letters.why."+invitee.Code):
-		return i18n.T("letters.why." + invitee.Code)
+		return i18n.T("emails.late") // it was retried until it was too late
+	case invitee.Code != "" && i18n.HasTranslation("emails.why."+invitee.Code):
+		return i18n.T("emails.why." + invitee.Code)
 	case invitee.Code != "":
 		return invitee.ServerReply
 	case invitee.State == protocol.EmailSent:
 		at := invitee.At.In(workday.VietnamTimeZone)
-		return i18n.T("letters.at", datefmt.Time(at), datefmt.Date(at))
+		return i18n.T("emails.at", datefmt.Time(at), datefmt.Date(at))
 	}
 	return ""
 }
@@ -138,5 +138,5 @@ func (inv *Pages) openContactForm(invitee protocol.Invitee, current roster.Conta
 		h.Send(protocol.SaveContact.With(contact, string(invitee.Person)).Call, f.BeginRequest(inv.reloadStatus))
 		return nil
 	}
-	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)
+	f.Open(i18n.T("emails.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)
 }

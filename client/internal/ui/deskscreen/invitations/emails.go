@@ -109,19 +109,19 @@ func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
 func (inv *Pages) stateLabel(state string) string {
 	switch {
 	case inv.isCancelled() && state == "old":
-		return i18n.T("letters.cancel_unknown")
+		return i18n.T("emails.cancel_unknown")
 	case inv.isCancelled() && state == protocol.EmailWithdrawn:
-		return i18n.T("letters.cancel_sent")
+		return i18n.T("emails.cancel_sent")
 	}
-	return i18n.T("letters.kind." + state)
+	return i18n.T("emails.kind." + state)
 }
 
 // title returns the title of the page that lists the invitees.
 func (inv *Pages) title() string {
 	if inv.isCancelled() || !inv.status.Value.Mail {
-		return i18n.T("letters.notify")
+		return i18n.T("emails.notify")
 	}
-	return i18n.T("letters.title")
+	return i18n.T("emails.title")
 }
 
 func (inv *Pages) countEmails(kind string) (n int) {
@@ -138,13 +138,13 @@ func (inv *Pages) emailSummary() string {
 	switch old := inv.countEmails("old"); {
 	case inv.isCancelled():
 	case old > 0 && inv.status.Value.Due > old:
-		return i18n.JoinWithDots(i18n.N("letters.old_count", old), i18n.N("letters.due", inv.status.Value.Due))
+		return i18n.JoinWithDots(i18n.N("emails.old_count", old), i18n.N("emails.due", inv.status.Value.Due))
 	case old > 0:
-		return i18n.N("letters.old_count", old)
+		return i18n.N("emails.old_count", old)
 	case inv.status.Value.Withdrawn:
-		return i18n.T("letters.kind.withdrawn")
+		return i18n.T("emails.kind.withdrawn")
 	case inv.status.Value.Due > 0:
-		return i18n.N("letters.due", inv.status.Value.Due)
+		return i18n.N("emails.due", inv.status.Value.Due)
 	}
 	var parts []string
 	for _, k := range deliveryStates {
@@ -212,7 +212,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	case inv.status.Err != nil:
 		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), i18n.T("common.retry"), inv.reloadStatus))
 	case mailError != "":
-		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
+		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("emails.why."+mailError), "", nil))
 	}
 	objects = append(deskui.CardsInTwoColumns(objects...), inv.secondaryButtons()...)
 	return pane.WideLayout(inv.title(), inv.leaveEmailPage, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, inv.mainButtons()...), notices...), objects...)
@@ -221,14 +221,14 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 // mainButtons returns the buttons below the list that copy the short text and send the e-mails that are due.
 func (inv *Pages) mainButtons() []fyne.CanvasObject {
 	status := inv.status.Value
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.ButtonOutlined, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy"), widget.ButtonOutlined, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
 	buttons = append(buttons, inv.retryAllButton()...)
 	if status.Due == 0 {
 		return buttons
 	}
-	label, kind := i18n.N("letters.send", status.Due), widget.ButtonFilled
+	label, kind := i18n.N("emails.send", status.Due), widget.ButtonFilled
 	if inv.isCancelled() {
-		label = i18n.N("letters.send_cancel", status.Due)
+		label = i18n.N("emails.send_cancel", status.Due)
 	} else if status.Withdrawn { // avoid inviting people again by accident
 		kind = widget.ButtonOutlined
 	}
@@ -241,12 +241,12 @@ func (inv *Pages) mainButtons() []fyne.CanvasObject {
 func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	if inv.host.Save != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
+		buttons = append(buttons, widget.NewButton(i18n.T("emails.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
 	if !inv.status.Value.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.status.Value.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
-		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
+		withdraw := widget.NewButton(i18n.T("emails.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
 		withdraw.SetEnabled(!inv.status.IsPending())
 		buttons = append(buttons, withdraw)
 	}

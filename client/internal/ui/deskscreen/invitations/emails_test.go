@@ -34,19 +34,19 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 			saved = name + " " + string(data)
 			done(nil)
 		}
-		b.PressButton(i18n.T("letters.phones"))
+		b.PressButton(i18n.T("emails.phones"))
 		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved %q", saved)
 		}
 		b.TapCard("Lê Thu Hà")
-		b.PressButton(i18n.T("letters.send_again"))
-		b.PressButton(i18n.T("letters.withdraw"))
-		b.PressButton(i18n.T("letters.withdraw")) // press again in the confirmation dialog
-		if !b.ShowsText(i18n.T("letters.kind.withdrawn")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("letters.withdraw")) {
+		b.PressButton(i18n.T("emails.send_again"))
+		b.PressButton(i18n.T("emails.withdraw"))
+		b.PressButton(i18n.T("emails.withdraw")) // press again in the confirmation dialog
+		if !b.ShowsText(i18n.T("emails.kind.withdrawn")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("emails.withdraw")) {
 			t.Error("the withdrawal is not shown, or is still offered")
 		}
 		b.TapCard("Đỗ Thị Lan")
-		b.PressButton(i18n.T("letters.withdraw_again"))
+		b.PressButton(i18n.T("emails.withdraw_again"))
 		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[ha]}", "POST /v1/meetings/m/invitations {ID:ID Withdraw:true}", "POST /v1/meetings/m/invitations {ID:ID People:[lan] Withdraw:true}")
 	})
 }
@@ -60,7 +60,7 @@ func TestRetryAllFailedEmailsWithOneClick(t *testing.T) {
 			{Person: "d", Name: "D", Mail: "d@x.vn", State: protocol.EmailSent},
 		}}
 		b.UI.OpenEmails()
-		b.PressButton(i18n.N("letters.retry_all", 2))
+		b.PressButton(i18n.N("emails.retry_all", 2))
 		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[a, b]}")
 	})
 }
@@ -71,11 +71,11 @@ func TestMailServerOutageIsReportedOnce(t *testing.T) {
 		showMailServerDown(b)
 		n := 0
 		for _, x := range desktest.FindAll[*widget.Text](b.Canvas) {
-			if x.Text() == i18n.T("letters.why.no_server") {
+			if x.Text() == i18n.T("emails.why.no_server") {
 				n++
 			}
 		}
-		if n != 1 || !b.ShowsText(i18n.JoinWithDots(i18n.T("letters.kind.waiting"), "2")) || b.ShowsText(i18n.T("letters.kind.sent")) {
+		if n != 1 || !b.ShowsText(i18n.JoinWithDots(i18n.T("emails.kind.waiting"), "2")) || b.ShowsText(i18n.T("emails.kind.sent")) {
 			t.Errorf("the outage is shown %d times, or the counts are wrong", n)
 		}
 	})
@@ -89,12 +89,12 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		showEmailPage(b)
 		b.TapCard("Lê Thu Hà")
 		b.Fake.ErrToReturn = device.NewError("network")
-		b.PressButton(i18n.T("letters.contact"))
+		b.PressButton(i18n.T("emails.contact"))
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the form opened although the contacts could not be loaded")
 		}
 		b.Fake.ErrToReturn = nil
-		b.PressButton(i18n.T("letters.contact"))
+		b.PressButton(i18n.T("emails.contact"))
 		b.TextFieldAt(1).SetText("0987654321")
 		b.PressButton(i18n.T("common.save"))
 		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0987654321}")

@@ -101,7 +101,7 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 			reason = i18n.T("desk.invitation_offline")
 		}
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
-		return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, retry)), widget.NewText(i18n.T("papers.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
+		return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, retry)), widget.NewText(i18n.T("reports.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
 	case p.text() == "":
 		return pane.FormLayout(title, back, nil, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil))
 	}
@@ -125,8 +125,8 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 	add := func(key string, icon icons.Name, onTapped func()) {
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon))
 	}
-	add("papers.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
-	add("papers.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
+	add("reports.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
+	add("reports.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
 	if !p.meeting.View.Form.Starts.IsZero() {
 		add("desk.invitation_ics", icons.Calendar, func() {
 			p.download(protocol.GetMeetingCalendar.At(p.meeting.ID), i18n.T("invitation.file"), func(result string) {
@@ -136,7 +136,7 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 		})
 	}
 	if !p.status.Value.Mail { // otherwise the button is on the e-mail page
-		add("letters.phones", icons.Download, func() { p.download(protocol.GetPhoneList.At(p.meeting.ID), i18n.T("letters.phones_file"), p.notify) })
+		add("emails.phones", icons.Download, func() { p.download(protocol.GetPhoneList.At(p.meeting.ID), i18n.T("emails.phones_file"), p.notify) })
 	}
 	return buttons
 }

@@ -88,7 +88,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 		if got := fyne.CurrentApp().Clipboard().Content(); got != fakeServerInvitationText || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
-		b.PressButton(i18n.T("papers.word"))
+		b.PressButton(i18n.T("reports.word"))
 		if saved != "invitation.docx /v1/meetings/m/reports/invitation.docx" {
 			t.Errorf("saved: %q", saved)
 		}
@@ -96,7 +96,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 		if saved != "giay-moi.ics /v1/meetings/m/calendar" {
 			t.Errorf("saved: %q", saved)
 		}
-		b.PressButton(i18n.T("letters.phones")) // shown here if the room has no mail server
+		b.PressButton(i18n.T("emails.phones")) // shown here if the room has no mail server
 		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved: %q", saved)
 		}

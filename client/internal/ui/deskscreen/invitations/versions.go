@@ -19,14 +19,14 @@ import (
 func describeChanges(changes []string) string {
 	var names []string
 	for _, c := range changes {
-		if key := "letters.changed." + c; i18n.HasTranslation(key) {
+		if key := "emails.changed." + c; i18n.HasTranslation(key) {
 			names = append(names, i18n.T(key))
 		}
 	}
 	if len(names) == 0 {
 		return ""
 	}
-	return i18n.T("letters.changed", strings.Join(names, ", "))
+	return i18n.T("emails.changed", strings.Join(names, ", "))
 }
 
 // describeHeldVersion states what has changed since the version that a person holds, or returns "" if it is current.
@@ -34,20 +34,20 @@ func describeHeldVersion(invitee protocol.Invitee) string {
 	if !invitee.Outdated {
 		return ""
 	}
-	return cmp.Or(describeChanges(invitee.Changes), i18n.T("letters.old"))
+	return cmp.Or(describeChanges(invitee.Changes), i18n.T("emails.old"))
 }
 
 // OutdatedBanner returns a warning for the top of the editor if anybody holds an old invitation, and nil otherwise. It
 // depends on EmailCardModel.
 func (inv *Pages) OutdatedBanner() []fyne.CanvasObject {
-	message, holders := i18n.T("letters.old"), inv.countEmails("old")
+	message, holders := i18n.T("emails.old"), inv.countEmails("old")
 	if !inv.isAvailable() || holders == 0 && len(inv.outdatedCopyBanners()) == 0 {
 		return nil
 	}
 	if holders > 0 {
-		message = i18n.N("letters.old_count", holders)
+		message = i18n.N("emails.old_count", holders)
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, message, i18n.T("letters.update"), inv.OpenEmails)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, message, i18n.T("emails.update"), inv.OpenEmails)}
 }
 
 // outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
@@ -60,7 +60,7 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 		return nil
 	}
 	for _, c := range copies {
-		if key := "letters.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
+		if key := "emails.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) {
 			at := c.At.Local()
 			message := i18n.Join(" ", i18n.T(key, datefmt.Time(at)+" "+datefmt.Date(at)), describeChanges(c.Changes))
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))

@@ -28,7 +28,7 @@ func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.Ca
 	v := d.meeting.View
 	if v.CancellationReason != "" {
 		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("schedule.cancelled"), widget.StyleHeading),
-			widget.NewText(i18n.T("answer.because", v.CancellationReason), widget.StyleBody))).WithColors(theme.CardBackground, theme.NegativeColor))
+			widget.NewText(i18n.T("rsvp.because", v.CancellationReason), widget.StyleBody))).WithColors(theme.CardBackground, theme.NegativeColor))
 	}
 	objects = append(objects, ConflictBanners(v.Conflicts)...)
 	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {

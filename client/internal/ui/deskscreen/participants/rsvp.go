@@ -23,7 +23,7 @@ import (
 
 // InvitationReplySummary returns a one-line summary of the replies to the invitation.
 func InvitationReplySummary(v admin.InvitationResponsesView) string {
-	return i18n.T("answer.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
+	return i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 }
 
 // replyDisplayOrder is the order in which invitees are listed, grouped by their reply to the invitation. The groups
@@ -33,13 +33,13 @@ var replyDisplayOrder = []meeting.RSVPReply{"", meeting.SendsSubstitute, meeting
 func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
-		return i18n.T("answer.coming"), icons.Check
+		return i18n.T("rsvp.coming"), icons.Check
 	case meeting.Absent:
-		return i18n.T("answer.absent"), icons.X
+		return i18n.T("rsvp.absent"), icons.X
 	case meeting.SendsSubstitute:
-		return i18n.T("answer.standing_in"), icons.Users
+		return i18n.T("rsvp.standing_in"), icons.Users
 	}
-	return i18n.T("answer.none"), icons.Clock
+	return i18n.T("rsvp.none"), icons.Clock
 }
 
 // OpenInvitationReplies lists who will attend and who will not, with reasons, and offers to remind those who have not
@@ -59,7 +59,7 @@ func (pp *Pages) OpenInvitationReplies() {
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerSuccess, done, "", nil))
 		case !v.RemindedAt.IsZero() && v.UnansweredCount > 0:
-			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", datefmt.Date(v.RemindedAt.Local()), datefmt.Time(v.RemindedAt.Local())), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(v.RemindedAt.Local()), datefmt.Time(v.RemindedAt.Local())), widget.StyleSecondary))
 		}
 		for _, r := range replyDisplayOrder {
 			objects = append(objects, pp.buildReplyCards(v, r)...)
@@ -67,20 +67,20 @@ func (pp *Pages) OpenInvitationReplies() {
 		var footer fyne.CanvasObject
 		if v.CanRecordResponses && v.UnansweredCount > 0 {
 			footer = widget.NewWrappingRow(theme.Gap,
-				widget.NewButton(i18n.T("answer.copy_names"), widget.ButtonOutlined, func() {
+				widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonOutlined, func() {
 					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 					done = i18n.T("desk.copied")
 					h.Refresh()
 				}).WithIcon(icons.Copy),
-				widget.NewButton(i18n.N("answer.remind", v.UnansweredCount), widget.ButtonFilled, func() {
+				widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonFilled, func() {
 					err := pp.services.MeetingAdmin.RemindUnansweredInvitees(pp.meeting.ID)
 					if err == nil {
-						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("answer.remind_done"))
+						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("rsvp.remind_done"))
 					}
 					pp.meeting.ShowCommandResult(err)
 				}).WithIcon(icons.Bell))
 		}
-		return pane.WideLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(footer, notices...), deskui.CardsInTwoColumns(objects...)...)
+		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(footer, notices...), deskui.CardsInTwoColumns(objects...)...)
 	})
 }
 
@@ -108,13 +108,13 @@ func (pp *Pages) buildReplyCards(v admin.InvitationResponsesView, r meeting.RSVP
 func replyDetailsText(row admin.InviteeResponseRow) string {
 	a, said := row.Answer, ""
 	if a.Reply == meeting.SendsSubstitute {
-		said = i18n.T("answer.said_stand_in", i18n.Join(", ", a.Name, a.Position))
+		said = i18n.T("rsvp.said_stand_in", i18n.Join(", ", a.Name, a.Position))
 	}
 	if a.Reason != "" {
-		said = i18n.Join("\n", said, i18n.T("answer.because", a.Reason))
+		said = i18n.Join("\n", said, i18n.T("rsvp.because", a.Reason))
 	}
 	if row.RecordedByName != "" {
-		said = i18n.Join("\n", said, i18n.T("answer.noted_by", row.RecordedByName))
+		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))
 	}
 	return i18n.Join("\n", i18n.JoinWithDots(row.Position, row.Unit), said)
 }
@@ -124,7 +124,7 @@ func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
 	if row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "" {
-		out = append(out, widget.NewChip(i18n.T("answer.no_account"), widget.ChipNotice))
+		out = append(out, widget.NewChip(i18n.T("rsvp.no_account"), widget.ChipNotice))
 	}
 	return out
 }
@@ -167,17 +167,17 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 			if row.StandInName != "" {
 				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
 			} else if pp.services.Agenda.Meetings().CanAdminister {
-				objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
+				objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("rsvp.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
 			} else {
-				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))
+				objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
 			}
 		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
-		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("answer.note_down")), widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("answer.coming"), widget.ButtonOutlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("answer.absent"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("answer.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
-		return pane.WideLayout(i18n.T("answer.list"), h.Back, pane.FooterWithNotices(nil, notices...), deskui.PanelsSideBySide(objects, actions))
+		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("rsvp.note_down")), widget.NewWrappingRow(theme.Gap,
+			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonOutlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
+			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
+		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), deskui.PanelsSideBySide(objects, actions))
 	})
 }
 
@@ -202,12 +202,12 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 	var name, position *form.Input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
 	if r == meeting.SendsSubstitute {
-		name = f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)
-		position = f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
+		name = f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)
+		position = f.AddInput(i18n.T("rsvp.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 		objects = append(objects, name.Field, position.Field)
 	}
-	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
-	f.AddSuggestions(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
+	reason := f.AddInput(i18n.T("rsvp.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
+	f.AddSuggestions(reason, []string{i18n.T("rsvp.away"), i18n.T("rsvp.other_meeting"), i18n.T("rsvp.ill"), i18n.T("rsvp.private")})
 	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
 		if name != nil {
@@ -229,8 +229,8 @@ func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply
 func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	h := pp.host
 	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
-	name := f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
-	position := f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
+	name := f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
+	position := f.AddInput(i18n.T("rsvp.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 	pin := deskui.GeneratePIN()
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
@@ -248,6 +248,6 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 		}))
 		return nil
 	}
-	f.Open(i18n.T("answer.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("answer.account_for", row.Name), widget.StyleHeading),
-		name.Field, position.Field, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
+	f.Open(i18n.T("rsvp.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("rsvp.account_for", row.Name), widget.StyleHeading),
+		name.Field, position.Field, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
 }

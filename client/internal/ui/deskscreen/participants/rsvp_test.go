@@ -12,8 +12,8 @@ func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		b.UI.OpenInvitationReplies()
 		b.TapCard("Lê Thu Hà")
-		b.PressButton(i18n.T("answer.coming"))
-		b.PressButton(i18n.T("answer.absent"))
+		b.PressButton(i18n.T("rsvp.coming"))
+		b.PressButton(i18n.T("rsvp.absent"))
 		b.TextFieldAt(0).SetText("Trùng lịch")
 		b.PressButton(i18n.T("common.save"))
 		b.UI.meeting.Undo()
@@ -27,7 +27,7 @@ func TestCreateStandInAccount(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		b.UI.OpenInvitationReplies()
 		b.TapCard("Trần Anh Tuấn")
-		b.PressButton(i18n.T("answer.make_account"))
+		b.PressButton(i18n.T("rsvp.make_account"))
 		if b.TextFieldAt(0).Text() != "Phạm Thị Chi" || b.TextFieldAt(1).Text() != "Phó Chánh Văn phòng" {
 			t.Errorf("the fields are not prefilled: %q, %q", b.TextFieldAt(0).Text(), b.TextFieldAt(1).Text())
 		}
@@ -46,7 +46,7 @@ func TestStandInKeepsExistingAccount(t *testing.T) {
 	suite.Run(t, v, func(b harness) {
 		b.UI.OpenInvitationReplies()
 		b.TapCard("Trần Anh Tuấn")
-		b.PressButton(i18n.T("answer.make_account"))
+		b.PressButton(i18n.T("rsvp.make_account"))
 		b.PressButton(i18n.T("common.add"))
 		b.AssertCalls("chi (Phạm Thị Chi) stands in for tuan")
 	})
@@ -58,7 +58,7 @@ func TestRepliesAreReadOnlyWithoutPermission(t *testing.T) {
 	suite.Run(t, v, func(b harness) {
 		b.UI.OpenInvitationReplies()
 		for _, l := range desktest.ButtonLabels(b.Canvas) {
-			if l == i18n.N("answer.remind", 1) || l == i18n.T("answer.copy_names") {
+			if l == i18n.N("rsvp.remind", 1) || l == i18n.T("rsvp.copy_names") {
 				t.Errorf("offered: %q", l)
 			}
 		}

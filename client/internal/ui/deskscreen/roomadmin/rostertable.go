@@ -216,7 +216,7 @@ func lengthProblem(text string, maxRunes int) string {
 func setMail(p *profile, text string) string {
 	c, err := roster.Contact{Mail: text}.Normalize()
 	if p.contact.Mail = c.Mail; err != nil {
-		return i18n.T("letters.bad_mail")
+		return i18n.T("emails.bad_mail")
 	}
 	return ""
 }
@@ -224,7 +224,7 @@ func setMail(p *profile, text string) string {
 func setPhone(p *profile, text string) string {
 	c, err := roster.Contact{Phone: text}.Normalize()
 	if p.contact.Phone = c.Phone; err != nil {
-		return i18n.T("letters.bad_phone")
+		return i18n.T("emails.bad_phone")
 	}
 	return ""
 }

@@ -55,7 +55,7 @@ func TestRosterInlineEdits(t *testing.T) {
 		}
 		b.Fake.RecordedCalls = nil
 		edit(3, "not an address")
-		if b.AssertCalls(); !b.ShowsText(i18n.T("letters.bad_mail")) {
+		if b.AssertCalls(); !b.ShowsText(i18n.T("emails.bad_mail")) {
 			t.Error("an invalid address is not refused")
 		}
 		b.Host.Stack.Top().Undo()

@@ -19,14 +19,14 @@ import (
 
 // Device problems. The values are i18n keys.
 const (
-	problemMissingDocuments = "machine.behind"
-	problemStorageFull      = "machine.full"
-	problemVersionMismatch  = "machine.other_version"
+	problemMissingDocuments = "server_status.behind"
+	problemStorageFull      = "server_status.full"
+	problemVersionMismatch  = "server_status.other_version"
 )
 
 // adviceTranslationKeysByProblem maps each device problem to the translation key of the advice on how to fix that
 // problem.
-var adviceTranslationKeysByProblem = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
+var adviceTranslationKeysByProblem = map[string]string{problemMissingDocuments: "server_status.behind_do", problemStorageFull: "server_status.full_do", problemVersionMismatch: "server_status.other_version_do"}
 
 // deviceProblems returns the problems of a device. A device may be online but lack documents, have full storage, or run
 // an app version that differs from the server's. A browser client always runs the server's version, so it never has the
@@ -74,11 +74,11 @@ const (
 func (s *Screen) openDeviceListPage() {
 	h := s.host
 	p := &devicesPage{screen: s, maxListedDevices: devicesPageSize, component: pane.NewSpaceFillingComponent(), footer: pane.NewComponent(), deviceList: sortable.NewList(h.Lifecycle, nil)}
-	p.searchField = input.NewTextField("", i18n.T("machine.find"))
+	p.searchField = input.NewTextField("", i18n.T("server_status.find"))
 	p.searchField.OnCancelled = h.Back
 	reload := func() { p.maxListedDevices = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
-	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
+	p.filter = input.NewChoice([]string{i18n.T("server_status.all"), i18n.T("server_status.online"), i18n.T("server_status.wanting")}, filterAll, func(int) { reload() })
 	p.deviceList.OnTap = s.openDeviceDetailsPage
 	p.refresh()
 	h.Stack.Push(pane.Page{Object: p.component.Object(), Refresh: p.refresh})
@@ -96,12 +96,12 @@ func (p *devicesPage) refresh() bool {
 	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.Revision}, func() fyne.CanvasObject {
 		rest := s.devices.Status()
 		if len(rest) == 0 && len(found) == 0 {
-			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
+			rest = append(rest, widget.NewText(i18n.T("server_status.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
 			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
 		} else if more := s.devices.Value.More; more > 0 {
-			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.FormatNumber(more)), widget.StyleSecondary))
+			rest = append(rest, widget.NewText(i18n.T("server_status.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 		}
 		if len(rest) == 0 {
 			return nil
@@ -109,7 +109,7 @@ func (p *devicesPage) refresh() bool {
 		return widget.Column(8, rest...)
 	})
 	if !p.component.RebuildIfChanged(i18n.CurrentLanguage(), func() fyne.CanvasObject {
-		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.deviceList, p.footer.Object())
+		return pane.FormLayout(i18n.T("server_status.devices"), s.host.Back, nil, p.searchField, p.filter, p.deviceList, p.footer.Object())
 	}) {
 		p.component.Object().Refresh()
 	}
@@ -146,7 +146,7 @@ func deviceName(d protocol.DeviceState) string {
 func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), ShowChevron: true}
 	if d.Online {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipInSession))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.online"), widget.ChipInSession))
 	}
 	for _, key := range deviceProblems(s.devices.Value.Program, d) {
 		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
@@ -171,9 +171,9 @@ func lastSeenText(d protocol.DeviceState) string {
 	case d.Online:
 		return ""
 	case d.Seen.IsZero():
-		return i18n.T("machine.since", formatDateTime(d.Since))
+		return i18n.T("server_status.since", formatDateTime(d.Since))
 	}
-	return i18n.T("machine.seen", formatDateTime(d.Seen))
+	return i18n.T("server_status.seen", formatDateTime(d.Seen))
 }
 
 // openDeviceDetailsPage shows the details and actions of one device.
@@ -192,7 +192,7 @@ func (s *Screen) openDeviceDetailsPage(id string) {
 		if s.devices.Err != nil {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.Err), "", nil))
 		}
-		return pane.FormLayout(i18n.T("machine.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
+		return pane.FormLayout(i18n.T("server_status.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
 	})
 }
 
@@ -209,22 +209,22 @@ func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
 func (s *Screen) deviceDetailsText(d protocol.DeviceState) string {
 	here := lastSeenText(d)
 	if d.Online {
-		here = i18n.T("machine.online")
+		here = i18n.T("server_status.online")
 	}
 	system, program := "", ""
-	if key := "machine.system." + d.System; d.System != "" && i18n.HasTranslation(key) {
+	if key := "server_status.system." + d.System; d.System != "" && i18n.HasTranslation(key) {
 		system = i18n.T(key)
 	}
 	if d.Browser {
-		program = i18n.T("machine.browser")
+		program = i18n.T("server_status.browser")
 	} else if d.Program != "" {
-		program = i18n.T("machine.app", parseProgramVersion(d.Program))
+		program = i18n.T("server_status.app", parseProgramVersion(d.Program))
 	}
 	documents := ""
 	if d.Documents > 0 {
-		documents = i18n.T("machine.documents", i18n.FormatNumber(d.Ready), i18n.FormatNumber(d.Documents))
+		documents = i18n.T("server_status.documents", i18n.FormatNumber(d.Ready), i18n.FormatNumber(d.Documents))
 	}
-	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
+	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("server_status.since", formatDateTime(d.Since)))
 }
 
 // deviceButtons returns the buttons that sign a device out and report it as lost, each with an explanation. It returns
@@ -239,12 +239,12 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	h, title := s.host, deviceName(d)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
-		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.ButtonOutlined, func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), HelpText: i18n.T("machine.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
+		out = append(out, widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonOutlined, func() {
+			h.Confirm(widget.Confirmation{Title: i18n.T("server_status.sign_out_ask", title), HelpText: i18n.T("server_status.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
-		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
+		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
 	}
-	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.ButtonDestructive, func() {
+	return append(out, widget.NewButton(i18n.T("server_status.lose"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { h.Send(protocol.ReportDeviceLost.At(d.Person, d.ID).Call, s.onDeviceAction) })
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))

@@ -29,11 +29,11 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case len(bad) > 0:
-		out = append(out, widget.NewText(i18n.N("machine.bad", len(bad)), widget.StyleHeading))
+		out = append(out, widget.NewText(i18n.N("server_status.bad", len(bad)), widget.StyleHeading))
 	case len(warnings) > 0:
-		out = append(out, widget.NewText(i18n.N("machine.warning", len(warnings)), widget.StyleHeading))
+		out = append(out, widget.NewText(i18n.N("server_status.warning", len(warnings)), widget.StyleHeading))
 	default:
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.healthReport.Value.Checked))}, nil))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("server_status.well"), Subtitle: i18n.T("server_status.checked", formatDateTime(s.healthReport.Value.Checked))}, nil))
 	}
 	for _, c := range bad {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join("\n", c.Summary, c.Advice), "", nil))
@@ -43,7 +43,7 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 	}
 	out = append(out, s.buildPassedCheckCards(by[protocol.HealthCheckGood], by[protocol.HealthCheckUnknown])...)
 	if hasTechnicalDetails {
-		out = append(out, widget.NewWrappingRow(0, widget.NewButton(i18n.T("machine.technical"), widget.ButtonBorderless, func() {
+		out = append(out, widget.NewWrappingRow(0, widget.NewButton(i18n.T("server_status.technical"), widget.ButtonBorderless, func() {
 			s.showTechnicalDetails = true
 			s.host.Refresh()
 		})))
@@ -61,7 +61,7 @@ var (
 func withoutTechnicalDetails(c protocol.HealthCheck) protocol.HealthCheck {
 	c.Summary = systemPathPattern.ReplaceAllString(c.Summary, "$1…")
 	if systemPathPattern.MatchString(c.Advice) || commandPattern.MatchString(c.Advice) {
-		c.Advice = i18n.T("machine.ask_it")
+		c.Advice = i18n.T("server_status.ask_it")
 	}
 	return c
 }
@@ -73,10 +73,10 @@ func (s *Screen) buildPassedCheckCards(good, unknown []protocol.HealthCheck) (ou
 	}
 	var counts []string
 	if len(good) > 0 {
-		counts = append(counts, i18n.N("machine.good", len(good)))
+		counts = append(counts, i18n.N("server_status.good", len(good)))
 	}
 	if len(unknown) > 0 {
-		counts = append(counts, i18n.N("machine.unknown", len(unknown)))
+		counts = append(counts, i18n.N("server_status.unknown", len(unknown)))
 	}
 	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinWithDots(counts...), ShowChevron: !s.showPassedChecks, Compact: true}, func() {
 		s.showPassedChecks = !s.showPassedChecks

@@ -16,7 +16,7 @@ func TestCommandsAndPathsAreShownOnlyOnRequest(t *testing.T) {
 		{State: protocol.HealthCheckBad, Summary: `Chưa có bản nào trong C:\Program Files\phonghop.`},
 	}
 	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
-		for _, want := range []string{"Bản ngày 16/12/2026 ở cùng ổ đĩa.", i18n.T("machine.ask_it"), "Không tìm thấy … (bản gần nhất: 15/12).", "Nối lại ổ đĩa."} {
+		for _, want := range []string{"Bản ngày 16/12/2026 ở cùng ổ đĩa.", i18n.T("server_status.ask_it"), "Không tìm thấy … (bản gần nhất: 15/12).", "Nối lại ổ đĩa."} {
 			if !b.ShowsText(want) {
 				t.Errorf("%q is not shown", want)
 			}
@@ -28,7 +28,7 @@ func TestCommandsAndPathsAreShownOnlyOnRequest(t *testing.T) {
 				}
 			}
 			if !shown {
-				b.PressButton(i18n.T("machine.technical"))
+				b.PressButton(i18n.T("server_status.technical"))
 			}
 		}
 	})

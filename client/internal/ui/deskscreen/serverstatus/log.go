@@ -32,26 +32,26 @@ func (s *Screen) openServerLogPage() {
 		}
 		rows.SetRows(cards, false, true)
 		if !part.RebuildIfChanged([]any{s.serverLog.Revision, len(lines), copied}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.serverLog.Value.Since)), widget.StyleSecondary), only}
+			objects := []fyne.CanvasObject{widget.NewText(i18n.T("server_status.log_help", formatDateTime(s.serverLog.Value.Since)), widget.StyleSecondary), only}
 			if len(lines) == 0 {
-				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
+				objects = append(objects, widget.NewText(i18n.T("server_status.log_no_errors"), widget.StyleSecondary))
 			}
 			var notices []fyne.CanvasObject
 			if copied {
-				notices = append(notices, widget.NewBanner(widget.BannerSuccess, i18n.T("machine.copied"), "", nil))
+				notices = append(notices, widget.NewBanner(widget.BannerSuccess, i18n.T("server_status.copied"), "", nil))
 			}
-			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.ButtonOutlined, func() {
+			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.copy"), widget.ButtonOutlined, func() {
 				input.CopyText(s.logText())
 				copied = true
 				h.Refresh()
 			}).WithIcon(icons.Copy)), notices...)
-			return pane.FormLayout(i18n.T("machine.log"), h.Back, footer, append(objects, rows)...)
+			return pane.FormLayout(i18n.T("server_status.log"), h.Back, footer, append(objects, rows)...)
 		}) {
 			part.Object().Refresh()
 		}
 		return true
 	}
-	only = input.NewChoice([]string{i18n.T("machine.log_all"), i18n.T("machine.log_errors")}, 0, func(int) { refresh() })
+	only = input.NewChoice([]string{i18n.T("server_status.log_all"), i18n.T("server_status.log_errors")}, 0, func(int) { refresh() })
 	refresh()
 	h.Stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
@@ -69,10 +69,10 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: i18n.Join("\n", formatDateTime(l.At), l.Details)}
 	if l.Error {
 		data.Badge.Icon = icons.TriangleAlert
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.error"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.error"), widget.ChipNotice))
 	}
 	if l.Count > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.times", i18n.FormatNumber(l.Count)), widget.ChipNeutral))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.times", i18n.FormatNumber(l.Count)), widget.ChipNeutral))
 	}
 	return data
 }

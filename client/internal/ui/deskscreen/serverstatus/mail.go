@@ -115,7 +115,7 @@ func addAddressInput(f *form.Form, label, value string) *form.Input {
 	in := f.AddInput(label, "", value, true, roster.MaxMail)
 	in.Validate = func(address string) string {
 		if _, err := (roster.Contact{Mail: address}).Normalize(); err != nil {
-			return i18n.T("letters.bad_mail")
+			return i18n.T("emails.bad_mail")
 		}
 		return ""
 	}

@@ -95,7 +95,7 @@ func (s *Screen) build() fyne.CanvasObject {
 	h := s.host
 	again := func() { s.fetchAll(); h.Refresh() }
 	objects := slices.Concat(s.status(again), s.buildHealthCheckCards(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("server_status.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.T("trust.title"), Subtitle: i18n.T("trust.summary"), ShowChevron: true}, s.openTrustPage),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("mail.title"), Subtitle: i18n.T("mail.summary"), ShowChevron: true}, s.openMailPage),
@@ -109,14 +109,14 @@ func (s *Screen) build() fyne.CanvasObject {
 			func() { handling.Pages{Host: h}.OpenIndependentLAN() }),
 	}, s.logCard())
 	if s.devices.IsLoaded {
-		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.Value.Program)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("server_status.version", parseProgramVersion(s.devices.Value.Program)), widget.StyleSecondary))
 	}
-	check := widget.NewButton(i18n.T("machine.check_again"), widget.ButtonOutlined, again).WithIcon(icons.RefreshCw)
+	check := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonOutlined, again).WithIcon(icons.RefreshCw)
 	if s.healthReport.IsPending() {
-		check = widget.NewButton(i18n.T("machine.checking"), widget.ButtonOutlined, func() {}).WithIcon(icons.RefreshCw)
+		check = widget.NewButton(i18n.T("server_status.checking"), widget.ButtonOutlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
-	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.NewWrappingRow(theme.Gap, check), objects...)
+	return pane.FormLayout(i18n.T("server_status.title"), s.onLeave, widget.NewWrappingRow(theme.Gap, check), objects...)
 }
 
 // status returns one loading or error message for the whole screen. The requests for health, log and devices all fail
@@ -147,10 +147,10 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 			needAttention++
 		}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), ShowChevron: true,
-		Subtitle: i18n.T("machine.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("server_status.devices"), ShowChevron: true,
+		Subtitle: i18n.T("server_status.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))}
 	if needAttention > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.FormatNumber(needAttention)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.to_see", i18n.FormatNumber(needAttention)), widget.ChipNotice))
 	}
 	return []fyne.CanvasObject{widget.NewCard(data, s.openDeviceListPage)}
 }
@@ -160,14 +160,14 @@ func (s *Screen) logCard() []fyne.CanvasObject {
 	if !s.serverLog.IsLoaded {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("server_status.log"), ShowChevron: true}
 	if lines := s.serverLog.Value.Lines; len(lines) == 0 {
 		data.Badge = widget.Badge{ShowsCheckMark: true}
-		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.serverLog.Value.Since))
+		data.Subtitle = i18n.T("server_status.log_none", formatDateTime(s.serverLog.Value.Since))
 		data.ShowChevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
-	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.serverLog.Value.Lines[0].At))
+	data.Subtitle = i18n.T("server_status.log_last", formatDateTime(s.serverLog.Value.Lines[0].At))
 	return []fyne.CanvasObject{widget.NewCard(data, s.openServerLogPage)}
 }
 

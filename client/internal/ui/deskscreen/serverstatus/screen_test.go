@@ -77,15 +77,15 @@ func TestDeviceProblems(t *testing.T) {
 func TestSignOutDevice(t *testing.T) {
 	r := fakeWithProblems()
 	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("machine.devices"))
+		b.TapCard(i18n.T("server_status.devices"))
 		b.TapCard("vp-may-03")
-		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("machine.sign_out")) {
+		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("server_status.sign_out")) {
 			t.Error("the current device can be signed out")
 		}
 		b.Host.Back()
 		b.TapCard("Máy tính bảng 12")
-		b.PressButton(i18n.T("machine.sign_out"))
-		if !b.ShowsText(i18n.T("machine.sign_out_ask", "Máy tính bảng 12")) {
+		b.PressButton(i18n.T("server_status.sign_out"))
+		if !b.ShowsText(i18n.T("server_status.sign_out_ask", "Máy tính bảng 12")) {
 			t.Error("no confirmation is shown")
 		}
 		b.PressButton(i18n.T("signin.sign_out"))
@@ -98,7 +98,7 @@ func TestSignOutDevice(t *testing.T) {
 			t.Error("the signed-out device is still listed")
 		}
 		b.TapCard(i18n.T("lost.unnamed"))
-		b.PressButton(i18n.T("machine.lose"))
+		b.PressButton(i18n.T("server_status.lose"))
 		b.PressButton(i18n.T("lost.report"))
 		r.PendingCallbacks[1](device.NewError("storage_full"))
 		if b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in", "DELETE /v1/people/hung/devices/e"); !b.ShowsText(i18n.Refusal("storage_full")) {
@@ -109,7 +109,7 @@ func TestSignOutDevice(t *testing.T) {
 
 func TestDeviceSearch(t *testing.T) {
 	suite.RunWithFake(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("machine.devices"))
+		b.TapCard(i18n.T("server_status.devices"))
 		b.TextFieldAt(0).SetText("ha")
 		if !b.ShowsText("Máy tính bảng 12") || b.ShowsText("vp-may-03") {
 			t.Error("a person's devices are not found by their name")
@@ -131,7 +131,7 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 		r.RoomDevices.Devices = append(r.RoomDevices.Devices, one)
 	}
 	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("machine.devices"))
+		b.TapCard(i18n.T("server_status.devices"))
 		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n == 0 || n > 60 {
 			t.Errorf("%d rows are rendered", n)
 		}

@@ -98,7 +98,7 @@ func formatShare(part, whole int) string {
 
 func monthName(m protocol.MonthFigures) string {
 	year, month, _ := strings.Cut(m.Month, "-")
-	return i18n.T("finding.month", month+"/"+year)
+	return i18n.T("search_meetings.month", month+"/"+year)
 }
 
 // monthRows and pageRows start with the latest month.

@@ -53,7 +53,7 @@ func (c *calendar) moveTo(day time.Time) {
 		c.popup.close()
 		c.onPicked(first.AddDate(0, 0, n-1))
 	})
-	c.title.SetText(i18n.T("finding.month", first.Format("01/2006")))
+	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
 	c.grid.Objects = []fyne.CanvasObject{month}
 	c.popup.Refresh()
 	focus(c.popup.canvas, month.Day(day.Day()))

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/lang"
 )
 
-const fyneStringKeyPrefix = "toolkit."
+const fyneStringKeyPrefix = "fyne."
 
 // InstallFyneTranslations translates Fyne's built-in strings (text field menus, file dialogs) into the current
 // language. Fyne looks up strings only by the system locale, so the translations are registered under the system
