@@ -67,7 +67,7 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		{edit("meeting_summary", "body", `"serial":7`, `"serial":8`), `meeting list: "m"`},
 		snapshot("item/m/i", "2 tỷ", "9 tỷ"),
 		snapshot("item/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
-		snapshot("item/m/i", `{"brief"`, `garbage`),
+		snapshot("item/m/i", `{"details"`, `garbage`),
 		snapshot("sealed/m/i", `"verdict":"failed"`, `"verdict":"passed"`),
 		snapshot("ink/m/i/d", "2 tỷ", "9 tỷ"),
 		snapshot("secretariat/m/i", "2099", "2098"),

@@ -72,4 +72,4 @@ func TemplateFields(kind string) []string {
 }
 
 // UnknownTemplateFieldsPrefix starts the "what" of the error for a template with unknown fields. The fields follow it.
-const UnknownTemplateFieldsPrefix = "form: "
+const UnknownTemplateFieldsPrefix = "template: "

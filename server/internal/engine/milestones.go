@@ -27,7 +27,7 @@ func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) 
 			continue
 		}
 		m := Milestones{MeetingID: id, IsClosed: isClosed(s.body.Phase)}
-		for _, v := range s.body.Official {
+		for _, v := range s.body.OfficialVersions {
 			if (official.Version{State: v.State}).WasIssued() {
 				m.IssuedCount++
 			}

@@ -181,7 +181,7 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	defer reg.mu.Unlock()
 	out := []protocol.RegisterEntry{}
 	for id, s := range reg.summaryByMeeting {
-		for _, v := range s.body.Official {
+		for _, v := range s.body.OfficialVersions {
 			if v.Number.Serial > 0 && v.Number.Day().Year() == year {
 				out = append(out, protocol.RegisterEntry{Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
 					Meeting: id, Title: s.body.Title, Item: string(v.Item), Version: v.Version})
@@ -207,7 +207,7 @@ func (reg *Registry) IssuedForMail(after time.Time) (out []IssuedVersion) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		for _, v := range s.body.Official {
+		for _, v := range s.body.OfficialVersions {
 			if v.State == official.Issued && v.MailedAt.After(after) {
 				out = append(out, IssuedVersion{id, v.OfficialRef, v.Version})
 			}

@@ -162,7 +162,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		fx.createDraft()
 		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
 		time.Sleep(time.Second)
-		expectMessages(t, "many changes", r.takeMessages(t), "presence room meetings")
+		expectMessages(t, "many changes", r.takeMessages(t), "presence room meeting_list_changed")
 		ids := func(who string) (out []string) {
 			for _, m := range fx.registry.Meetings(who) {
 				out = append(out, m.ID)

@@ -15,7 +15,7 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("head", "meeting/m1", "item/m1/i1")
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Poll: poll.Poll{
-			Method: poll.Approve, Mode: poll.NamesShownAfterResult, Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}},
+			Method: poll.Approve, Mode: poll.NamesShownAfterResult, Rule: poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}},
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}

@@ -33,8 +33,8 @@ type meetingSummaryBody struct {
 	HasPendingVote bool `json:"has_pending_vote,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"submission_requests,omitempty"`
-	// Official lists the numbered and the issued versions of official documents.
-	Official []officialSummary `json:"official,omitempty"`
+	// OfficialVersions lists the numbered and the issued versions of official documents.
+	OfficialVersions []officialSummary `json:"official_versions,omitempty"`
 	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
 	OfficialAtByPerson map[string]time.Time `json:"official_at_by_person,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
@@ -54,7 +54,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
-		Official: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
+		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
 	}
 	if s.Purpose.IsShelf() {

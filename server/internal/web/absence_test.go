@@ -81,7 +81,7 @@ func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol
 				t.Errorf("%s gets the reason from %s", person, path)
 			}
 		}
-		for _, path := range []string{"attendance", "phones", "papers/minutes.docx", "papers/minutes/text", "papers/attendance.pdf"} {
+		for _, path := range []string{"attendance", "phones", "reports/minutes.docx", "reports/minutes/text", "reports/attendance.pdf"} {
 			if !allowed {
 				d.expectError("GET", "/v1/meetings/m1/"+path, nil, 403, protocol.CodeNotAllowed)
 			}

@@ -29,7 +29,7 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 		f.secretary.runCommand(id, cmd)
 	}
 	f.chair.runCommand(id, meeting.SendConsultation{Submission: 1})
-	for _, path := range []string{"invitations", "calendar", "attendance", "papers/minutes.pdf", "papers/invitation.pdf"} {
+	for _, path := range []string{"invitations", "calendar", "attendance", "reports/minutes.pdf", "reports/invitation.pdf"} {
 		if code := f.secretary.callJSON("GET", "/v1/meetings/"+id+"/"+path, nil, nil); code != http.StatusNotFound {
 			t.Errorf("%s: %d", path, code)
 		}

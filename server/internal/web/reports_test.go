@@ -70,7 +70,7 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 	}
 	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
 		"resolution.docx": `nghi-quyet-du-thao_20[\d-]+\.docx`, "../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
-		resp := d.do("GET", strings.Replace(path+name, "papers/../", "", 1), nil, nil)
+		resp := d.do("GET", strings.Replace(path+name, "reports/../", "", 1), nil, nil)
 		_ = resp.Body.Close()
 		if got := resp.Header.Get("Content-Disposition"); !regexp.MustCompile("''" + want + "$").MatchString(got) {
 			t.Errorf("%s: Content-Disposition = %q, want the name %s", name, got, want)
@@ -102,18 +102,18 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
-	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{địa chỉ}}"`) {
+	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest || !strings.Contains(text, `"template: {{địa chỉ}}"`) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
 	}
-	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"form: {{tới dự}}"`) {
+	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"template: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
 	if _, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`)); !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.ReportTemplates
-	if d.callJSON("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
-		t.Errorf("the forms: %+v", all)
+	if d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
+		t.Errorf("the templates: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)
 	archive, err := zip.NewReader(strings.NewReader(data), int64(len(data)))

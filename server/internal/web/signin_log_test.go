@@ -44,7 +44,7 @@ func TestSignInAuditLog(t *testing.T) {
 		counts[l.What+" "+l.Person+" "+l.Name] += max(l.Times, 1)
 	}
 	for what, want := range map[string]int{
-		"signed_in secretary Trần Thu Vân": 1, "signed_in chair Đỗ Khắc Tường": 1, "refused chair Đỗ Khắc Tường": 2, "refused  ": 1, "new_pin guest Châu Bảo Toàn": 1,
+		"signed_in secretary Trần Thu Vân": 1, "signed_in chair Đỗ Khắc Tường": 1, "refused chair Đỗ Khắc Tường": 2, "refused  ": 1, "pin_renewed guest Châu Bảo Toàn": 1,
 	} {
 		if counts[what] != want {
 			t.Errorf("%q: %d, want %d", what, counts[what], want)

@@ -10,10 +10,10 @@ func (r *Refusal) Error() string { return r.Code + ": " + r.What }
 
 // Refusal codes.
 const (
-	codeInvalid    = "invalid"
-	codeNotAllowed = "not_allowed"
-	codeTooMany    = "too_many"
-	codeExists     = "id_already_used"
+	codeInvalid       = "invalid"
+	codeNotAllowed    = "not_allowed"
+	codeTooMany       = "too_many"
+	codeIDAlreadyUsed = "id_already_used"
 )
 
 // PageBounds describes the pages of the document that a stroke is added to. Nil fields are not checked.
@@ -58,7 +58,7 @@ func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 		if k.Author == author && k.sameContent(s) {
 			return nil, nil //nolint:nilnil // already satisfied
 		}
-		return nil, &Refusal{codeExists, "id"}
+		return nil, &Refusal{codeIDAlreadyUsed, "id"}
 	}
 	if bound := l.exceededLimit([]Stroke{s}, author); bound != "" {
 		return nil, &Refusal{codeTooMany, bound}
@@ -126,7 +126,7 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 		if k := l.find(s.ID); k != nil && k.Author == author && k.sameContent(s) {
 			already++
 		} else if k != nil || fresh[s.ID] {
-			return nil, &Refusal{codeExists, "id"}
+			return nil, &Refusal{codeIDAlreadyUsed, "id"}
 		}
 		fresh[s.ID] = true
 		out = append(out, s)
@@ -135,7 +135,7 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	if already > 0 {
-		return nil, &Refusal{codeExists, "id"}
+		return nil, &Refusal{codeIDAlreadyUsed, "id"}
 	}
 	if len(there) < len(ids) {
 		return nil, &Refusal{"not_found", "stroke"}

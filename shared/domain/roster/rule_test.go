@@ -60,7 +60,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	}
 	old := sampleCustomRule()
 	old.Name, old.Version = "Khác", 1
-	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); refusalCodeOf(err) != "exists rule.version" {
+	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); refusalCodeOf(err) != "id_already_used rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}
 	gone := mustApply(t, later, RemoveRule{"r-1"})

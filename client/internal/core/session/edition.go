@@ -9,7 +9,7 @@ import (
 )
 
 // rendererVersions holds the current and previous version of the server's page renderer. The protocol calls this
-// version the "edition"; it increases when rendering or text extraction improves. Devices and proxies cache page images
+// version `render_version`; it increases when rendering or text extraction improves. Devices and proxies cache page images
 // and texts forever, so the URLs and cache names include the version. Files from the previous version are used until
 // their replacements are downloaded.
 type rendererVersions struct{ current, previous atomic.Int64 }

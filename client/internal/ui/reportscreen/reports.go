@@ -140,7 +140,7 @@ func (v *reportsPage) openText(r officialdocs.Row) {
 }
 
 // formatCustomTemplate stands for a DOCX that is based on the office's own template.
-const formatCustomTemplate = "own"
+const formatCustomTemplate = "custom_template"
 
 func (v *reportsPage) export(report, format string, item meeting.ItemID) {
 	v.afterEditsAreSaved(documentKey{v.meetingID, report, item}, func() {

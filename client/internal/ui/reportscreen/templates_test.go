@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var errUnknownFields = &session.Error{Code: protocol.CodeInvalid, Detail: "form: {{tới dự}} {{địa chỉ}}"}
+var errUnknownFields = &session.Error{Code: protocol.CodeInvalid, Detail: "template: {{tới dự}} {{địa chỉ}}"}
 
 func replaceTemplate(s *screentest.Harness) {
 	openTemplates(s)
@@ -24,7 +24,7 @@ func replaceTemplate(s *screentest.Harness) {
 
 func TestRejectedTemplateIsExplained(t *testing.T) {
 	for key, err := range map[string]error{"reports.own_unknown": errUnknownFields, "reports.own_doc": &session.Error{Code: "libreoffice_missing"},
-		"reports.own_none": &session.Error{Code: protocol.CodeInvalid, Detail: "form"}} {
+		"reports.own_none": &session.Error{Code: protocol.CodeInvalid, Detail: "template"}} {
 		f := fakeClosedMeeting()
 		f.CommandErr = err
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

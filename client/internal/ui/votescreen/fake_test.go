@@ -186,7 +186,7 @@ func gradedResult() *votes.VoteResult {
 
 func electionResult() *votes.VoteResult {
 	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidateOptions(), MaxChoices: 3,
-		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
+		Rule: poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
 	var all []poll.Ballot
 	for i := range 17 {
 		marks := []int{0, 1, 2}

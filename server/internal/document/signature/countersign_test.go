@@ -69,7 +69,7 @@ func TestCountersigningIsNotAChange(t *testing.T) {
 			between(p)
 			p.Sign(an, signedAt)
 			p.Sign(an, signedAt)
-			if got := formatStates(verifyFile(t, p.Bytes())); got != "whole whole whole" {
+			if got := formatStates(verifyFile(t, p.Bytes())); got != "intact intact intact" {
 				t.Errorf("%s, first signature with %q: %s", name, entries, got)
 			}
 		}
@@ -79,9 +79,9 @@ func TestCountersigningIsNotAChange(t *testing.T) {
 func TestNumbersMayBeWrittenWithAnotherPrecision(t *testing.T) {
 	an := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	for _, c := range []struct{ signed, later, want string }{
-		{"/CropBox[0 0 594.34997559 841.95001221]", "/CropBox[0 0 594.35 841.95]", "whole"},
-		{"/CropBox[0 0 594.27559 841.88976]", "/CropBox[0 0 594.28 841.89]", "whole"},
-		{"/UserUnit 1.1", "/UserUnit 1.10000002", "whole"},
+		{"/CropBox[0 0 594.34997559 841.95001221]", "/CropBox[0 0 594.35 841.95]", "intact"},
+		{"/CropBox[0 0 594.27559 841.88976]", "/CropBox[0 0 594.28 841.89]", "intact"},
+		{"/UserUnit 1.1", "/UserUnit 1.10000002", "intact"},
 		{"/CropBox[0 0 594.35 841.95]", "/CropBox[0 0 594.35 841.5]", "changed"},
 		{"/UserUnit 0.001", "/UserUnit 0.002", "changed"},
 		{"/Amount 123456789.5", "/Amount 123456790.5", "changed"},
@@ -101,7 +101,7 @@ func TestChangesAreFoundInACountersignedForm(t *testing.T) {
 	an := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	control := newCertifiedForm(t, an)
 	control.Sign(an, signedAt)
-	if got := formatStates(verifyFile(t, control.Bytes())); got != "whole whole" {
+	if got := formatStates(verifyFile(t, control.Bytes())); got != "intact intact" {
 		t.Fatalf("without a change: %s", got)
 	}
 	for name, c := range map[string]struct {
@@ -130,8 +130,8 @@ func TestChangesAreFoundInACountersignedForm(t *testing.T) {
 			t.Errorf("%s: %q, want changed", name, got)
 		}
 		p.Sign(an, signedAt)
-		if got := formatStates(verifyFile(t, p.Bytes())); got != "changed whole" {
-			t.Errorf("%s, then signed: %q, want changed whole", name, got)
+		if got := formatStates(verifyFile(t, p.Bytes())); got != "changed intact" {
+			t.Errorf("%s, then signed: %q, want changed intact", name, got)
 		}
 	}
 }
@@ -149,8 +149,8 @@ func TestFormDefaultsCountWhenAFieldUsesThem(t *testing.T) {
 		p.Sign(an, signedAt)
 		p.FormEntries = entries
 		p.Sign(an, signedAt)
-		if got := formatStates(verifyFile(t, p.Bytes())); got != "changed whole" {
-			t.Errorf("%s: %q, want changed whole", name, got)
+		if got := formatStates(verifyFile(t, p.Bytes())); got != "changed intact" {
+			t.Errorf("%s: %q, want changed intact", name, got)
 		}
 	}
 }
@@ -163,7 +163,7 @@ func TestWidgetsCannotCoverAPage(t *testing.T) {
 		added       map[int]string
 		want        string
 	}{
-		"one widget": {"41 0 R", map[int]string{unusedFrom: "<</FT/Sig/T(x)/V<<>>/Kids[41 0 R]>>", 41: widget, 43: emptyForm}, "whole"},
+		"one widget": {"41 0 R", map[int]string{unusedFrom: "<</FT/Sig/T(x)/V<<>>/Kids[41 0 R]>>", 41: widget, 43: emptyForm}, "intact"},
 		"two widgets of one signature": {"41 0 R 42 0 R",
 			map[int]string{unusedFrom: "<</FT/Sig/T(x)/V<<>>/Kids[41 0 R 42 0 R]>>", 41: widget, 42: widget, 43: emptyForm}, "changed"},
 		"unsigned field with a background": {"40 0 R", map[int]string{unusedFrom: "<</Subtype/Widget/FT/Sig/T(x)/Rect[0 0 99 99]/MK<</BG[1]>>>>"}, "changed"},

@@ -22,12 +22,12 @@ func readTestFile(t *testing.T, name string) []byte {
 // testdata/README.md describes the files.
 func TestFilesOfOtherPrograms(t *testing.T) {
 	for name, want := range map[string]string{
-		"certified-then-sealed.pdf":       "whole whole",
-		"signed-then-sealed.pdf":          "whole whole",
+		"certified-then-sealed.pdf":       "intact intact",
+		"signed-then-sealed.pdf":          "intact intact",
 		"stamped-on-arrival.pdf":          "rewritten rewritten",
 		"rewritten-in-object-streams.pdf": "rewritten rewritten",
-		"countersigned-by-itext.pdf":      "whole whole whole",
-		"countersigned-by-pyhanko.pdf":    "whole whole whole",
+		"countersigned-by-itext.pdf":      "intact intact intact",
+		"countersigned-by-pyhanko.pdf":    "intact intact intact",
 	} {
 		all := verifyFile(t, readTestFile(t, name))
 		if got := formatStates(all); got != want || all[0].SignerName != "Nguoi Ky Mau" {

@@ -40,7 +40,7 @@ func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 		"invisible signature field": {map[int]string{
 			3:  page("20 0 R"),
 			20: "<</Type/Annot/Subtype/Widget/FT/Sig/T(s9)/F 4/Rect[0 0 90 40]/P 3 0 R>>",
-		}, "whole"},
+		}, "intact"},
 	} {
 		p := signaturetest.New(t, "To trinh")
 		p.Sign(an, signedAt)

@@ -81,10 +81,10 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 			check(err)
 			return out
 		})
-		if got := formatStates(verifyFile(t, p.Bytes())); (got == "whole") != c.valid {
+		if got := formatStates(verifyFile(t, p.Bytes())); (got == "intact") != c.valid {
 			t.Errorf("%s: %s", name, got)
 		}
-		if got := formatStates(verifyFile(t, bytes.Replace(p.Bytes(), []byte("To trinh"), []byte("Ta trinh"), 1))); got == "whole" {
+		if got := formatStates(verifyFile(t, bytes.Replace(p.Bytes(), []byte("To trinh"), []byte("Ta trinh"), 1))); got == "intact" {
 			t.Errorf("%s, with other signed bytes: %s", name, got)
 		}
 		if p.SetText("Ta trinh"); c.valid && formatStates(verifyFile(t, p.Bytes())) != "changed" {

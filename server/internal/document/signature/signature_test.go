@@ -91,14 +91,14 @@ func TestChangesAfterSigning(t *testing.T) {
 		name, want string
 		do         func(p *signaturetest.PDF)
 	}{
-		{"a second signature", "whole whole", func(p *signaturetest.PDF) { p.Sign(binh, signedAt.Add(time.Hour)) }},
-		{"second signature in an existing field", "whole whole", func(p *signaturetest.PDF) {
+		{"a second signature", "intact intact", func(p *signaturetest.PDF) { p.Sign(binh, signedAt.Add(time.Hour)) }},
+		{"second signature in an existing field", "intact intact", func(p *signaturetest.PDF) {
 			p.AddEmptyField()
 			p.Sign(binh, signedAt.Add(time.Hour))
 			p.AddEmptyField()
 		}},
 		{"content changed", "changed", func(p *signaturetest.PDF) { p.SetText("Quyet dinh") }},
-		{"content changed, then a second signature", "changed whole", func(p *signaturetest.PDF) {
+		{"content changed, then a second signature", "changed intact", func(p *signaturetest.PDF) {
 			p.SetText("Quyet dinh")
 			p.Sign(binh, signedAt.Add(time.Hour))
 		}},
@@ -106,7 +106,7 @@ func TestChangesAfterSigning(t *testing.T) {
 			p.Sign(binh, signedAt.Add(time.Hour))
 			p.SetText("Quyet dinh")
 		}},
-		{"same content rewritten", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
+		{"same content rewritten", "intact", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
 		{"a note on the page", "changed", func(p *signaturetest.PDF) {
 			p.AppendUpdate(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
 				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
@@ -138,15 +138,15 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 		return string(whole[:begin]) + declared + string(whole[begin+len(declared):])
 	}
 	for name, c := range map[string]struct{ file, want string }{
-		"unchanged":                        {string(whole), "whole"},
-		"empty line appended":              {string(whole) + "\r\n", "whole"},
+		"unchanged":                        {string(whole), "intact"},
+		"empty line appended":              {string(whole) + "\r\n", "intact"},
 		"data appended":                    {string(whole) + "x", "changed"},
 		"another letter inside":            {strings.Replace(string(whole), "(To trinh)", "(Ta trinh)", 1), "changed"},
 		"byte range starts after 0":        {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[9 ", 1), "invalid"},
 		"byte range omits content":         {ranged(-9, 0, 0), "invalid"},
 		"gap includes the following bytes": {ranged(0, 9, 0), "invalid"},
 		"and the file's end":               {ranged(0, 0, -9), "invalid"},
-		"it says the same again":           {ranged(0, 0, 0), "whole"},
+		"it says the same again":           {ranged(0, 0, 0), "intact"},
 		"no byte range":                    {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[0]", 1), "invalid"},
 	} {
 		if got := formatStates(verifyFile(t, []byte(c.file))); got != c.want {
