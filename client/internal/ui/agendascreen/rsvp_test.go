@@ -59,7 +59,7 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
 	s.Update()
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
+	s.ExpectCommands("answer n substitute||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
 }
 
 // The agenda screen shows the user's reply to the invitation and lets the user change the reply. This does not apply if

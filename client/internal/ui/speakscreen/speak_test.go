@@ -67,17 +67,17 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.ask"))
-	if !s.HasRecordedCommand("speak point") {
+	if !s.HasRecordedCommand("speak new_point") {
 		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
 	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
 	s.Update()
 	s.Tap(i18n.T("floor.turn", 3))
-	if s.HasRecordedCommand("drop speak point") {
+	if s.HasRecordedCommand("drop speak new_point") {
 		t.Fatal("a single tap withdrew the request")
 	}
 	s.TapDialogButton(i18n.T("floor.withdraw"))
-	if !s.HasRecordedCommand("drop speak point") {
+	if !s.HasRecordedCommand("drop speak new_point") {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	f.FloorView = viewOfCurrentSpeaker(90 * time.Second)

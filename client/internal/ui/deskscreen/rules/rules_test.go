@@ -74,7 +74,7 @@ func TestAddAndEditRule(t *testing.T) {
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()
 	want := "PUT /v1/rules/r-1 {ID:r-1 Version:2 Name:Quy chế mới Source:Quyết định số 12/2026/QĐ-UBND Date:2026-10-01 Base:members " +
-		"Need:{Num:1 Den:2 More:true} Tie:lost Quorum:{Num:2 Den:3}}"
+		"Need:{Num:1 Den:2 More:true} Tie:fails Quorum:{Num:2 Den:3}}"
 	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
 		t.Errorf("calls = %q", r.RecordedCalls)
 	}
