@@ -152,7 +152,7 @@ func TestASecretaryEntersRaisedHands(t *testing.T) {
 	s.AssertScreenshot("speak-raised-vi")
 	for _, p := range screentest.SamplePeople()[1:3] {
 		s.Tap(p.Name)
-		if !s.HasRecordedCommand("speak " + string(p.ID) + "point") {
+		if !s.HasRecordedCommand("speak " + string(p.ID) + "new_point") {
 			t.Errorf("commands after a tap on %s: %q", p.Name, f.RecordedCommands)
 		}
 	}
