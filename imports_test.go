@@ -262,7 +262,6 @@ var featureImports = map[string][]string{
 	"client/internal/feature/drafts":       {"client/internal/core/device"},
 	"client/internal/feature/exports":      {"client/internal/core/device"},
 	"client/internal/feature/signing":      {"client/internal/core/device"},
-	"client/internal/feature/confidential": {"client/internal/core/device"},
 	"client/internal/feature/tasks":        {"client/internal/core/device", "client/internal/feature/admin"},
 	"client/internal/feature/library":      {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
 	"client/internal/feature/rollcall":     {"client/internal/core/device", "client/internal/feature/agenda"},

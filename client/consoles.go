@@ -22,18 +22,18 @@ func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shel
 		return b
 	}
 	consoles.Chair = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-		services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
-			RollCall: ctrl.RollCall, Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Drafts}
+		services := chairscreen.Services{Commands: ctrl.Device, Chair: ctrl.Chair, Reader: ctrl.Reader,
+			Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Drafts}
 		return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 			OnOpenAttendance: func() { nav.OpenAttendance(id) },
 			OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
-			Votes:            newVotePanel(ctrl, files, id), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
+			Votes:            newVotePanel(ctrl, files, id), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, ctrl.Device, id)})
 	}
 	return consoles
 }
 
 func newVotePanel(ctrl *controller.Controller, files filepicker.FileDialogs, meetingID string) *votescreen.ChairPanel {
-	return votescreen.NewChairPanel(ctrl.Votes, ctrl.Drafts, meetingID, files.Save)
+	return votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, meetingID, files.Save)
 }
 
 // shellMessages passes messages to a shell that is created later.

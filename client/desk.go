@@ -9,7 +9,6 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/confidential"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/deskscreen/auditscreen"
@@ -40,7 +39,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	return shell.ConsoleConstructors{
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			if id, ok := strings.CutPrefix(id, consultations.ConsolePrefix); ok {
-				screen := consultation.New(consultation.Services{Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
+				screen := consultation.New(consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
 					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
 				screen.OpenDocument = nav.OpenDocument
 				return screen
@@ -72,9 +71,9 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
-		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room,
+		Editor: editor.Services{Agenda: agenda, Commands: c.Device, MeetingAdmin: meetings, RoomAdmin: room,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
-			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library, Handling: confidential.Service{Device: c.Device}},
+			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
 			Invitations:  invitations.Services{Agenda: agenda}}}
 }

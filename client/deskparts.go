@@ -17,7 +17,7 @@ import (
 
 // newItemPanel returns what the meeting editor shows below an item's documents: its votes and the chair's script.
 func newItemPanel(ctrl *controller.Controller, votes *votescreen.ChairPanel) editor.VotesPanel {
-	return editor.JoinPanels(votescreen.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules), scriptview.NewPanel(ctrl.Chair, ctrl.Drafts))
+	return editor.JoinPanels(votescreen.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules), scriptview.NewPanel(ctrl.Chair, ctrl.Device, ctrl.Drafts))
 }
 
 // emblemPageOpener returns the function that opens the page for the office's emblem.

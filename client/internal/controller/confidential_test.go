@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/confidential"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -53,8 +52,7 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		return clean != nil && cachedParts(t, dir) >= 5
 	})
 
-	rules := confidential.Service{Device: secretary.Device}
-	secretary.mustSucceed(rules.SetHandling(m.id, m.item, m.doc, meeting.Handling{Recall: meeting.RecallAfterItem}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Recall: meeting.RecallAfterItem}}))
 	reader.waitFor("only watermarked pages", func() bool {
 		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
 		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4 // with the small image of the presented page

@@ -53,9 +53,9 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	secretary.waitForConsultation(id, "the stored draft", func(v consultations.View) bool {
 		return len(v.Documents) == 1 && len(v.Questions) == 2 && secretary.Device.SessionView().PendingCommandCount == 0
 	})
-	secretary.mustSucceed(desk.Send(id, meeting.SubmitConsultation{}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SubmitConsultation{}))
 	v := chair.waitForConsultation(id, "the submission", func(v consultations.View) bool { return v.Stage == meeting.StageSubmitted })
-	chair.mustSucceed(chair.Consultations.Send(id, meeting.SendConsultation{Submission: v.Submissions}))
+	chair.mustSucceed(chair.Device.Submit(id, meeting.SendConsultation{Submission: v.Submissions}))
 	for _, d := range []*testDevice{secretary, chair, member} {
 		d.waitForConsultation(id, "the request", func(v consultations.View) bool { return v.AcceptsAnswers && v.Stage == meeting.StageOpen })
 	}
@@ -76,16 +76,16 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	uploaded := make(chan secretariat.AnswerFile, 1)
 	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile) { uploaded <- f })
 	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
-	member.mustSucceed(member.Consultations.Answer(id, []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, <-uploaded))
+	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, File: <-uploaded, Late: true}))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
 	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: mustFetch(member, protocol.CreateAnswerForm.At(id))}
 	expectErrorCode(t, member.signWithKey(form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
 	member.mustSucceed(member.signWithKey(form, "Lưu Thị Hoài Ngân"))
 
-	chair.mustSucceed(chair.Consultations.Answer(id, []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, secretariat.AnswerFile{}))
-	secretary.mustSucceed(secretary.Consultations.Send(id, meeting.RemoveParticipant{Person: servertest.Guest}))
+	chair.mustSucceed(chair.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, Late: true}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveParticipant{Person: servertest.Guest}))
 	secretary.waitForConsultation(id, "all answers", func(v consultations.View) bool { return v.CanClose && v.Members[1].Answer.IsSigned() })
-	secretary.mustSucceed(secretary.Consultations.Send(id, meeting.CloseConsultation{}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.CloseConsultation{}))
 	chair.Device.OpenMeeting(id)
 	v := chair.waitForConsultation(id, "the result", func(v consultations.View) bool { return len(v.AnswerDocuments) == 2 })
 	if v.Questions[0].Result.Verdict != poll.Passed || v.Questions[1].Result.Verdict != poll.Failed {
@@ -143,7 +143,7 @@ func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
 	id, secretary, _, member := sendConsultation(t, r)
 	ballots := []poll.Ballot{{Marks: []int{1}, Remark: "Chưa rõ nguồn"}, {Marks: []int{0}}}
 	r.Stop()
-	member.mustSucceed(member.Consultations.Answer(id, ballots, secretariat.AnswerFile{}))
+	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: ballots, Late: true}))
 	if v := member.Consultations.Consultation(id); !v.IsUnsent || !v.HasAnswered || !slices.EqualFunc(v.Answer.Ballots, ballots, poll.Ballot.Equal) {
 		t.Fatalf("offline: %+v", v)
 	}

@@ -1,5 +1,6 @@
 // Package controller wires the device and the feature services into the client's application layer. The services turn
-// user actions into session commands, and session state into plain view models. None of them depends on Fyne.
+// session state into plain view models, and have the actions that need logic; screens pass other commands directly to
+// Device.Submit. None of the services depends on Fyne.
 //
 // View methods, such as Agenda.Meeting and Reader.View, compute their result from local state and return immediately.
 // Action methods do not wait for the network either: a command is validated locally, applied optimistically, saved,

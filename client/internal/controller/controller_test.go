@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
 	"phonghop/shared/domain/meeting"
@@ -106,6 +105,11 @@ func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedD
 	})
 }
 
+// currentItem returns the meeting's running item, as the device sees it.
+func (d *testDevice) currentItem(meetingID string) meeting.ItemID {
+	return d.Device.SessionView().Meetings[meetingID].Current
+}
+
 func (d *testDevice) mustSucceed(err error) {
 	d.t.Helper()
 	if err != nil {
@@ -143,7 +147,7 @@ func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
 	} {
-		d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: who, Roles: functions}))
+		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: who, Roles: functions}}))
 	}
 	d.MeetingAdmin.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
@@ -153,10 +157,10 @@ func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
-	d.mustSucceed(d.Chair.Publish(id))
-	d.mustSucceed(d.Chair.AllowActingForChair(id, servertest.Secretary, true))
-	d.mustSucceed(d.Chair.OpenSitting(id, ""))
-	d.mustSucceed(d.Chair.StartItem(id, item))
+	d.mustSucceed(d.Device.Submit(id, meeting.Publish{}))
+	d.mustSucceed(d.Device.Submit(id, meeting.AllowActing{Person: servertest.Secretary, On: true}))
+	d.mustSucceed(d.Device.Submit(id, meeting.OpenSitting{}))
+	d.mustSucceed(d.Chair.SubmitWithUndo(id, meeting.SetItemState{Item: item, To: meeting.Running}))
 	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.CurrentItem == item && v.Status.PendingCommands == 0 })
 	row := d.Agenda.Meeting(id).Items[0].Documents[0]
 	return testMeeting{id, item, row.ID, row.Hash}
@@ -171,7 +175,7 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	reader.waitFor("the way in", func() bool { return reader.Agenda.Meetings().AutoOpenID == m.id })
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 2}}))
 	reader.waitFor("page 2", func() bool { return reader.Reader.View(m.id).Page == 2 })
 	if v := secretary.Reader.View(m.id); !v.CanTurnPageForAll || v.Page != 2 {
 		t.Fatalf("the presenter does not see the presented page: %+v", v)
@@ -189,9 +193,9 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	}
 	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
-	secretary.mustSucceed(secretary.Chair.ReturnAllToPresenter(m.id))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecallFollowers{Item: secretary.currentItem(m.id)}))
 	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.IsFollowingPresenter && v.Page == 3 })
-	if err := reader.Chair.ReturnAllToPresenter(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	if err := reader.Device.Submit(m.id, meeting.RecallFollowers{Item: reader.currentItem(m.id)}); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
 	}
 }

@@ -23,7 +23,7 @@ func TestCopyMeeting(t *testing.T) {
 	d.mustSucceed(err)
 	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.mustSucceed(err)
-	d.mustSucceed(d.Chair.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
+	d.mustSucceed(d.Chair.SubmitWithUndo(m.id, meeting.SetItemState{Item: gone, To: meeting.Withdrawn, Reason: "chưa đủ hồ sơ"}))
 	d.waitFor("agenda", func() bool {
 		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})

@@ -83,15 +83,15 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.MeetingAdmin.ReplaceFile(id, child, doc.ID, samplePDF("Tờ trình sửa", 4))
 	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].Version == 2 })
 	whole, _ := secretary.MeetingAdmin.FindDocument(id, child, doc.ID)
-	secretary.mustSucceed(secretary.MeetingAdmin.RemoveDocument(id, child, doc.ID))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveDocument{Item: child, Document: doc.ID}))
 	secretary.mustSucceed(secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].ID))
-	secretary.mustSucceed(secretary.MeetingAdmin.RemoveItem(id, parent))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveItem{ID: parent}))
 	secretary.waitFor("removed", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items) == 0 && v.Status.PendingCommands == 0
 	})
-	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, parent, "", ""))
-	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, child, parent, ""))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RestoreItem{ID: parent}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RestoreItem{ID: child, Parent: parent}))
 	other.signIn(r, servertest.Secretary, false)
 	other.Device.OpenMeeting(id)
 	for name, d := range map[string]*testDevice{"this one": secretary, "another": other} {
@@ -123,7 +123,7 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 		v := newest()
 		return v.Number == 2 && v.Hash != before.LatestVersion().Hash && v.Name == before.LatestVersion().Name
 	})
-	secretary.mustSucceed(secretary.MeetingAdmin.SetLatestVersion(m.id, m.item, m.doc, before.LatestVersion()))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, admin.NewVersionCommand(m.item, m.doc, before.LatestVersion())))
 	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.LatestVersion().Hash })
 	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {

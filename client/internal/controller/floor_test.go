@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
@@ -21,7 +22,7 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanRequestToSpeak })
 	r.Stop()
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
-	delegate.mustSucceed(delegate.Speakers.RequestToSpeak(m.id, "", floor.NewPoint))
+	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestFloor{Item: delegate.currentItem(m.id), Type: floor.NewPoint}))
 	delegate.waitFor("his place, without the server", func() bool {
 		v := delegate.Speakers.Floor(m.id)
 		return v.QueuePosition == 1 && !v.CanRequestToSpeak && v.CanWithdrawRequest && v.QueueLength == 1
@@ -39,7 +40,7 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining > 5*time.Minute })
 	delegate.mustSucceed(delegate.Speakers.EndSpeech(m.id, ""))
 	secretary.waitFor("the end of the speech", func() bool { return secretary.Speakers.Floor(m.id).Speaker.ID == "" })
-	delegate.mustSucceed(delegate.Speakers.RequestToSpeak(m.id, "", floor.Reply))
+	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestFloor{Item: delegate.currentItem(m.id), Type: floor.Reply}))
 	secretary.waitFor("who spoke once", func() bool {
 		v := secretary.Speakers.Floor(m.id)
 		return len(v.Queue) == 1 && v.Queue[0].Times == 1 && v.Queue[0].Kind == floor.Reply
@@ -60,7 +61,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	if delegate.Speakers.Questions(m.id).CanAsk {
 		t.Error("questions are enabled by default")
 	}
-	secretary.mustSucceed(secretary.Speakers.SetQuestionsEnabled(m.id, true))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.EnableQuestions{On: true}))
 	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
 	to := delegate.Speakers.QuestionAddressees(m.id)[0].ID
 	r.DropConnections()
@@ -72,7 +73,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 		rows := delegate.Speakers.Questions(m.id).Rows
 		return len(rows) == 1 && rows[0].BeingAnswered && delegate.Speakers.Floor(m.id).Speaker.ID == to
 	})
-	secretary.mustSucceed(secretary.Speakers.MarkQuestionAnswered(m.id, q.ID))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MarkQuestionAnswered{Item: secretary.currentItem(m.id), Question: q.ID}))
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
 	})

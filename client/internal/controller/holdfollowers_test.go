@@ -7,7 +7,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -20,7 +19,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 5}}))
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
@@ -32,7 +31,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	if d.Reader.View(m.id).CanForbidReadingAhead {
 		t.Error("a delegate may hold the followers")
 	}
-	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, true))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.HoldFollowers{Item: secretary.currentItem(m.id), On: true}))
 	d.waitFor("back at the presented page", func() bool {
 		v := d.Reader.View(m.id)
 		return v.ReadingAheadForbidden && v.LastAllowedPage == 5 && v.Page == 5 && v.IsFollowingPresenter && !v.IsAwayFromPresentedPage
@@ -68,7 +67,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	r.Start()
 	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.LastAllowedPage == 9 && v.Page == 9 })
 	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnLive })
-	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, false))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.HoldFollowers{Item: secretary.currentItem(m.id)}))
 	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.ReadingAheadForbidden && v.LastAllowedPage == 0 })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 }

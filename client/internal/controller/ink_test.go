@@ -12,7 +12,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
@@ -55,7 +54,7 @@ func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 
 func (f *inkFixture) presentPage(t *testing.T, page int) {
 	t.Helper()
-	f.secretary.mustSucceed(f.secretary.Reader.PresentPosition(f.meeting.id, agenda.Position{Item: f.meeting.item, Place: meeting.PageRef{Document: f.meeting.doc, Page: page}}))
+	f.secretary.mustSucceed(f.secretary.Device.Submit(f.meeting.id, meeting.ShowPage{Item: f.meeting.item, PageRef: meeting.PageRef{Document: f.meeting.doc, Page: page}}))
 	for _, d := range []*testDevice{f.secretary, f.reader} {
 		d.waitFor("the page", func() bool { return d.Reader.View(f.meeting.id).Page == page })
 	}
@@ -124,7 +123,7 @@ func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 		t.Error("still on the shared layer after the page was turned")
 	}
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Chair.AssignPresenterRole(b.meeting.id, servertest.Delegate))
+	b.secretary.mustSucceed(b.secretary.Device.Submit(b.meeting.id, meeting.GivePresenter{Item: b.secretary.currentItem(b.meeting.id), To: servertest.Delegate}))
 	b.secretary.waitFor("no presenter any more", func() bool {
 		v := b.secretary.Annotations.Ink(b.meeting.id)
 		return v.SharingDeniedTranslationKey == "ink.why_not_presenter" && !v.Target.IsShared

@@ -107,7 +107,7 @@ func TestLibraryWorksOffline(t *testing.T) {
 	check(true)
 
 	r.Start()
-	secretary.mustSucceed(secretary.Library.SetFolderAudience(kept.Item, library.Audience{Restricted: true}))
+	secretary.mustSucceed(secretary.Device.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: kept.Item, Restricted: true}))
 	secretary.Device.CurrentLogin().Session.CheckConnection()
 	d.Device.CurrentLogin().Session.CheckConnection()
 	ref := session.DocumentRef{Meeting: kept.MeetingID, Item: kept.Item, Hash: secretary.waitForOnlyDocument(kept.Place).Hash}
@@ -138,7 +138,7 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 2
 	})
 
-	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 	draft := secretary.waitForMinutes(m.id, "the draft", func(v officialdocs.View) bool { return v.Step == official.StepSubmit && v.InSync })
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(draft.Target, time.Time{}, done) }))
 	issueOnPaper(t, m.id, secretary, chair, 0)

@@ -32,10 +32,10 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 		var err error
 		ids[i], err = desk.CreateMeeting(form)
 		secretary.mustSucceed(err)
-		secretary.mustSucceed(desk.SetParticipant(ids[i], meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}))
+		secretary.mustSucceed(secretary.Device.Submit(ids[i], meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}}))
 	}
 	id := ids[0]
-	secretary.mustSucceed(secretary.Chair.Publish(id))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Publish{}))
 	secretary.waitFor("the conflict", func() bool {
 		v := desk.MeetingEditorView(id)
 		return v.Status.PendingCommands == 0 && len(v.Conflicts) == 1 && v.Conflicts[0].SamePlace && len(v.Conflicts[0].ChairNames) == 1

@@ -9,7 +9,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -37,7 +36,7 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 		other.signIn(r, p.ID, false)
 		other.waitFor("his name", func() bool { return other.Agenda.Meetings().Me.Name == name })
 		secretary.waitFor("on the roster", func() bool { return secretary.Device.SessionView().Roster.People[p.ID].Name == name })
-		secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: p.ID}))
+		secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: p.ID}}))
 		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.SendsSubstitute, Name: norm.NFD.String(name)}))
 		other.waitFor("the answer", func() bool { return other.Agenda.Meeting(id).Invitation.Answer.Name == name })
 	}
@@ -56,7 +55,7 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 		v := reader.Agenda.Meeting(m.id)
 		return len(v.Items) == 1 && v.Status.CachedDocuments == 1
 	})
-	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RemoveParticipant{Person: servertest.Delegate}))
 	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableErrorCode != "" })
 	reader.waitFor("off the list", func() bool { return len(reader.Agenda.Meetings().Running) == 0 })
 	if reader.Device.Stage() != device.StageSignedIn {
@@ -82,18 +81,18 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 3}}))
 	reader.waitFor("page 3", func() bool {
 		return reader.Reader.View(m.id).Page == 3 && reader.Reader.View(m.id).IsFollowingPresenter
 	})
 	added, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
 	secretary.mustSucceed(err)
-	secretary.mustSucceed(secretary.MeetingAdmin.MoveItem(m.id, added, "", ""))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MoveItem{ID: added}))
 	form := admin.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
 	form.Title = "Báo cáo đã sửa tên"
-	secretary.mustSucceed(secretary.MeetingAdmin.SetItem(m.id, m.item, form))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item)))
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))
-	if err := secretary.MeetingAdmin.RemoveDocument(m.id, m.item, m.doc); device.ErrorCode(err) != string(meeting.InUse) {
+	if err := secretary.Device.Submit(m.id, meeting.RemoveDocument{Item: m.item, Document: m.doc}); device.ErrorCode(err) != string(meeting.InUse) {
 		t.Errorf("the presented document was taken away: %q", err)
 	}
 	reader.waitFor("the edited agenda", func() bool {

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -27,7 +28,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 			r.Stop()
 			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.ConnOffline })
-			d.mustSucceed(d.Chair.RequestPresenterRole(m.id))
+			d.mustSucceed(d.Device.Submit(m.id, meeting.RequestPresenter{Item: d.currentItem(m.id)}))
 			d.Device.Close()
 			if countCachedPages(t, dir) == 0 {
 				t.Fatal("an offline device has no page count")

@@ -41,7 +41,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.CurrentTally == nil || f.CurrentTally.Counts[1] != 1 || f.CurrentTally.Cast != 2 {
 		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	if got := h.waitForResult(h.member); got.OptionResults[0].VoteCount != 1 || got.BallotCount != 2 {
 		t.Errorf("the delegate sees %+v", got)
 	}
@@ -49,13 +49,13 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.CurrentTally == nil || f.CurrentTally.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
-	if err := h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: " "}); device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without a reason: %q", err)
 	}
-	if err := h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, "Đếm lại"); device.ErrorCode(err) != string(meeting.Invalid) {
+	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, Reason: "Đếm lại"}); device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("more hands than people: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: "Đếm lại"}))
 	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Result.OptionResults[0].VoteCount == 2 })
 	h.secretary.waitFor("corrected", func() bool { r := h.currentVoteRow(); return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed })
 }
@@ -106,13 +106,13 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		}
 		h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
-		h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(at))
+		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.AnnounceVote{Item: at.Item, Vote: at.Vote}))
 		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrectTally })
 		f, ok := h.secretary.Votes.ManualTally(at)
 		if !ok || !f.IsCorrection || f.CurrentTally == nil || !reflect.DeepEqual(*f.CurrentTally, c.first) {
 			t.Errorf("%s: the reloaded form has %+v", name, f.CurrentTally)
 		}
-		h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(at, c.correct, "Đếm lại"))
+		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Tally: c.correct, Reason: "Đếm lại"}))
 		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })
 	}
 }

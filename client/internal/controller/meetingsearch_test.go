@@ -28,7 +28,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	secretary.mustSucceed(secretary.MeetingAdmin.SetItem(m.id, m.item, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item)))
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
@@ -94,11 +94,11 @@ func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
 		t.Fatalf("found %+v", v)
 	}
-	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
 	d.waitFor("the place is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Agenda.Meeting(m.id).Title); len(v.Meetings) != 1 {
 		t.Fatalf("by its title: %+v", v)
 	}
-	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RemoveParticipant{Person: servertest.Delegate}))
 	d.waitFor("the meeting is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 }

@@ -12,7 +12,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -30,7 +29,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	for page := 1; page <= 4; page++ {
 		r.DropConnections()
-		secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
+		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: page}}))
 		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
 	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
@@ -53,7 +52,7 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	if countCachedPages(t, dir) == 0 {
 		t.Fatal("no pages in the directory")
 	}
-	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
 	d.waitFor("taken away", func() bool {
 		v := d.Agenda.Meeting(m.id)
 		return v.CurrentItemHidden && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
@@ -169,8 +168,8 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
-	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
-	d.mustSucceed(d.Chair.SuspendItem(m.id, m.item))
+	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
+	d.mustSucceed(d.Chair.SubmitWithUndo(m.id, meeting.SetItemState{Item: m.item, To: meeting.Suspended}))
 	d.Device.LeaveRoom()
 	r.Start()
 	secretary.waitFor("closed", func() bool {
@@ -201,7 +200,7 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	}
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 3}}))
 	screen.waitFor("page 3", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Page == 3 })
 	secretary.Reader.ShareViewport(m.id, 0.25, 0.5)
 	screen.waitFor("the part", func() bool {
@@ -228,15 +227,15 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		if doc, err := screen.Reader.Document(m.id, m.item, m.documentHash); doc == nil && err != nil {
 			t.Errorf("the document: %s", err)
 		}
-		secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair, servertest.Secretary}, false))
+		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}}))
 		screen.waitFor("neutral words", func() bool {
 			v := screen.Chair.Projector()
 			return v.CurrentItemHidden && v.Item.ID == "" && v.Page == 0
 		})
 		until := time.Now().Add(15 * time.Minute).Truncate(time.Minute)
-		secretary.mustSucceed(secretary.Chair.StartBreak(m.id, until))
+		secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.PauseSitting{Until: until}))
 		screen.waitFor("the break", func() bool { return screen.Chair.Projector().BreakEndsAt.Equal(until) })
-		secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+		secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 		screen.waitFor("the end", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
 	}
 }
@@ -263,7 +262,7 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 	screen.signIn(r, servertest.Screen, false)
 	m := openTestMeeting(secretary, 3)
 	screen.waitFor("the meeting", func() bool { return screen.Chair.Projector().Meeting == m.id })
-	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 	screen.waitFor("the end", func() bool {
 		v := screen.Chair.Projector()
 		return v.Meeting == m.id && v.Phase == meeting.Closed && v.Title != ""
@@ -320,7 +319,7 @@ func BenchmarkPageTurn(b *testing.B) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 1}}))
 	page := 1
 	reader.waitFor("page 1", func() bool { return reader.Reader.View(m.id).Page == page })
 	reader.waitFor("all fetched ahead", func() bool {

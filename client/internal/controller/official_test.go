@@ -106,7 +106,7 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 		return len(v.Remarks) == 1 && v.Remarks[0].Text == "Thiếu kết luận"
 	})
 
-	secretary.mustSucceed(secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất báo cáo."))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất báo cáo."}))
 	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool { return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit })
 	expectErrorCode(t, awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }), "official_outdated")
 	chair.mustSucceed(chair.Official.Return(v.Target, "Trình bản có kết luận"))

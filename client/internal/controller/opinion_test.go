@@ -55,7 +55,7 @@ func TestWrittenOpinions(t *testing.T) {
 	})
 	h.member.waitFor("the meetings tell", func() bool { return countPendingOpinions(h.member, h.id) == 1 })
 	h.secretary.waitFor("all are waited for", func() bool { return len(h.currentVoteRow().NotYetVoted) == 2 })
-	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("reminded", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.ReminderCount == 1 && b.IsWrittenOpinion && b.MayVote
@@ -66,7 +66,7 @@ func TestWrittenOpinions(t *testing.T) {
 		return v.UserGaveOpinion && !v.NeedsOpinion && countPendingOpinions(h.member, h.id) == 0
 	})
 	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 && len(h.currentVoteRow().NotYetVoted) == 1 })
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("the count", func() bool { return h.currentVoteRow().Result != nil })
 	if r := h.currentVoteRow().Result; len(r.NamedBallots) != 1 || r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || h.currentVoteRow().ResultIsPublic {
 		t.Errorf("the secretary's summary is %+v", r)
@@ -75,7 +75,7 @@ func TestWrittenOpinions(t *testing.T) {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
 	h.member.waitFor("it is over", func() bool { _, ok := findVoteInAgenda(h.member, h.voteRef); return !ok })
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.chair.waitFor("the result on the agenda", func() bool {
 		v, _ := findVoteInAgenda(h.chair, h.voteRef)
 		return v.ResultAnnounced && v.Verdict == poll.Failed && !v.ResultText.Empty()
@@ -91,13 +91,13 @@ func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().Result != nil })
 	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.State == meeting.Tallied })
 	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
 		t.Error("the result is shown before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("announced", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)
 		return v.ResultAnnounced && v.Verdict == poll.Passed

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -123,7 +122,7 @@ func TestPresenterBackNavigationAppliesToFollowers(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 3}}))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 20))
 	secretary.waitFor("turned", func() bool {
 		v := secretary.Reader.View(m.id)

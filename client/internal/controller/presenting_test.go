@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -21,7 +20,7 @@ func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 5}}))
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo mới", 4))
 	reader.waitFor("the old one, which is replaced", func() bool {
 		v := reader.Reader.View(m.id)
@@ -50,7 +49,7 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
-	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 1}}))
 	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.PendingCommands == 0 && v.Page == 1 })
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnOffline })

@@ -154,7 +154,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads", 2))
 	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
-		d.mustSucceed(d.Reader.PresentPosition(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page}}))
+		d.mustSucceed(d.Device.Submit(id, meeting.ShowPage{Item: b.meeting.item, PageRef: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page}}))
 		d.Reader.BackToPresenter(id)
 		d.waitFor("the page", func() bool { return d.Reader.View(id).Page == page && d.Reader.View(id).Position.Place.Version == 2 })
 		b.selectSharedLayer(t)

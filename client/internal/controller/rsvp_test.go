@@ -30,9 +30,9 @@ func publishFutureMeeting(d *testDevice) string {
 	d.mustSucceed(err)
 	_, err = d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
-	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
-	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
-	d.mustSucceed(d.Chair.Publish(id))
+	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}}))
+	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))
+	d.mustSucceed(d.Device.Submit(id, meeting.Publish{}))
 	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
 	return id
 }
@@ -44,7 +44,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	id := publishFutureMeeting(secretary)
 	guest.signIn(r, servertest.Delegate, false)
 	guest.waitFor("the invitation", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.NeedsAnswer() })
-	secretary.mustSucceed(secretary.MeetingAdmin.RemindUnansweredInvitees(id))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemindInvited{}))
 	guest.waitFor("the reminder", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.Reminded })
 	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
 	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.SendsSubstitute || got.Reminded {
@@ -54,7 +54,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	if v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses; v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
 		t.Errorf("answers: %+v", v)
 	}
-	if err := guest.MeetingAdmin.RemindUnansweredInvitees(id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	if err := guest.Device.Submit(id, meeting.RemindInvited{}); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate reminds: %q", err)
 	}
 	secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))

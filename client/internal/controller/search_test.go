@@ -106,7 +106,7 @@ func TestSearchRespectsAccess(t *testing.T) {
 	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	// The server extracts text in the background, page by page.
 	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").HitCount == 3 })
-	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
 	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).HitCount == 0 })
 	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.ErrorCode != protocol.CodeNotFound {
 		t.Errorf("in an item that the user may not see: %+v", v)

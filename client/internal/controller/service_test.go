@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
@@ -33,20 +35,20 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
-	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
-	delegate.mustSucceed(delegate.Requests.RequestAssistance(m.id, secretariat.ServiceKindQuestion, "Phụ lục 3 ở đâu?"))
+	office.mustSucceed(office.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất phương án 1"}))
+	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: secretariat.ServiceKindQuestion, Text: "Phụ lục 3 ở đâu?"}))
 	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
 	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).OpenRequests) == 1 })
 	call := office.Requests.AssistanceRequests(m.id).OpenRequests[0]
-	office.mustSucceed(office.Requests.SetRequestState(m.id, call.ID, secretariat.ServiceRequestSeen))
+	office.mustSucceed(office.Device.Submit(m.id, meeting.SetServiceState{Call: call.ID, State: secretariat.ServiceRequestSeen}))
 	delegate.waitFor("that it was seen", func() bool {
 		mine := delegate.Requests.AssistanceRequests(m.id).OwnRequests
 		return len(mine) == 1 && mine[0].State == secretariat.ServiceRequestSeen
 	})
-	office.mustSucceed(office.Requests.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
+	office.mustSucceed(office.Device.Submit(m.id, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), To: servertest.Delegate, Text: "Trang 14"}))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
@@ -67,14 +69,14 @@ func approveAndClose(secretary, delegate *testDevice, m testMeeting) {
 	secretary.t.Helper()
 	row := func() agenda.ItemRow { return delegate.Conclusions.Conclusion(m.id, m.item).Item }
 	delegate.waitFor("the conclusion", func() bool { return row().Conclusion.Text == "Thống nhất phương án 1" })
-	secretary.mustSucceed(secretary.Conclusions.ApproveConclusion(m.id, m.item, 1))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ApproveConclusion{Item: m.item, Number: 1}))
 	delegate.waitFor("the approval", func() bool { return !row().Conclusion.ApprovedAt.IsZero() })
-	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 	secretary.waitFor("the close", func() bool {
 		return secretary.Agenda.Meeting(m.id).Phase == meeting.Closed && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0
 	})
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Thông báo kết luận", 1))
 	delegate.waitFor("the paper", func() bool { return len(row().Documents) == 2 && row().Documents[1].AddedAfterClose })
-	secretary.mustSucceed(secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 2"))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất phương án 2"}))
 	delegate.waitFor("the correction", func() bool { return row().Conclusion.IsCorrection && row().Conclusion.Revision == 2 })
 }

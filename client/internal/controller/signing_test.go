@@ -37,7 +37,7 @@ func newSigningFixture(t *testing.T) *signingFixture {
 	f.secretary.signIn(f.room, servertest.Secretary, false)
 	f.chair.signIn(f.room, servertest.Chair, false)
 	f.meetingID = openTestMeeting(f.secretary, 1).id
-	f.secretary.mustSucceed(f.secretary.Chair.CloseMeeting(f.meetingID))
+	f.secretary.mustSucceed(f.secretary.Chair.SubmitForSitting(f.meetingID, meeting.Close{}))
 	f.secretary.waitFor("closing", func() bool { return f.secretary.Agenda.Meeting(f.meetingID).Status.PendingCommands == 0 })
 	mustFetch(f.secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
 	mustFetch(f.chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash}, f.meetingID, string(minutesToSign.Type)))

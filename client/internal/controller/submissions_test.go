@@ -22,8 +22,8 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	secretary.mustSucceed(err)
 	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Delegate}))
-	secretary.mustSucceed(secretary.MeetingAdmin.RequestSubmission(id, item, servertest.Delegate, "2020-01-02"))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RequestSubmission{Item: item, From: servertest.Delegate, Due: "2020-01-02"}))
 	unit.waitFor("what he is to do", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Overdue
@@ -55,7 +55,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		looked <- err
 	})
 	secretary.mustSucceed(<-looked)
-	secretary.mustSucceed(secretary.MeetingAdmin.ReturnSubmission(id, item, waits()[0].ID, "Thiếu phụ lục"))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.ReturnSubmission{Item: item, Submission: waits()[0].ID, Text: "Thiếu phụ lục"}))
 	unit.waitFor("the word", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && len(v[0].Uploads) == 0 && len(v[0].Submissions) == 1 && v[0].Submissions[0].Text == "Thiếu phụ lục" && v[0].Awaited

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -76,7 +77,7 @@ func TestTaskLifecycle(t *testing.T) {
 func (c *taskScenario) assignTasksFromConclusion() {
 	c.Helper()
 	m := openTestMeeting(c.secretary, 1)
-	c.secretary.mustSucceed(c.secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."))
+	c.secretary.mustSucceed(c.secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."}))
 	all := c.secretary.Tasks.SuggestConclusionTasks(m.id, m.item)
 	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].DueDate != "2040-02-08" || all[0].Assigner != servertest.Chair {
 		c.Fatalf("the conclusion gives %+v", all)
@@ -96,7 +97,7 @@ func (c *taskScenario) acceptAndReport() {
 	c.Helper()
 	c.room.Stop()
 	c.assignee.waitFor("offline", func() bool { return c.assignee.Agenda.Meetings().Status.ConnState == session.ConnOffline })
-	c.assignee.mustSucceed(c.assignee.Tasks.AcceptTask(c.id))
+	c.assignee.mustSucceed(c.assignee.Device.SubmitTask(task.Accept{Ref: task.Ref{Task: c.id}}))
 	c.room.Start()
 	c.assignee.waitFor("accepted", func() bool {
 		row, _ := c.assignee.Tasks.Task(c.id)
@@ -105,7 +106,7 @@ func (c *taskScenario) acceptAndReport() {
 
 	c.assignee.Tasks.AttachToStep("report", samplePDF("Tiến độ", 2))
 	_, err := c.assignee.Tasks.SendStep("report", func(files []task.File) error {
-		return c.assignee.Tasks.ReportOnTask(c.id, "Đã họp với các sở", files...)
+		return c.assignee.Device.SubmitTask(task.Report{Ref: task.Ref{Task: c.id}, Message: tasks.NewMessage("Đã họp với các sở", files...)})
 	})
 	c.assignee.mustSucceed(err)
 	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.Tasks.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })

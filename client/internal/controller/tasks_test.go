@@ -26,8 +26,8 @@ func TestTaskCommandsWorkOffline(t *testing.T) {
 	})
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
-	d.mustSucceed(d.Tasks.AcceptTask(id))
-	d.mustSucceed(d.Tasks.AskTaskQuestion(id, "Có gồm trụ sở cấp xã không?"))
+	d.mustSucceed(d.Device.SubmitTask(task.Accept{Ref: task.Ref{Task: id}}))
+	d.mustSucceed(d.Device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: tasks.NewMessage("Có gồm trụ sở cấp xã không?")}))
 	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.HasUnsentCommand || row.Question.IsZero() {
 		t.Errorf("the immediate view is %+v", row)
 	}

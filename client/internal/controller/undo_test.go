@@ -25,13 +25,13 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	other.signIn(r, servertest.Delegate, false)
 	other.Device.OpenMeeting(m.id)
 	other.waitFor("the item", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
-	other.mustSucceed(other.Speakers.RequestToSpeak(m.id, "", floor.NewPoint))
+	other.mustSucceed(other.Device.Submit(m.id, meeting.RequestFloor{Item: other.currentItem(m.id), Type: floor.NewPoint}))
 	secretary.waitFor("one waits", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
 	reporter := meeting.PersonID(servertest.Guest) // a guest who is present and presenting
-	secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(m.id, meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}))
-	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, false, []meeting.PersonID{reporter}, false))
-	secretary.mustSucceed(secretary.RollCall.SetGuestPresence(m.id, m.item, attendance.Present))
-	secretary.mustSucceed(secretary.Chair.AssignPresenterRole(m.id, reporter))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetParticipant{Participant: meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Audience: []meeting.PersonID{reporter}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetGuestPresence{Item: m.item, As: attendance.Present}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.GivePresenter{Item: secretary.currentItem(m.id), To: reporter}))
 	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}

@@ -86,10 +86,10 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 	d.mustSucceed(err)
 	expect(copied, servertest.Delegate, 2)
 
-	d.mustSucceed(d.MeetingAdmin.UpdateMeeting(id, after))
+	d.mustSucceed(d.Device.Submit(id, meeting.Describe{Description: after.Description()}))
 	d.waitFor("the difference", func() bool { return len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 2 })
 	for _, p := range d.MeetingAdmin.MeetingEditorView(id).MemberUpdates {
-		d.mustSucceed(d.MeetingAdmin.SetParticipant(id, p))
+		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: p}))
 	}
 	expect(id, servertest.Delegate, 3)
 }

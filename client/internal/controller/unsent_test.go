@@ -38,7 +38,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				h.room.Stop()
 				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.ConnOffline })
 				shared.mustSucceed(shared.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
-				shared.mustSucceed(shared.Chair.RequestPresenterRole(h.id))
+				shared.mustSucceed(shared.Device.Submit(h.id, meeting.RequestPresenter{Item: shared.currentItem(h.id)}))
 				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 1}) {
 					t.Errorf("unsent %+v", u)
 				}

@@ -57,7 +57,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	// Change the time, and add an item, a document and a version.
 	f := secretary.MeetingAdmin.MeetingEditorView(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
-	secretary.mustSucceed(secretary.MeetingAdmin.UpdateMeeting(id, f))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Describe{Description: f.Description()}))
 	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
@@ -93,7 +93,7 @@ func TestReadingListPriority(t *testing.T) {
 	far, near := publishFutureMeeting(secretary), publishFutureMeeting(secretary)
 	f := secretary.MeetingAdmin.MeetingEditorView(near).Form
 	f.Starts = time.Now().Add(24 * time.Hour)
-	secretary.mustSucceed(secretary.MeetingAdmin.UpdateMeeting(near, f))
+	secretary.mustSucceed(secretary.Device.Submit(near, meeting.Describe{Description: f.Description()}))
 	for _, id := range []string{far, near} {
 		vote, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(err)

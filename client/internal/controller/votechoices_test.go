@@ -57,7 +57,7 @@ func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 	if n := e.CountAllowedBy(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
-	h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}}))
 	e = h.secretary.Votes.EligibleVoters(h.id, h.item)
 	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].StandsInFor == "" {
 		t.Errorf("with a stand-in: %+v", e)

@@ -46,7 +46,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 		if p.Chairman {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, p))
+		h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{Participant: p}))
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
 	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditorView(h.id).Status.PendingCommands == 0 })
@@ -74,7 +74,7 @@ func voteRowOf(t *testing.T, d *testDevice, ref agenda.VoteRef) votes.VoteRow {
 // openVote puts the question to the meeting, opens the vote, and waits until both members see it.
 func (fx *voteFixture) openVote() {
 	fx.t.Helper()
-	fx.secretary.mustSucceed(fx.secretary.Votes.ShowVoteQuestion(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.PoseVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
 	fx.secretary.waitFor("who is ready is known", func() bool {
 		fx.secretary.Votes.RefreshVoteStatus(fx.voteRef)
 		r := fx.currentVoteRow()
@@ -102,12 +102,12 @@ func (fx *voteFixture) castBallot(d *testDevice, option int) {
 // closeAndAnnounceVote closes the vote, waits for the result and announces it.
 func (fx *voteFixture) closeAndAnnounceVote() {
 	fx.t.Helper()
-	fx.secretary.mustSucceed(fx.secretary.Votes.CloseVote(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.CloseVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
 	fx.secretary.waitFor("the result, first of all on the chair's side", func() bool { return fx.currentVoteRow().Result != nil })
 	if fx.currentVoteRow().ResultIsPublic {
 		fx.t.Error("the result is public before it was announced")
 	}
-	fx.secretary.mustSucceed(fx.secretary.Votes.AnnounceResult(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.AnnounceVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
 }
 
 func (fx *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
@@ -144,7 +144,7 @@ func TestNamedVote(t *testing.T) {
 		r := h.currentVoteRow()
 		return r.VotedCount == 1 && len(r.NotYetVoted) == 1 && r.NotYetVoted[0].ID == servertest.Chair
 	})
-	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.voteRef); return b.ReminderCount == 1 })
 	if b, _ := h.member.Votes.Ballot(h.voteRef); !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
@@ -341,10 +341,10 @@ func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.openVote()
 	h.castBallot(h.member, 0)
-	if err := h.secretary.Votes.CancelVote(h.voteRef, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+	if err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: " "}); device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.CancelVote(h.voteRef, "Nhầm nội dung"))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: "Nhầm nội dung"}))
 	h.member.waitFor("cancelled", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.State == meeting.Cancelled && b.CancelReason == "Nhầm nội dung"
@@ -419,7 +419,7 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 		}
 	}
 	away()
-	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	waits(meeting.AcceptingBallots)
 	h.room.Start()
 	h.secretary.waitFor("counted", func() bool { r := h.currentVoteRow(); return r.Result != nil && !r.HasPendingCommand })

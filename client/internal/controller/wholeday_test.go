@@ -83,7 +83,7 @@ func TestFullSessionMatchesExpectedRecord(t *testing.T) {
 	d.checkInAndOpenSitting()
 	d.runFirstItems()
 	d.runItemsAfterBreak()
-	d.mustSucceed(d.chair.Chair.CloseMeeting(d.meetingID))
+	d.mustSucceed(d.chair.Chair.SubmitForSitting(d.meetingID, meeting.Close{}))
 	d.chair.waitFor("the end", func() bool {
 		v := d.chair.Agenda.Meeting(d.meetingID)
 		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
@@ -118,12 +118,12 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		if n <= 2 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, p))
+		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: p}))
 	}
-	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)}))
+	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)}}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
+		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}}))
 		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, admin.ItemForm{
 			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
@@ -138,7 +138,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)
 		return v.Status.PendingCommands == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
-	d.mustSucceed(d.secretary.Chair.Publish(d.meetingID))
+	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.Publish{}))
 	return d
 }
 
@@ -192,7 +192,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 	})
 	d.performChairStep(chair.StepOpenSitting)
 	d.expectedRecord.presidingChairs = append(d.expectedRecord.presidingChairs, memberID(1))
-	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, true))
+	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.AllowActing{Person: servertest.Secretary, On: true}))
 }
 
 // recordPresence has the secretary record a person's attendance.
@@ -220,10 +220,10 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	if own := d.devices[p]; own != nil {
 		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.meetingID); return v.Item == now && v.CanRequestToSpeak })
-		d.mustSucceed(own.Speakers.RequestToSpeak(d.meetingID, "", kind))
+		d.mustSucceed(own.Device.Submit(d.meetingID, meeting.RequestFloor{Item: own.currentItem(d.meetingID), Type: kind}))
 	} else {
 		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.meetingID).Item == now })
-		d.mustSucceed(d.secretary.Speakers.RequestToSpeak(d.meetingID, p, kind)) // a participant on the phone
+		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.RequestFloor{Item: d.secretary.currentItem(d.meetingID), Person: p, Type: kind})) // a participant on the phone
 	}
 	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.meetingID).Queue; return len(q) == 1 && q[0].ID == p })
 	d.giveFloor(p, kind, minutes)
@@ -273,9 +273,9 @@ func (d *sessionScenario) startNextItem() {
 func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.meetingID, now, attendance.CalledIntoRoom))
+	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.SetGuestPresence{Item: now, As: attendance.CalledIntoRoom}))
 	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1 })
-	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.meetingID, now, attendance.Present))
+	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetGuestPresence{Item: now, As: attendance.Present}))
 	d.chair.waitFor("the guest", func() bool {
 		for p := range d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests {
 			return d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests.LatestEntry(p).As == attendance.Present
@@ -300,7 +300,7 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == addressee && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
-	d.mustSucceed(d.chair.Speakers.MarkQuestionAnswered(d.meetingID, q))
+	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.MarkQuestionAnswered{Item: d.chair.currentItem(d.meetingID), Question: q}))
 	d.chair.waitFor("it is answered", func() bool {
 		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" && len(d.chair.Speakers.Questions(d.meetingID).Rows) == 0
 	})
@@ -346,10 +346,10 @@ func (d *sessionScenario) runFirstItems() {
 	d.t.Helper()
 	d.performChairStep(chair.StepStartItem)
 	d.callInGuest()
-	d.mustSucceed(d.chair.Chair.AssignPresenterRole(d.meetingID, memberID(3)))
+	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.GivePresenter{Item: d.chair.currentItem(d.meetingID), To: memberID(3)}))
 	third := d.devices[memberID(3)]
 	third.waitFor("he presents", func() bool { return third.Reader.View(d.meetingID).CanTurnPageForAll })
-	d.mustSucceed(third.Reader.PresentPosition(d.meetingID, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4}}))
+	d.mustSucceed(third.Device.Submit(d.meetingID, meeting.ShowPage{Item: d.items[0], PageRef: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
 		own.waitFor("page 4", func() bool { return own.Reader.View(d.meetingID).Page == 4 })
 	}
@@ -366,7 +366,7 @@ func (d *sessionScenario) runFirstItems() {
 	d.runVote("early", d.memberIDsInRange(1, 16))
 	d.startNextItem()
 	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.meetingID).CanTurnQuestionsOnOrOff })
-	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.meetingID, true))
+	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.EnableQuestions{On: true}))
 	d.askQuestion(memberID(6), "guest-3", 6)
 	d.askQuestion(memberID(7), memberID(2), 3)
 	d.requestAndSpeak(substituteAttendeeID, floor.NewPoint, 4)
@@ -383,7 +383,7 @@ func (d *sessionScenario) memberIDsInRange(first, last int) (out []meeting.Perso
 // deputy's device fails, and the chair returns.
 func (d *sessionScenario) runItemsAfterBreak() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.StartBreak(d.meetingID, d.room.Now().Add(15*time.Minute)))
+	d.mustSucceed(d.chair.Chair.SubmitForSitting(d.meetingID, meeting.PauseSitting{Until: d.room.Now().Add(15 * time.Minute)}))
 	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Phase == meeting.Paused })
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
@@ -420,7 +420,7 @@ func (d *sessionScenario) requestFloorOffline() {
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
 		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.ConnOffline })
-		d.mustSucceed(own.Speakers.RequestToSpeak(d.meetingID, "", floor.NewPoint))
+		d.mustSucceed(own.Device.Submit(d.meetingID, meeting.RequestFloor{Item: own.currentItem(d.meetingID), Type: floor.NewPoint}))
 	}
 	d.room.Start()
 	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.meetingID).QueueLength == 2 })
@@ -442,7 +442,7 @@ func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 // who is allowed to chair the meeting then gets a prompt and takes over.
 func (d *sessionScenario) simulateChairDeviceFailure() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, false))
+	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.AllowActing{Person: servertest.Secretary}))
 	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.chair.Device.Close()
 	delete(d.devices, memberID(2))

@@ -102,7 +102,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 		chosen := slices.Contains(options.Unfinished, item) || options.OtherItems && !isUnfinished(s, item)
 		return !chosen || !readable || isNeverCopied(s, item)
 	})
-	s.People = withCurrentMembers(s.People, v.Roster, f.description(), v.Now(svc.device.Now()))
+	s.People = withCurrentMembers(s.People, v.Roster, f.Description(), v.Now(svc.device.Now()))
 	included, err := svc.copyParticipants(id, v, s, items, options.ItemsOnly)
 	if err != nil {
 		return id, err

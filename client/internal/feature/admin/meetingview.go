@@ -17,7 +17,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		return out
 	}
 	s := c.State
-	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, FormOfAddress: s.Address, Body: s.Body, HostUnit: s.HostUnit}
+	out.Form = MeetingFormOf(s.Description)
 	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
 	out.InvitedUnits, out.MemberUpdates = s.InvitedUnits, memberUpdates(s, v.Roster, s.Day(c.Now))
@@ -179,12 +179,23 @@ func (c meetingContext) hasDelegates() bool {
 	return false
 }
 
-func (f MeetingForm) description() meeting.Description {
+// MeetingFormOf returns the editable fields of a meeting's description.
+func MeetingFormOf(d meeting.Description) MeetingForm {
+	return MeetingForm{Title: d.Title, Kind: d.Kind, Place: d.Place, Starts: d.Starts, Ends: d.Ends, FormOfAddress: d.Address, Body: d.Body, HostUnit: d.HostUnit}
+}
+
+// Description is the inverse of MeetingFormOf.
+func (f MeetingForm) Description() meeting.Description {
 	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.FormOfAddress, Body: f.Body, HostUnit: f.HostUnit}
 }
 
 func (f ItemForm) details() meeting.ItemDetails {
 	return meeting.ItemDetails{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}
+}
+
+// ChangeCommand returns the command that gives an item the form's details and planned time, but not its audience.
+func (f ItemForm) ChangeCommand(item meeting.ItemID) meeting.ChangeItem {
+	return meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes}
 }
 
 // ItemFormOf returns the editable fields of an item.

@@ -37,11 +37,6 @@ func (v InvitationResponsesView) InviteeCount() int {
 	return v.AttendingCount + v.AbsentCount + v.StandInCount + v.UnansweredCount
 }
 
-// RemindUnansweredInvitees sends a reminder to the invitees who have not responded.
-func (svc *MeetingService) RemindUnansweredInvitees(meetingID string) error {
-	return svc.device.Submit(meetingID, meeting.RemindInvited{})
-}
-
 func (c meetingContext) invitationResponses() InvitationResponsesView {
 	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
 	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
@@ -80,7 +75,7 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 	if s.People[absentee].HasRole(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
-	if err = svc.SetParticipant(meetingID, p); err != nil {
+	if err = svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil {
 		return err
 	}
 	for _, item := range s.Agenda {
@@ -88,7 +83,7 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 		if i.Restricted || !slices.Contains(i.Audience, absentee) {
 			continue
 		}
-		if err = svc.SetAudience(meetingID, item, false, append(slices.Clone(i.Audience), account.ID), i.Wider); err != nil {
+		if err = svc.device.Submit(meetingID, meeting.SetAudience{ID: item, Audience: append(slices.Clone(i.Audience), account.ID), Wider: i.Wider}); err != nil {
 			return err
 		}
 	}

@@ -135,17 +135,6 @@ func documentByFileName(c meeting.Content, name string) meeting.Document {
 	return c.Documents[at]
 }
 
-// RequestSubmission asks a person to submit an item's documents by dueDate (2006-01-02). An empty submitter cancels the
-// request.
-func (svc *MeetingService) RequestSubmission(meetingID string, item meeting.ItemID, submitter meeting.PersonID, dueDate string) error {
-	return svc.device.Submit(meetingID, meeting.RequestSubmission{Item: item, From: submitter, Due: dueDate})
-}
-
-// RemindSubmitter reminds the person who was asked for an item's documents.
-func (svc *MeetingService) RemindSubmitter(meetingID string, item meeting.ItemID) error {
-	return svc.device.Submit(meetingID, meeting.RemindSubmitter{Item: item})
-}
-
 // AcceptSubmission adds a submitted file to the agenda item. If the item already has a document with the submitted
 // file's name, the file becomes a new version of that document. Otherwise it becomes a new document.
 func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, title, kind string) error {
@@ -156,11 +145,6 @@ func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemI
 		doc = next.ID
 	}
 	return svc.device.Submit(meetingID, meeting.AcceptSubmission{Item: item, Submission: submission, Document: doc, Title: title, Type: kind})
-}
-
-// ReturnSubmission rejects a submission with a comment.
-func (svc *MeetingService) ReturnSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, comment string) error {
-	return svc.device.Submit(meetingID, meeting.ReturnSubmission{Item: item, Submission: submission, Text: comment})
 }
 
 // SubmissionPageImage fetches a page of a submission as PNG or JPEG. done is called once, on any goroutine.

@@ -151,16 +151,6 @@ func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, do
 	})
 }
 
-// InviteUnit invites a unit to a meeting, or withdraws the invitation.
-func (svc *MeetingService) InviteUnit(meetingID string, c meeting.InviteUnit) error {
-	return svc.device.Submit(meetingID, c)
-}
-
-// NameAttendees names who attends for an invited unit, on the unit's behalf.
-func (svc *MeetingService) NameAttendees(meetingID string, c meeting.NameAttendees) error {
-	return svc.device.Submit(meetingID, c)
-}
-
 // memberUpdates returns the participants to set so that a meeting's members are those of its body on the day of the
 // meeting. Whoever loses a right comes first, because a meeting has only one chairman at a time.
 func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meeting.Participant) {

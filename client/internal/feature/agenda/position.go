@@ -10,6 +10,11 @@ type Position struct {
 	Place meeting.PageRef
 }
 
+// ShowCommand returns the command that presents the position to everyone.
+func (p Position) ShowCommand() meeting.ShowPage {
+	return meeting.ShowPage{Item: p.Item, PageRef: p.Place}
+}
+
 // IsZero reports whether the position is unset.
 func (s Position) IsZero() bool { return s.Place.Page == 0 }
 

@@ -47,5 +47,5 @@ func (svc *Service) ContinueWithoutChair(a ChairAbsence) error {
 	if a.UserCanPreside {
 		return svc.HandOverChair(a.Meeting, me)
 	}
-	return svc.AllowActingForChair(a.Meeting, me, true)
+	return svc.device.Submit(a.Meeting, meeting.AllowActing{Person: me, On: true})
 }

@@ -11,8 +11,3 @@ func (svc *Service) Script(meetingID string, item meeting.ItemID) (text string, 
 	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	return c.State.Scripts[item], c.WouldAcceptCommand(meeting.SetScript{Item: item})
 }
-
-// SetScript replaces the chair's script for an item. An empty text removes it.
-func (svc *Service) SetScript(meetingID string, item meeting.ItemID, text string) error {
-	return svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: text})
-}

@@ -28,9 +28,9 @@ type itemUndoState struct {
 	guestsInRoom []meeting.PersonID
 }
 
-// submitWithUndo submits a command. If the command moves on from the running agenda item, submitWithUndo also saves
-// that item's state, so that the user can return to the item.
-func (svc *Service) submitWithUndo(meetingID string, cmd meeting.Command) (err error) {
+// SubmitWithUndo submits a command, such as meeting.SetItemState, that is valid only in the state that the user sees.
+// If the command moves on from the running agenda item, that item's state is saved for ReturnToItem.
+func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	was := s.Current

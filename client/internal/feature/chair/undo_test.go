@@ -23,12 +23,12 @@ func TestCommandsCarryPreconditions(t *testing.T) {
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	d := devicetest.New(t, m.View("tuong"), agendatest.CommandTime)
 	c := New(d, nil, nil, nil)
-	c.StartItem("m", "2")
+	c.SubmitWithUndo("m", meeting.SetItemState{Item: "2", To: meeting.Running})
 	c.PerformStep("m", consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep)
 	c.HandOverChair("m", "ngan")
-	c.StartBreak("m", agendatest.CommandTime)
-	c.EndSitting("m")
-	c.CloseMeeting("m")
+	c.SubmitForSitting("m", meeting.PauseSitting{Until: agendatest.CommandTime})
+	c.SubmitForSitting("m", meeting.EndSitting{})
+	c.SubmitForSitting("m", meeting.Close{})
 	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
 	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
 		meeting.PauseSitting{Until: agendatest.CommandTime, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}

@@ -1,5 +1,5 @@
-// Package conclusions lets secretaries record an agenda item's conclusion, and lets the chair show it on the projector
-// and approve it.
+// Package conclusions provides the view of an agenda item's conclusion, which secretaries record and the chair shows on
+// the projector and approves.
 package conclusions
 
 import (
@@ -29,7 +29,7 @@ type View struct {
 	Speakers []device.PersonRow
 }
 
-// Service provides the conclusion view and commands.
+// Service provides the conclusion view.
 type Service struct{ device device.Host }
 
 // New creates the service.
@@ -72,23 +72,4 @@ func listSpeakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.Pe
 		}
 	}
 	return out
-}
-
-// RecordConclusion saves a new revision of an item's conclusion. Earlier ones stay in the history.
-func (svc *Service) RecordConclusion(meetingID string, item meeting.ItemID, text string) error {
-	return svc.device.Submit(meetingID, meeting.RecordConclusion{Item: item, Text: text})
-}
-
-// ApproveConclusion records the chair's approval of the revision with the given number.
-func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, number int) error {
-	return svc.device.Submit(meetingID, meeting.ApproveConclusion{Item: item, Number: number})
-}
-
-// ShowConclusion shows or hides the running item's conclusion on the projectors.
-func (svc *Service) ShowConclusion(meetingID string, visible bool) error {
-	show := meeting.ProjectorAuto
-	if visible {
-		show = meeting.ProjectorConclusion
-	}
-	return svc.device.Submit(meetingID, meeting.SetProjectorView{Show: show})
 }

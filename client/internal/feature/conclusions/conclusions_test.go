@@ -3,10 +3,8 @@
 package conclusions
 
 import (
-	"slices"
 	"testing"
 
-	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
@@ -44,20 +42,5 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	}
 	if v := seen("nobody"); v.ItemVisible || v.Item.Conclusion.Text != "" {
 		t.Errorf("an outsider: %+v", v)
-	}
-}
-
-func TestConclusionCommands(t *testing.T) {
-	m := agendatest.New(t)
-	d := devicetest.New(t, m.View("van"), agendatest.CommandTime)
-	c := New(d)
-	c.RecordConclusion("m", "1", "Một")
-	c.ShowConclusion("m", true)
-	c.ApproveConclusion("m", "1", 1)
-	c.ShowConclusion("m", false)
-	want := []meeting.Command{meeting.RecordConclusion{Item: "1", Text: "Một"}, meeting.SetProjectorView{Show: meeting.ProjectorConclusion},
-		meeting.ApproveConclusion{Item: "1", Number: 1}, meeting.SetProjectorView{}}
-	if got := d.TakeCommands(); !slices.Equal(got, want) {
-		t.Errorf("%+v", got)
 	}
 }

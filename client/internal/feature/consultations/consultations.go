@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 )
@@ -46,19 +45,10 @@ func (svc *Service) Consultation(id string) View {
 	return BuildView(agenda.NewMeetingContext(svc.device.SessionView(), id, svc.device.Now()))
 }
 
-// Answer gives or replaces the user's answer. If it reaches the server after the end, it is not counted but passed to
-// the secretaries, and appears as View.LateAnswer.
-func (svc *Service) Answer(id string, ballots []poll.Ballot, file secretariat.AnswerFile) error {
-	return svc.device.Submit(id, meeting.AnswerConsultation{Ballots: ballots, File: file, Late: true})
-}
-
-// Send queues a leader's or a secretary's command, such as meeting.SendConsultation.
-func (svc *Service) Send(id string, cmd meeting.Command) error { return svc.device.Submit(id, cmd) }
-
 // Extend moves the deadline to the given number of working days after the current one.
 func (svc *Service) Extend(id string, workdays int) error {
 	v := svc.device.SessionView()
-	return svc.Send(id, meeting.ExtendConsultation{Until: meeting.ConsultationDeadline(v.Roster.DaysOff, v.Meetings[id].Ends, workdays)})
+	return svc.device.Submit(id, meeting.ExtendConsultation{Until: meeting.ConsultationDeadline(v.Roster.DaysOff, v.Meetings[id].Ends, workdays)})
 }
 
 // UploadAnswerFile uploads a file for the user's answer. done is called on success, on any goroutine. Until then, and

@@ -74,14 +74,14 @@ func (d Desk) Rules(body org.BodyID) (out []poll.Rule) {
 func (d Desk) Save(id string, f Draft) (string, error) {
 	if id == "" {
 		id = uuid.NewString()
-		if err := d.Send(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}}); err != nil {
+		if err := d.device.Submit(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}}); err != nil {
 			return "", err
 		}
 		d.device.OpenMeeting(id)
 		f.Chairman = cmp.Or(f.Chairman, d.Draft(id).Chairman)
 		f.Leader = cmp.Or(f.Leader, f.Chairman)
 	}
-	if err := d.Send(id, f.PlanConsultation); err != nil {
+	if err := d.device.Submit(id, f.PlanConsultation); err != nil {
 		return id, err
 	}
 	return id, d.changePeople(id, []meeting.PersonID{f.Leader, f.Chairman}, func(p meeting.Participant) meeting.Participant {
@@ -137,16 +137,11 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 		}
 	}
 	for _, cmd := range commands {
-		if err := d.Send(id, cmd); err != nil {
+		if err := d.device.Submit(id, cmd); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// RemoveDocument removes a document from a draft.
-func (d Desk) RemoveDocument(id string, document meeting.DocumentID) error {
-	return d.device.Submit(id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: document})
 }
 
 // Offers lists the user's finished consultations whose result has yet to be announced at a meeting, for the agenda of

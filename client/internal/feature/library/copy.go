@@ -53,11 +53,6 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	return id, svc.device.Submit(to.MeetingID, c)
 }
 
-// Move moves a document with all its versions to another folder of its shelf. Private notes are not moved.
-func (svc *Service) Move(from Source, to meeting.ItemID) error {
-	return svc.device.Submit(from.MeetingID, meeting.MoveDocument{Item: from.Item, Document: from.Document, To: to})
-}
-
 func findIssued(s meeting.State, who meeting.PersonID, hash string) (meeting.OfficialVersion, bool) {
 	for _, v := range s.ReadableOfficialVersions(who) {
 		if v.State == official.Issued && v.LatestFile().Hash == hash {

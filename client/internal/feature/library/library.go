@@ -180,22 +180,6 @@ func (svc *Service) AddFolder(shelfID string, parent meeting.ItemID, title strin
 		Details: meeting.ItemDetails{Title: title}, Restricted: audience.Restricted, Audience: audience.People})
 }
 
-// RenameFolder changes a folder's title.
-func (svc *Service) RenameFolder(shelfID string, folder meeting.ItemID, title string) error {
-	return svc.device.Submit(shelfID, meeting.ChangeItem{ID: folder, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
-}
-
-// SetFolderAudience sets who may read a top-level folder of the shared shelf, and its subfolders. The user stays in the
-// audience.
-func (svc *Service) SetFolderAudience(folder meeting.ItemID, audience Audience) error {
-	return svc.device.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: folder, Restricted: audience.Restricted, Audience: audience.People})
-}
-
-// RemoveFolder removes an empty folder.
-func (svc *Service) RemoveFolder(shelfID string, folder meeting.ItemID) error {
-	return svc.device.Submit(shelfID, meeting.RemoveItem{ID: folder})
-}
-
 // KeepOffline sets whether this device downloads all documents of a top-level folder and its subfolders.
 func (svc *Service) KeepOffline(shelfID string, folder meeting.ItemID, keep bool) error {
 	login := svc.device.CurrentLogin()

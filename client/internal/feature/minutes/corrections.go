@@ -112,13 +112,3 @@ func (svc *Service) PossibleSpeakers(meetingID string, item meeting.ItemID) (out
 	}
 	return out
 }
-
-// CorrectAttendance replaces a person's attendance at a sitting.
-func (svc *Service) CorrectAttendance(meetingID string, c meeting.CorrectAttendance) error {
-	return svc.device.Submit(meetingID, c)
-}
-
-// CorrectSpeaker changes the speaker of a note.
-func (svc *Service) CorrectSpeaker(meetingID string, c meeting.CorrectSpeaker) error {
-	return svc.device.Submit(meetingID, c)
-}

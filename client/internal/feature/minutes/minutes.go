@@ -206,18 +206,3 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	}
 	return err
 }
-
-// EditNote changes the text of a note.
-func (svc *Service) EditNote(meetingID string, r NoteRow, text string) error {
-	return svc.device.Submit(meetingID, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
-}
-
-// RemoveNote deletes a note. RestoreNote undoes this.
-func (svc *Service) RemoveNote(meetingID string, r NoteRow) error {
-	return svc.device.Submit(meetingID, meeting.RemoveNote{Item: r.Item, Note: r.ID})
-}
-
-// RestoreNote restores a deleted note with its time and speaker.
-func (svc *Service) RestoreNote(meetingID string, r NoteRow) error {
-	return svc.device.Submit(meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
-}

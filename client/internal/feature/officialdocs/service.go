@@ -130,11 +130,6 @@ func (svc *Service) Return(t Target, reason string) error {
 	return svc.submitCommand(t, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
 }
 
-// ApproveConclusion approves one revision of an item's conclusion.
-func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error {
-	return svc.device.Submit(meetingID, meeting.ApproveConclusion{Item: item, Number: revision})
-}
-
 // StartCorrection starts a new version after an approved or issued one.
 func (svc *Service) StartCorrection(t Target, reason string) error {
 	return svc.submitCommand(t, meeting.CorrectOfficial{OfficialRef: t.Ref, Version: t.Version, Reason: reason})

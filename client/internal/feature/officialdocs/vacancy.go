@@ -41,8 +41,3 @@ func wasDiscussed(item meeting.AgendaItem) bool {
 func (svc *Service) Vacancies(meetingID string) []Vacancy {
 	return BuildVacancies(svc.meetingContext(meetingID))
 }
-
-// FillVacancy gives the role of a vacancy to one of its candidates.
-func (svc *Service) FillVacancy(meetingID string, candidate meeting.Participant, role meeting.Role) error {
-	return svc.device.Submit(meetingID, meeting.SetParticipant{Participant: candidate.WithRole(role)})
-}

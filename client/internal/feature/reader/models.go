@@ -48,6 +48,8 @@ type View struct {
 	ReturnToPresenterCount int
 	// Waiting is what waits for the user as the chair.
 	Waiting agenda.WaitingForChair
+	// CurrentItem is the running item, or "".
+	CurrentItem meeting.ItemID
 	// UserPresentedInCurrentItem means that the user has presented in the running item.
 	UserPresentedInCurrentItem bool
 	HasNewerVersion            bool

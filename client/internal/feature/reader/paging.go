@@ -43,7 +43,7 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 	if v.CanTurnPageForAll {
 		to := v.Position
 		to.Place.Page = page
-		err := svc.device.Submit(meetingID, meeting.ShowPage{Item: to.Item, PageRef: to.Place})
+		err := svc.device.Submit(meetingID, to.ShowCommand())
 		if err == nil {
 			svc.mu.Lock()
 			svc.recordNavigation(meetingID, v.Position, to)
@@ -78,7 +78,7 @@ func (svc *Service) PresentCurrentPage(meetingID string) error {
 	if pos.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
-	if err := svc.device.Submit(meetingID, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place}); err != nil {
+	if err := svc.device.Submit(meetingID, pos.ShowCommand()); err != nil {
 		return err
 	}
 	svc.navigate(meetingID, PresenterFollowState.ResumeFollowing)
@@ -92,12 +92,7 @@ func (svc *Service) PresentLatestVersion(meetingID string) error {
 	if !v.CanTurnPageForAll {
 		return device.NewError(meeting.NotAllowed)
 	}
-	return svc.PresentPosition(meetingID, svc.positionInLatestVersion(meetingID, v.Position))
-}
-
-// PresentPosition presents any page of the running item. Version 0 means the latest.
-func (svc *Service) PresentPosition(meetingID string, pos agenda.Position) error {
-	return svc.device.Submit(meetingID, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+	return svc.device.Submit(meetingID, svc.positionInLatestVersion(meetingID, v.Position).ShowCommand())
 }
 
 // ShareViewport broadcasts the presenter's viewport, given as fractions of the page height. It may be called on every

@@ -216,7 +216,7 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 	case pos.IsZero():
 		return nil
 	case v.CanTurnPageForAll && pos.Item == v.Position.Item:
-		return svc.device.Submit(meetingID, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+		return svc.device.Submit(meetingID, pos.ShowCommand())
 	}
 	svc.navigateWithoutHistory(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.OpenPosition(pos) })
 	return nil

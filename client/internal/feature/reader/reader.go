@@ -43,6 +43,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	if cur == "" {
 		return
 	}
+	out.CurrentItem = cur
 	out.CanRequestPresenterRole = c.WouldCommandChangeState(meeting.RequestPresenter{Item: cur})
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})

@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/uuid"
-
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -98,22 +96,6 @@ func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.Perso
 		}
 	}
 	return out
-}
-
-// RequestAssistance sends a request for assistance to the secretaries. A request carries text only if it is a question.
-func (svc *Service) RequestAssistance(meetingID string, kind secretariat.ServiceKind, text string) error {
-	return svc.device.Submit(meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind, Text: text})
-}
-
-// SetRequestState changes the state of an assistance request. A secretary may change any request. Other users may only
-// withdraw their own requests.
-func (svc *Service) SetRequestState(meetingID string, request secretariat.ServiceRequestID, state secretariat.ServiceState) error {
-	return svc.device.Submit(meetingID, meeting.SetServiceState{Call: request, State: state})
-}
-
-// SendAnnouncement sends a message to everyone, to an item's audience, or to one person.
-func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, recipient meeting.PersonID, text string) error {
-	return svc.device.Submit(meetingID, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: recipient, Text: text})
 }
 
 // dismissedAnnouncementsRecordName returns the name of the cache record with a meeting's dismissed announcements.

@@ -46,11 +46,6 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 	return out
 }
 
-// SetGuestPresence calls in, admits or dismisses an item's guests. If people is empty, it applies to all of them.
-func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
-	return svc.device.Submit(meetingID, meeting.SetGuestPresence{Item: item, People: people, As: presence})
-}
-
 // RequestForGuestToEnter is a request that the user, a guest, enter the meeting room for an agenda item. It has the
 // item's number but not its title.
 type RequestForGuestToEnter struct {
@@ -80,5 +75,5 @@ func guestCallFor(v session.View) RequestForGuestToEnter {
 
 // AcceptGuestCall records that the user has entered the room after being called.
 func (svc *Service) AcceptGuestCall(call RequestForGuestToEnter) error {
-	return svc.SetGuestPresence(call.Meeting, call.Item, attendance.Present, svc.device.SessionView().Me.ID)
+	return svc.device.Submit(call.Meeting, meeting.SetGuestPresence{Item: call.Item, People: []meeting.PersonID{svc.device.SessionView().Me.ID}, As: attendance.Present})
 }

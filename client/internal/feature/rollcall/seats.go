@@ -85,13 +85,3 @@ func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 func (svc *Service) SeatCards(meetingID string) protocol.Request[protocol.File] {
 	return protocol.GetSeatCards.At(meetingID).Query("address", strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
 }
-
-// ArrangeSeats sets the seat layout and seats everyone by precedence.
-func (svc *Service) ArrangeSeats(meetingID string, cmd meeting.ArrangeSeats) error {
-	return svc.device.Submit(meetingID, cmd)
-}
-
-// AssignSeat assigns or clears a person's seat.
-func (svc *Service) AssignSeat(meetingID string, cmd meeting.AssignSeat) error {
-	return svc.device.Submit(meetingID, cmd)
-}

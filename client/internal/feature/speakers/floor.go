@@ -152,13 +152,6 @@ func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
 	return out
 }
 
-// RequestToSpeak adds a request to speak on the running item. person is someone who raised a hand, or "" for the user.
-func (svc *Service) RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.RequestFloor{Item: i, Type: kind, Person: person}
-	})
-}
-
 // SetTopic sets the topic of the user's request to speak, which keeps its place.
 func (svc *Service) SetTopic(meetingID, topic string) error {
 	kind := svc.Floor(meetingID).RequestKind
@@ -177,11 +170,6 @@ func (svc *Service) WithdrawRequestToSpeak(meetingID string, person meeting.Pers
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.CancelFloorRequest{Item: i, Person: person, Type: kind}
 	})
-}
-
-// ShowSpeakerClock sets whether the projectors show the speaker's time. Only the chair may call it.
-func (svc *Service) ShowSpeakerClock(meetingID string, on bool) error {
-	return svc.device.Submit(meetingID, meeting.SetSpeakerClock{On: on})
 }
 
 // GiveFloor lets a person speak, with the current time limit. If makePresenter is set, the person also becomes the
@@ -211,24 +199,6 @@ func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 		person = svc.device.SessionView().Me.ID
 	}
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: person} })
-}
-
-// MoveInQueue moves a person within the speaker queue. The before argument is the person who will follow the moved
-// person; "" means the end of the queue. Only the chair may call it.
-func (svc *Service) MoveInQueue(meetingID string, person, before meeting.PersonID) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
-		return meeting.MoveFloorRequest{Item: i, Person: person, Before: before}
-	})
-}
-
-// SortQueue sets the queue's order, which also applies to later requests. Only the chair may call it.
-func (svc *Service) SortQueue(meetingID string, order floor.QueueOrder) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: order} })
-}
-
-// SetSpeakerQueueClosed closes or reopens the speaker queue for new requests. Only the chair may call it.
-func (svc *Service) SetSpeakerQueueClosed(meetingID string, closed bool) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: closed} })
 }
 
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.

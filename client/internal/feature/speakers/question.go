@@ -27,6 +27,7 @@ type QuestionRow struct {
 
 // QuestionsView is the view model of the running item's open questions.
 type QuestionsView struct {
+	Item meeting.ItemID
 	// Enabled is true if the meeting accepts questions. CanTurnQuestionsOnOrOff is true if the user may turn questions
 	// on or off.
 	Enabled, CanTurnQuestionsOnOrOff bool
@@ -47,7 +48,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
-	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
+	out := QuestionsView{Item: s.Current, Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
 	for _, q := range content.Floor.Questions {
 		if !q.IsOpen() || !isChair && q.Asker != c.Me {
@@ -85,11 +86,6 @@ func (svc *Service) AskQuestion(meetingID string, addressee meeting.PersonID, te
 	})
 }
 
-// WithdrawQuestion withdraws a question. The chair may withdraw any; others only their own.
-func (svc *Service) WithdrawQuestion(meetingID string, q floor.QuestionID) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.WithdrawQuestion{Item: i, Question: q} })
-}
-
 // StartAnsweringQuestion lets the person to whom the question is addressed speak, in order to answer it. Only the
 // chair may call it.
 func (svc *Service) StartAnsweringQuestion(meetingID string, q floor.QuestionID) error {
@@ -97,14 +93,4 @@ func (svc *Service) StartAnsweringQuestion(meetingID string, q floor.QuestionID)
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.CallQuestion{Item: i, Question: q, Seconds: seconds}
 	})
-}
-
-// MarkQuestionAnswered marks a question as answered. Only the chair may call it.
-func (svc *Service) MarkQuestionAnswered(meetingID string, q floor.QuestionID) error {
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.MarkQuestionAnswered{Item: i, Question: q} })
-}
-
-// SetQuestionsEnabled sets whether a meeting accepts questions.
-func (svc *Service) SetQuestionsEnabled(meetingID string, enabled bool) error {
-	return svc.device.Submit(meetingID, meeting.EnableQuestions{On: enabled})
 }

@@ -10,8 +10,3 @@ import (
 func canTakeOver(t task.Task, who roster.Person) bool {
 	return who.IsSecretary() && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
 }
-
-// TakeOverTask makes the user the assigner of a task whose assigner was removed from the room's roster.
-func (svc *Service) TakeOverTask(id task.ID) error {
-	return svc.device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: id}})
-}

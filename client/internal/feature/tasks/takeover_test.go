@@ -32,9 +32,4 @@ func TestCanTakeOver(t *testing.T) {
 			}
 		}
 	}
-	d := devicetest.New(t, sampleView(), now)
-	New(d, nil).TakeOverTask("written")
-	if got := d.TakeCommands(); len(got) != 1 || got[0].(task.TakeOver).Task != "written" {
-		t.Errorf("%+v", got)
-	}
 }

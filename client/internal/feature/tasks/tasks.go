@@ -268,10 +268,7 @@ func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
 		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.DueDate, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
-		Source: draft.Source, Parent: draft.Parent, IssuedAt: svc.now(),
-	}
-	for _, who := range draft.Helpers {
-		c.Helpers = append(c.Helpers, task.Party{Person: who})
+		Source: draft.Source, Parent: draft.Parent, Helpers: Parties(draft.Helpers), IssuedAt: svc.now(),
 	}
 	return id, svc.device.SubmitTask(c)
 }
@@ -286,53 +283,32 @@ func (svc *Service) today() string {
 	return svc.now().In(workday.VietnamTimeZone).Format(time.DateOnly)
 }
 
-func newStepMessage(text string, files []task.File) task.Message {
-	return task.Message{Step: newStepID(), Text: text, Files: files}
+// NewMessage returns a message with a new step ID. The files must already be uploaded.
+func NewMessage(text string, files ...task.File) task.Message {
+	return task.Message{Step: NewStepID(), Text: text, Files: files}
 }
 
-func newStepID() task.StepID { return task.StepID(uuid.NewString()) }
+// NewStepID returns a random ID for a step of a task.
+func NewStepID() task.StepID { return task.StepID(uuid.NewString()) }
 
-// AcceptTask confirms that the assignee will do the task.
-func (svc *Service) AcceptTask(id task.ID) error {
-	return svc.device.SubmitTask(task.Accept{Ref: task.Ref{Task: id}})
-}
-
-// ReportOnTask adds a progress report. The files must already be uploaded.
-func (svc *Service) ReportOnTask(id task.ID, text string, files ...task.File) error {
-	return svc.device.SubmitTask(task.Report{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files)})
-}
-
-// AskTaskQuestion sends a question to the assigner.
-func (svc *Service) AskTaskQuestion(id task.ID, text string) error {
-	return svc.device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
-}
-
-// AnswerTaskQuestion answers a question or adds a comment.
-func (svc *Service) AnswerTaskQuestion(id task.ID, text string) error {
-	return svc.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
+// Parties returns the people as parties of a task command. The server fills in their names.
+func Parties(people []meeting.PersonID) (out []task.Party) {
+	for _, who := range people {
+		out = append(out, task.Party{Person: who})
+	}
+	return out
 }
 
 // SetTaskDeadline sets a task's deadline. If the user is the assignee, the call only asks the assigner to change the
 // deadline, and text gives the reason.
 func (svc *Service) SetTaskDeadline(id task.ID, dueDate, text string) error {
-	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
-}
-
-// ReassignTask gives a task to a new assignee. If the user is the current assignee, the call only asks for this change,
-// with a reason.
-func (svc *Service) ReassignTask(id task.ID, assignee meeting.PersonID, text string) error {
-	return svc.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: assignee}, Text: text})
-}
-
-// DeclineTaskRequest declines an extension or reassignment request.
-func (svc *Service) DeclineTaskRequest(id task.ID, request task.StepID, text string) error {
-	return svc.device.SubmitTask(task.Decline{Ref: task.Ref{Task: id}, Request: request, Text: text})
+	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: NewStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
 }
 
 // SubmitTaskResult reports the task as done.
 func (svc *Service) SubmitTaskResult(id task.ID, text string, files ...task.File) error {
 	x, _ := svc.device.SessionView().Tasks.Task(id)
-	return svc.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files), Last: x.Result.ID})
+	return svc.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: NewMessage(text, files...), Last: x.Result.ID})
 }
 
 // ConfirmTaskComplete marks the task as complete, approving the result shown in r, if any.
@@ -342,28 +318,4 @@ func (svc *Service) ConfirmTaskComplete(r TaskRow) error {
 		c.Result = r.Result.ID
 	}
 	return svc.device.SubmitTask(c)
-}
-
-// RejectTaskResult rejects the submitted result, with text explaining what is missing.
-func (svc *Service) RejectTaskResult(r TaskRow, text string) error {
-	return svc.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
-}
-
-// WithdrawTask cancels the task with a reason.
-func (svc *Service) WithdrawTask(id task.ID, text string) error {
-	return svc.device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: id}, Text: text})
-}
-
-// AmendTask changes the task's description and helpers.
-func (svc *Service) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
-	c := task.Amend{Ref: task.Ref{Task: id}, Description: description}
-	for _, who := range helpers {
-		c.Helpers = append(c.Helpers, task.Party{Person: who})
-	}
-	return svc.device.SubmitTask(c)
-}
-
-// SetTaskReminders sets the task's reminder rules. nil means the room's default.
-func (svc *Service) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
-	return svc.device.SubmitTask(task.SetReminders{Ref: task.Ref{Task: id}, Rules: rules})
 }

@@ -82,13 +82,12 @@ func TestCommandsReferToTaskResultShownToUser(t *testing.T) {
 		t.Fatalf("%+v", r)
 	}
 	a.ConfirmTaskComplete(r)
-	a.RejectTaskResult(r, "Thiếu phụ lục")
 	open, _ := a.Task("theirs")
 	a.ConfirmTaskComplete(open)
 	id, _ := a.AssignTask(TaskDraft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
-	given := all[3].(task.Assign)
-	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
+	given := all[2].(task.Assign)
+	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
 		t.Errorf("%+v", all)
 	}
 	if _, ok := a.Task("nothing"); ok {

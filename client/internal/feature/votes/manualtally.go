@@ -141,8 +141,3 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally)
 	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
 	return svc.device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Tally: tally})
 }
-
-// CorrectManualTally replaces an announced manual tally, with a reason.
-func (svc *Service) CorrectManualTally(ref agenda.VoteRef, tally poll.ManualTally, reason string) error {
-	return svc.device.Submit(ref.Meeting, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Tally: tally, Reason: reason})
-}

@@ -294,11 +294,6 @@ func (svc *Service) MarkAbsent(ref agenda.VoteRef, person meeting.PersonID, abse
 	svc.device.MarkChanged()
 }
 
-// ShowVoteQuestion displays the vote's question to the participants.
-func (svc *Service) ShowVoteQuestion(ref agenda.VoteRef) error {
-	return svc.device.Submit(ref.Meeting, meeting.PoseVote{Item: ref.Item, Vote: ref.Vote})
-}
-
 // OpenVote starts accepting ballots. The people whom ListVotes shows as absent are recorded as absent from the vote.
 func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
@@ -309,11 +304,6 @@ func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	status, overrides := svc.statusAndAbsenceOverrides(ref)
 	absent := mc.currentAbsentees(v, mc.voterRollOf(ref.Item, v), status, overrides)
 	return svc.device.Submit(ref.Meeting, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
-}
-
-// RemindVoters sends a reminder to the voters who have not voted yet.
-func (svc *Service) RemindVoters(ref agenda.VoteRef) error {
-	return svc.device.Submit(ref.Meeting, meeting.RemindVoters{Item: ref.Item, Vote: ref.Vote})
 }
 
 // ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now. For a vote that
@@ -333,16 +323,6 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 		until = mc.View.Roster.DaysOff.NextWorkday(until)
 	}
 	return svc.device.Submit(ref.Meeting, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: until})
-}
-
-// CloseVote stops accepting ballots.
-func (svc *Service) CloseVote(ref agenda.VoteRef) error {
-	return svc.device.Submit(ref.Meeting, meeting.CloseVote{Item: ref.Item, Vote: ref.Vote})
-}
-
-// CancelVote ends a vote without a result and records the reason.
-func (svc *Service) CancelVote(ref agenda.VoteRef, reason string) error {
-	return svc.device.Submit(ref.Meeting, meeting.CancelVote{Item: ref.Item, Vote: ref.Vote, Reason: reason})
 }
 
 // RepeatVote prepares a new vote that repeats an earlier vote, and returns the new vote's reference. If nonSecret is
@@ -372,16 +352,6 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	name := fmt.Sprintf("%s %s %d", ref.Name(), mode, before)
 	repeat.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
 	return repeat, svc.device.Submit(ref.Meeting, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: repeat.Vote, Openly: nonSecret})
-}
-
-// AnnounceResult publishes the result to all participants.
-func (svc *Service) AnnounceResult(ref agenda.VoteRef) error {
-	return svc.device.Submit(ref.Meeting, meeting.AnnounceVote{Item: ref.Item, Vote: ref.Vote})
-}
-
-// RemoveVote deletes a vote that has not been opened.
-func (svc *Service) RemoveVote(ref agenda.VoteRef) error {
-	return svc.device.Submit(ref.Meeting, meeting.RemoveVote{Item: ref.Item, Vote: ref.Vote})
 }
 
 // BuildVoteOnProjector returns the vote of an item that the projector shows, or nil.

@@ -5,6 +5,7 @@ package attendancescreen
 import (
 	"phonghop/client/internal/ui/display"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/attendance"
@@ -22,6 +23,7 @@ type Area struct {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands device.Submitter
 	RollCall RollCallService
 }
 
@@ -34,6 +36,4 @@ type RollCallService interface {
 	MarkAllPresent(meetingID string) error
 	Seats(meetingID string) rollcall.SeatsView
 	SeatCards(meetingID string) protocol.Request[protocol.File]
-	ArrangeSeats(meetingID string, layout meeting.ArrangeSeats) error
-	AssignSeat(meetingID string, seat meeting.AssignSeat) error
 }

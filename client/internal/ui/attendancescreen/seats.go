@@ -124,14 +124,14 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 	if v.seatsView.HallHasSeatMap {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: i18n.T("seats.hall_use")}, func() {
 			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
-			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{FromHall: true}))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{FromHall: true}))
 		}))
 	}
 	for _, shape := range seating.Shapes() {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(translationKeysBySeatingShape[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
 			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
-			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
 	buttons := v.exportQRCodesButton() // the door has a QR code even without a seating plan
@@ -240,7 +240,7 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 	case v.selectedPerson.ID != "":
 		who := v.selectedPerson.ID
 		v.selectedPerson = device.PersonRow{}
-		v.Shell.ShowCommandResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
+		v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
 	case v.seatsView.CanAssignSeats:
 		v.selectPerson(seat.Person)
@@ -262,11 +262,11 @@ func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	}
 	return widget.NewWrappingRow(theme.Gap, append(slices.Concat(v.exportQRCodesButton(), v.hallButton("seats.hall_save", icons.MapPin, v.seatsView.Hall.Plan)),
 		button("seats.more", icons.Plus, func() {
-			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
 			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}, func() {
-				v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, ByPrecedence: true}))
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, ByPrecedence: true}))
 			})
 		}),
 		button("seats.other", icons.LayoutGrid, func() { v.isChoosingLayout = true; v.Shell.Update() }))...)
@@ -302,7 +302,7 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	if slices.ContainsFunc(v.seatsView.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.selectedPerson = device.PersonRow{}
-			v.Shell.ShowCommandResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who}))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })

@@ -122,18 +122,18 @@ func testAssignSeats(t *testing.T) {
 	s.Tap(i18n.T("seats.title"))
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("seats.u"))
-	s.ExpectCommands("seats of m u 0 true")
+	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
 	f.SeatsView = fakeWithSeating(seating.UShape, 19, true)().SeatsView
 	s.Update()
 	s.Tap("Tạ Bích Vân")
 	tapSeat(s, 18)
-	s.ExpectCommands("seat 18 of m to late for ")
+	s.ExpectCommands(meeting.AssignSeat{Person: "late", Seat: 18})
 	tapSeat(s, 2)
 	tapSeat(s, 1)
-	s.ExpectCommands("seat 1 of m to p2 for p1")
+	s.ExpectCommands(meeting.AssignSeat{Person: "p2", Seat: 1, ExpectedOccupant: "p1"})
 	tapSeat(s, 2)
 	s.Tap(i18n.T("seats.take_away"))
-	s.ExpectCommands("seat 0 of m to p2 for ")
+	s.ExpectCommands(meeting.AssignSeat{Person: "p2"})
 	tapSeat(s, 2)
 	s.PressKey(fyne.KeyEscape)
 	tapSeat(s, 2)
@@ -143,7 +143,7 @@ func testAssignSeats(t *testing.T) {
 	s.Tap(i18n.T("seats.by_precedence"))
 	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 	s.Tap(i18n.T("seats.by_precedence"))       // asks for confirmation first
-	s.ExpectCommands("seats of m u 20 false", "seats of m u 0 true")
+	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.UShape, Seats: 20}, meeting.ArrangeSeats{Shape: "u", ByPrecedence: true})
 	s.Tap(i18n.T("seats.cards"))
 	s.RunQueuedWork()
 	if s.ExpectCommands("GET /v1/meetings/m/seat-cards"); saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
@@ -151,7 +151,7 @@ func testAssignSeats(t *testing.T) {
 	}
 	s.Tap(i18n.T("seats.other"))
 	s.Tap(i18n.T("seats.hall"))
-	s.ExpectCommands("seats of m hall 0 false")
+	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.Hall})
 }
 
 // In a large hall the seats are too small to tap, so the first tap zooms in. A user who may not edit the plan can tap a

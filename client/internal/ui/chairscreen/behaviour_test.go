@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -100,7 +101,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		name string
 		view chair.ConsoleView
 		do   func(t *testing.T, c fyne.Canvas)
-		want string
+		want any
 	}{
 		{"next", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
 		{"open", viewOfPublishedMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) }, "do open "},
@@ -108,64 +109,69 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 			pressButton(t, c, i18n.T("chair.open_meeting"))
 			pressButton(t, c, i18n.T("attendance.open_anyway"))
 		}, "do open "},
-		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "undo opening"},
+		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, forSitting(meeting.EndSitting{Undo: true})},
 		{"undo", viewAfterMovingToNextItem(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
 		{"take the chair", viewOfDeputyChair(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) }, "recall"},
-		{"take", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) }, "give minh"},
-		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) }, "give bao"},
-		{"decline", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) }, "decline bao"},
+		{"recall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) },
+			meeting.RecallFollowers{Item: "i2"}},
+		{"take", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) },
+			meeting.GivePresenter{Item: "i2", To: "minh"}},
+		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) },
+			meeting.GivePresenter{Item: "i2", To: "bao"}},
+		{"decline", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) },
+			meeting.CancelPresenterRequest{Item: "i2", Person: "bao"}},
 		{"give", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
-		}, "give bao"},
-		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.next")) }, "show d1 page 5"},
-		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.previous")) }, "show d1 page 3"},
-		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.stop_acting")) }, "allow lan false"},
+		}, meeting.GivePresenter{Item: "i2", To: "bao"}},
+		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.next")) }, pageTurn(5)},
+		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.previous")) }, pageTurn(3)},
+		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.stop_acting")) },
+			meeting.AllowActing{Person: "lan"}},
 		{"pause", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.pause"))
 			openCard(t, c, i18n.T("chair.pause_open"))
-		}, "pause"},
+		}, forSitting(meeting.PauseSitting{})},
 		{"pause until", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.pause"))
 			openCard(t, c, i18n.T("chair.pause_minutes", 15, datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
-		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
+		}, forSitting(meeting.PauseSitting{Until: roundedBreakEndTime(viewOfMeetingInProgress().Now, 15)})},
 		{"prolong", viewDuringBreak(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.prolong_short"))
 			openCard(t, c, i18n.T("chair.prolong_until", datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
-		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
+		}, forSitting(meeting.PauseSitting{Until: roundedBreakEndTime(viewOfMeetingInProgress().Now, 15)})},
 		{"wall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_agenda"))
-		}, "wall agenda"},
+		}, meeting.SetProjectorView{Show: meeting.ProjectorAgenda}},
 		{"seats on the wall", viewWithSeats(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_seats"))
-		}, "wall seats"},
+		}, meeting.SetProjectorView{Show: meeting.ProjectorSeats}},
 		{"jump", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, third)
 			pressButton(t, c, i18n.T("chair.start_item", 3))
-		}, "start i3"},
+		}, withUndo(meeting.SetItemState{Item: "i3", To: meeting.Running})},
 		{"suspend", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.suspend_item"))
-		}, "suspend i2"},
+		}, withUndo(meeting.SetItemState{Item: "i2", To: meeting.Suspended})},
 		{"end item", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.end_item", 2))
-		}, "end i2"},
+		}, withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done})},
 		{"end sitting", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.end_sitting"))
 			pressButton(t, c, i18n.T("chair.end_sitting"))
-		}, "end sitting"},
+		}, forSitting(meeting.EndSitting{})},
 		{"close", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.close_meeting"))
 			pressButton(t, c, i18n.T("chair.close_meeting"))
-		}, "close"},
+		}, forSitting(meeting.Close{})},
 		{"pass chair", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.hand_over"))
@@ -175,13 +181,13 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		{"allow", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			findAll[*input.Choice](c)[0].OnSelected(1)
-		}, "allow lan true"},
+		}, meeting.AllowActing{Person: "lan", On: true}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			runWithConsole(t, c.view, func(t *testing.T, r *fakeConsoleServices, _ *Screen, canvas fyne.Canvas) {
 				c.do(t, canvas)
-				if !slices.Equal(r.recordedCommands, []string{c.want}) {
-					t.Errorf("asked for %q, want %q", r.recordedCommands, c.want)
+				if !slices.Equal(r.recordedCommands, devicetest.Calls(c.want)) {
+					t.Errorf("asked for %q, want %+v", r.recordedCommands, c.want)
 				}
 			})
 		})
@@ -206,7 +212,7 @@ func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 		}
 		r.err = nil
 		field.OnSubmitted(field.Text())
-		want := "withdraw i3: cơ quan trình xin rút"
+		want := withUndo(meeting.SetItemState{Item: "i3", To: meeting.Withdrawn, Reason: "cơ quan trình xin rút"})
 		if !slices.Equal(r.recordedCommands, []string{want, want}) || s.pageStack.Depth() != 0 {
 			t.Errorf("asked %q, %d pages left", r.recordedCommands, s.pageStack.Depth())
 		}
@@ -317,4 +323,10 @@ func TestRefreshUpdatesElapsedTimes(t *testing.T) {
 			t.Error("the used time stands still")
 		}
 	})
+}
+
+// pageTurn returns the command that shows another page of the document that is presented in actingSecretaryView.
+func pageTurn(page int) meeting.ShowPage {
+	at := actingSecretaryView().Presenting.Position
+	return meeting.ShowPage{Item: at.Item, PageRef: meeting.PageRef{Document: "d1", Version: at.Place.Version, Page: page}}
 }

@@ -38,14 +38,14 @@ func (s *Screen) buildConclusionPanel() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApproveConclusion {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.ApproveConclusion{Item: item, Number: is.Revision})) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.SetProjectorView{Show: show})) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnOpenConclusion != nil {
 		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.ButtonBorderless, func() { s.options.OnOpenConclusion(item) }))

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -31,14 +32,14 @@ func TestShowConclusionOnProjectorAndApproveIt(t *testing.T) {
 	pressButton(t, c, i18n.T("conclusion.show"))
 	pressButton(t, c, i18n.T("conclusion.approve"))
 	pressButton(t, c, i18n.T("conclusion.read"))
-	if want := []string{"wall conclusion", "approve 3 of i2"}; !slices.Equal(r.recordedCommands, want) || read != "i2" {
+	if want := devicetest.Calls(meeting.SetProjectorView{Show: meeting.ProjectorConclusion}, meeting.ApproveConclusion{Item: "i2", Number: 3}); !slices.Equal(r.recordedCommands, want) || read != "i2" {
 		t.Errorf("%q, read %q", r.recordedCommands, read)
 	}
 	r.view.ProjectorMode = meeting.ProjectorConclusion
 	s.Refresh()
 	r.recordedCommands = nil
 	pressButton(t, c, i18n.T("conclusion.hide"))
-	if want := []string{"wall "}; !slices.Equal(r.recordedCommands, want) {
+	if want := devicetest.Calls(meeting.SetProjectorView{Show: meeting.ProjectorAuto}); !slices.Equal(r.recordedCommands, want) {
 		t.Errorf("%q", r.recordedCommands)
 	}
 }

@@ -228,7 +228,7 @@ func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 		return func() {
 			at := p.Position
 			at.Place.Page = to
-			s.showCommandResult(s.services.Reader.PresentPosition(s.meetingID, at))
+			s.showCommandResult(s.submit(at.ShowCommand()))
 		}
 	}
 	page := p.Position.Place.Page
@@ -279,7 +279,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
 	if v.CanReturnAllToPresenter {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.ReturnAllToPresenter(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.RecallFollowers{Item: s.view.CurrentItem})) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanForbidReadingAhead {
 		key := "presenter.hold"
@@ -287,7 +287,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 			key = "presenter.let_go"
 		}
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
-			s.showCommandResult(s.services.Chair.ForbidReadingAhead(s.meetingID, !v.ReadingAheadForbidden))
+			s.showCommandResult(s.submit(meeting.HoldFollowers{Item: s.view.CurrentItem, On: !v.ReadingAheadForbidden}))
 		}).WithIcon(icons.Users))
 	}
 	if !v.CurrentItemHidden {
@@ -311,7 +311,9 @@ func (s *Screen) takePresenterRoleButton() []fyne.CanvasObject {
 	if s.view.UserPresentedInCurrentItem {
 		label = i18n.T("presenter.take_back")
 	}
-	take := func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }
+	take := func() {
+		s.showCommandResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: s.view.Me.Person}))
+	}
 	return []fyne.CanvasObject{widget.NewButton(label, widget.ButtonOutlined, take).WithIcon(icons.Presentation)}
 }
 
@@ -338,8 +340,10 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonOutlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, w.Person)) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonBorderless, func() { s.showCommandResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: w.Person})) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonBorderless, func() {
+			s.showCommandResult(s.submit(meeting.CancelPresenterRequest{Item: s.view.CurrentItem, Person: w.Person}))
+		})
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.AccentColor, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.NewWrappingRow(8, give, decline)))

@@ -55,7 +55,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
 		{"reason", 9, func(s *Screen) {
 			i, _ := s.findItem("i3")
-			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Withdrawn)
 		}},
 		{"more", 9, (*Screen).openMoreActions},
 		{"presenter", 9, (*Screen).pickPresenter},

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
@@ -14,6 +15,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/task"
 )
 
 // fakeConsoleServices is a fake controller. It returns a fixed view, records commands and answers with a preset error.
@@ -30,7 +32,7 @@ type fakeConsoleServices struct {
 }
 
 func fakeServices(r *fakeConsoleServices) Services {
-	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Announcements: r, Scripts: r, Drafts: r}
+	return Services{Commands: r, Chair: r, Reader: r, Announcements: r, Scripts: r, Drafts: r}
 }
 
 func (f *fakeConsoleServices) Announcements(string) []requests.Announcement { return f.announcements }
@@ -40,80 +42,47 @@ func (f *fakeConsoleServices) DismissAnnouncement(string, secretariat.Announceme
 func (f *fakeConsoleServices) Script(_ string, item meeting.ItemID) (string, bool) {
 	return f.scripts[item], f.scripts != nil
 }
-func (f *fakeConsoleServices) SetScript(_ string, item meeting.ItemID, text string) error {
-	if f.err == nil {
-		f.scripts[item] = text
-	}
-	return f.err
-}
 
 func (f *fakeConsoleServices) record(format string, args ...any) error {
 	f.recordedCommands = append(f.recordedCommands, fmt.Sprintf(format, args...))
 	return f.err
 }
 
+func (f *fakeConsoleServices) Submit(meetingID string, cmd meeting.Command) error {
+	if c, ok := cmd.(meeting.SetScript); ok && f.err == nil {
+		f.scripts[c.Item] = c.Text
+	}
+	return f.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
+}
+
+func (f *fakeConsoleServices) SubmitTask(cmd task.Command) error {
+	return f.record("%s", devicetest.Call(cmd))
+}
+
+func (f *fakeConsoleServices) SubmitForSitting(_ string, cmd meeting.Command) error {
+	return f.record("%s", forSitting(cmd))
+}
+
+func (f *fakeConsoleServices) SubmitWithUndo(_ string, cmd meeting.Command) error {
+	return f.record("%s", withUndo(cmd))
+}
+
+// forSitting and withUndo return the recorded calls of SubmitForSitting and SubmitWithUndo.
+func forSitting(cmd meeting.Command) string { return devicetest.Call(cmd) + " for the sitting" }
+func withUndo(cmd meeting.Command) string   { return devicetest.Call(cmd) + " with undo" }
+
 func (f *fakeConsoleServices) ConsoleView(string) chair.ConsoleView { return f.view }
 func (f *fakeConsoleServices) PerformStep(_ string, step chair.Step) error {
 	return f.record("do %s %s", step.Kind, step.Item)
 }
-func (f *fakeConsoleServices) StartBreak(_ string, until time.Time) error {
-	if until.IsZero() {
-		return f.record("pause")
-	}
-	return f.record("pause until %s", until.Format("15:04"))
-}
-func (f *fakeConsoleServices) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
-	return f.record("approve %d of %s", revision, item)
-}
-func (f *fakeConsoleServices) SetProjectorMode(_ string, mode meeting.ProjectorView) error {
-	return f.record("wall %s", mode)
-}
-func (f *fakeConsoleServices) EndSitting(string) error   { return f.record("end sitting") }
-func (f *fakeConsoleServices) UndoOpening(string) error  { return f.record("undo opening") }
-func (f *fakeConsoleServices) CloseMeeting(string) error { return f.record("close") }
 func (f *fakeConsoleServices) HandOverChair(_ string, newChair meeting.PersonID) error {
 	return f.record("pass chair to %s", newChair)
 }
-func (f *fakeConsoleServices) AllowActingForChair(_ string, person meeting.PersonID, enabled bool) error {
-	return f.record("allow %s %t", person, enabled)
-}
-func (f *fakeConsoleServices) StartItem(_ string, i meeting.ItemID) error {
-	return f.record("start %s", i)
-}
-func (f *fakeConsoleServices) EndItem(_ string, i meeting.ItemID) error { return f.record("end %s", i) }
-func (f *fakeConsoleServices) SuspendItem(_ string, i meeting.ItemID) error {
-	return f.record("suspend %s", i)
-}
-func (f *fakeConsoleServices) PostponeItem(_ string, i meeting.ItemID, reason string) error {
-	return f.record("postpone %s: %s", i, reason)
-}
-func (f *fakeConsoleServices) ReinstateItem(_ string, i meeting.ItemID) error {
-	return f.record("hold %s", i)
-}
-func (f *fakeConsoleServices) ReturnToItem(string) error { return f.record("go back") }
-func (f *fakeConsoleServices) WithdrawItem(_ string, i meeting.ItemID, reason string) error {
-	return f.record("withdraw %s: %s", i, reason)
-}
-func (f *fakeConsoleServices) PresentPosition(_ string, position agenda.Position) error {
-	return f.record("show %s page %d", position.Place.Document, position.Place.Page)
-}
+func (f *fakeConsoleServices) ReturnToItem(string) error           { return f.record("go back") }
 func (f *fakeConsoleServices) IsPresentedPagePortrait(string) bool { return f.pageIsPortrait }
 func (f *fakeConsoleServices) ScrollProjector(_ string, offsetFraction float64) {
 	f.record("wall from %.2f", offsetFraction)
 }
-func (f *fakeConsoleServices) AssignPresenterRole(_ string, presenter meeting.PersonID) error {
-	return f.record("give %s", presenter)
-}
-func (f *fakeConsoleServices) DeclinePresenterRequest(_ string, person meeting.PersonID) error {
-	return f.record("decline %s", person)
-}
-func (f *fakeConsoleServices) ForbidReadingAhead(_ string, enabled bool) error {
-	return f.record("together %t", enabled)
-}
-func (f *fakeConsoleServices) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
-	return f.record("guests %s %s %v", i, presence, people)
-}
-func (f *fakeConsoleServices) ReturnAllToPresenter(string) error { return f.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 

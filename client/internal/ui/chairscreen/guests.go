@@ -77,7 +77,7 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 	}
 	item := s.view.Guests.Item
 	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonOutlined, func() {
-		s.showCommandResult(s.services.RollCall.SetGuestPresence(s.meetingID, item, step.nextPresence, who...))
+		s.showCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
 	}).WithIcon(step.icon)
 	return widget.NewWrappingRow(theme.Gap, button)
 }

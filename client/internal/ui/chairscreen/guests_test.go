@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/uitest"
@@ -37,7 +38,7 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
-		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.recordedCommands, want) {
+		if want := devicetest.Calls(meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"trong"}, As: attendance.Left}); !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked for %q, want %q", r.recordedCommands, want)
 		}
 		says := func(text string) bool {

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // Every page fits a small phone, also at 200 % scale.
@@ -49,7 +50,7 @@ func narrowScreenCases() map[string]narrowScreenCase {
 		"item": {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
 		"reason": {viewOfMeetingInProgress, func(s *Screen) {
 			i, _ := s.findItem("i3")
-			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Withdrawn)
 		}},
 		"more":      {viewOfMeetingInProgress, (*Screen).openMoreActions},
 		"presenter": {viewOfMeetingInProgress, (*Screen).pickPresenter},

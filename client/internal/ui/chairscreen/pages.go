@@ -87,34 +87,38 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
 		label := i18n.T("chair.start_item", i.Number)
-		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, s.services.Chair.StartItem)).WithHeight(widget.ButtonHeightLarge)
+		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, meeting.Running)).WithHeight(widget.ButtonHeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.IsCurrent {
 		label := i18n.T("chair.suspend_item")
-		add(label, widget.ButtonOutlined, icons.Pause, s.itemAction(label, i, true, s.services.Chair.SuspendItem))
+		add(label, widget.ButtonOutlined, icons.Pause, s.itemAction(label, i, true, meeting.Suspended))
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
 		label := i18n.T("chair.end_item", i.Number)
-		add(label, widget.ButtonOutlined, icons.Check, s.itemAction(label, i, i.IsCurrent, s.services.Chair.EndItem))
+		add(label, widget.ButtonOutlined, icons.Check, s.itemAction(label, i, i.IsCurrent, meeting.Done))
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.ButtonOutlined, icons.CornerUpLeft, func() { s.closePagesAndShowResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.ButtonOutlined, icons.CornerUpLeft, func() {
+			s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: meeting.Waiting}))
+		})
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(i18n.T("chair.postpone"), widget.ButtonOutlined, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), s.services.Chair.PostponeItem) })
+			add(i18n.T("chair.postpone"), widget.ButtonOutlined, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed) })
 		}
 		if i.State != meeting.Withdrawn {
-			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), s.services.Chair.WithdrawItem) })
+			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), meeting.Withdrawn) })
 		}
 	}
 	return out
 }
 
-// itemAction returns the handler of a button that sends a command for an item.
-func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bool, send func(string, meeting.ItemID) error) func() {
-	do := func() { s.closePagesAndShowResult(send(s.meetingID, i.ID)) }
+// itemAction returns the handler of a button that changes the state of an item.
+func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bool, to meeting.ItemState) func() {
+	do := func() {
+		s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to}))
+	}
 	if !leavesRunningItem {
 		return do
 	}
@@ -123,7 +127,7 @@ func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bo
 
 // askReasonToPostponeOrWithdraw asks the user why an agenda item is postponed or withdrawn; a reason is required. If
 // the command is refused, the form keeps the typed reason.
-func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string, sendCommand func(string, meeting.ItemID, string) error) {
+func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string, to meeting.ItemState) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
 	submit := func() {
@@ -136,7 +140,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 			field.SetError(i18n.Refusal("too_long"))
 			return
 		}
-		if err := sendCommand(s.meetingID, i.ID, reason); err != nil {
+		if err := s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to, Reason: reason}); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
@@ -202,7 +206,7 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.ActingSecretaries, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, p.ID, i == 1))
+			s.showCommandResult(s.submit(meeting.AllowActing{Person: p.ID, On: i == 1}))
 		})
 		objects = append(objects, widget.Divider(), widget.NewWrappingRow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
@@ -212,11 +216,13 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 
 func (s *Screen) confirmEndSitting() {
 	s.confirm(s.withWaitingPeople(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}),
-		func() { s.closePagesAndShowResult(s.services.Chair.EndSitting(s.meetingID)) })
+		func() {
+			s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{}))
+		})
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.CloseMeeting(s.meetingID)) })
+	s.confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
 }
 
 func (s *Screen) pickPresenter() {
@@ -226,7 +232,7 @@ func (s *Screen) pickPresenter() {
 	}
 	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.PresenterCandidates },
 		func(id meeting.PersonID) {
-			s.closePagesAndShowResult(s.services.Chair.AssignPresenterRole(s.meetingID, id))
+			s.closePagesAndShowResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: id}))
 		})
 }
 

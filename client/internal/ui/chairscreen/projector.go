@@ -52,7 +52,7 @@ func (s *Screen) pickProjectorMode() {
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.closePagesAndShowResult(s.services.Chair.SetProjectorMode(s.meetingID, c.show)) }))
+			objects = append(objects, widget.NewCard(data, func() { s.closePagesAndShowResult(s.submit(meeting.SetProjectorView{Show: c.show})) }))
 		}
 		return pane.FormLayout(i18n.T("chair.wall_choose"), s.closeTopPage, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
@@ -74,7 +74,9 @@ func (s *Screen) pickBreakLength() {
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesAndShowResult(s.services.Chair.StartBreak(s.meetingID, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() {
+				s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.PauseSitting{Until: until}))
+			}))
 		}
 		for _, n := range breakLengthsInMinutes {
 			until := roundedBreakEndTime(s.view.Now, n)

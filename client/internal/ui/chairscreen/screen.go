@@ -95,7 +95,7 @@ type Screen struct {
 func New(services Services, meetingID string, options Options) *Screen {
 	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), noticeBanners: pane.NewComponent(), currentItemPanel: pane.NewComponent(), attendancePanel: pane.NewComponent(), guestsPanel: pane.NewComponent(), conclusionPanel: pane.NewComponent(),
 		presentationPanel: pane.NewComponent(), presenterRequestsPanel: pane.NewComponent(), agendaPanel: pane.NewComponent()}
-	s.waitingBar, s.waitingBarBelowPage, s.scriptPanel = pane.NewComponent(), pane.NewComponent(), scriptview.NewPanel(services.Scripts, services.Drafts)
+	s.waitingBar, s.waitingBarBelowPage, s.scriptPanel = pane.NewComponent(), pane.NewComponent(), scriptview.NewPanel(services.Scripts, services.Commands, services.Drafts)
 	s.columns, s.footer = s.newColumns(), newFooter(s)
 	s.content = widget.NewTopMiddleBottomLayout(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), widget.Column(0, s.waitingBar.Object(), s.footer))
 	s.pageStack = pane.NewStack(s.content)
@@ -225,7 +225,7 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 	}
 	if by := v.SecretaryActingWithoutConsent; by.ID != "" {
 		objects = append(objects, widget.WithPadding(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
-			func() { s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, by.ID, false)) })))
+			func() { s.showCommandResult(s.submit(meeting.AllowActing{Person: by.ID})) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.WithPadding(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
@@ -254,7 +254,9 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		}))
 	}
 	if s.view.CanUndoSittingOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.UndoOpening(s.meetingID)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() {
+			s.showCommandResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{Undo: true}))
+		}))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -275,7 +277,7 @@ func (s *Screen) openDocuments(item meeting.ItemID) {
 }
 
 func (s *Screen) stopActingForChair() {
-	s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, s.view.Me.Person, false))
+	s.showCommandResult(s.submit(meeting.AllowActing{Person: s.view.Me.Person}))
 }
 
 func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 func showConsole(t *testing.T, r *fakeConsoleServices, options Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
@@ -53,7 +54,7 @@ func TestScreenshots(t *testing.T) {
 		{"item-phone-en", viewOfMeetingInProgress, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
 		{"reason-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, func(s *Screen) {
 			i, _ := s.findItem("i3")
-			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), nil)
+			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Withdrawn)
 		}},
 		{"more", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
 		{"more-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},

@@ -7,8 +7,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 func containsText(c fyne.Canvas, text string) bool {
@@ -48,7 +50,7 @@ func TestFormerPresenterCanBecomePresenterAgain(t *testing.T) {
 	v.UserPresentedInCurrentItem = true
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("presenter.take_back"))
-		if !slices.Equal(r.recordedCommands, []string{"give minh"}) {
+		if !slices.Equal(r.recordedCommands, devicetest.Calls(meeting.GivePresenter{Item: "i2", To: "minh"})) {
 			t.Errorf("asked for %q", r.recordedCommands)
 		}
 	})

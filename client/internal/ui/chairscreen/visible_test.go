@@ -67,7 +67,7 @@ func showBusyConsole(t *testing.T, o theme.Options, size fyne.Size) (*Screen, fy
 	r := &fakeConsoleServices{view: viewOfMeetingInProgress(), scripts: map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
 		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}}}
 	r.view.Waiting = screentest.SampleWaiting()
-	s, c := showConsole(t, r, Options{SpeakerQueue: floorscreen.NewSection(busyFloor{}, "m"), Votes: votescreen.NewChairPanel(openVote{}, r, "m", nil)}, o, size)
+	s, c := showConsole(t, r, Options{SpeakerQueue: floorscreen.NewSection(busyFloor{}, r, "m"), Votes: votescreen.NewChairPanel(openVote{}, r, r, "m", nil)}, o, size)
 	s.Refresh()
 	return s, c
 }

@@ -29,13 +29,13 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 		{command: "do next i3", button: i18n.T("chair.next_item", 3)},
 		{command: "do end i2", button: i18n.T("chair.end_item", 2), lastItem: true},
 		{command: "go back", button: i18n.T("chair.undo")},
-		{command: "start i3", card: longTitle, button: i18n.T("chair.start_item", 3)},
-		{command: "suspend i2", card: current, button: i18n.T("chair.suspend_item")},
-		{command: "end i2", card: current, button: i18n.T("chair.end_item", 2)},
-		{command: "postpone i2: hết giờ", card: current, button: i18n.T("chair.postpone")},
-		{command: "withdraw i2: hết giờ", card: current, button: i18n.T("chair.withdraw")},
-		{command: "end sitting", menu: i18n.T("common.more"), button: i18n.T("chair.end_sitting")},
-		{command: "close", menu: i18n.T("common.more"), button: i18n.T("chair.close_meeting")},
+		{command: withUndo(meeting.SetItemState{Item: "i3", To: meeting.Running}), card: longTitle, button: i18n.T("chair.start_item", 3)},
+		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Suspended}), card: current, button: i18n.T("chair.suspend_item")},
+		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done}), card: current, button: i18n.T("chair.end_item", 2)},
+		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Postponed, Reason: "hết giờ"}), card: current, button: i18n.T("chair.postpone")},
+		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Withdrawn, Reason: "hết giờ"}), card: current, button: i18n.T("chair.withdraw")},
+		{command: forSitting(meeting.EndSitting{}), menu: i18n.T("common.more"), button: i18n.T("chair.end_sitting")},
+		{command: forSitting(meeting.Close{}), menu: i18n.T("common.more"), button: i18n.T("chair.close_meeting")},
 	} {
 		v := viewAfterMovingToNextItem()
 		v.Waiting = agenda.WaitingForChair{Meeting: "m", ItemNumber: "2", RequestsToSpeak: 1, NextSpeaker: "Lê Thu Hà"}

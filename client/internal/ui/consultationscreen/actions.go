@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Consultations.Send(v.id, cmd)) }
+func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Commands.Submit(v.id, cmd)) }
 
 func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T(titleKey), HelpText: help, YesLabel: i18n.T(yesKey), NoLabel: i18n.T("common.cancel")}, onYes)
@@ -34,7 +34,7 @@ func (v *page) buildActions() (out []fyne.CanvasObject) {
 	}
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
 	add(runs && !c.CanClose, "consultation.remind", icons.Bell, func() {
-		if err := v.Consultations.Send(v.id, meeting.RemindConsulted{}); err != nil {
+		if err := v.Commands.Submit(v.id, meeting.RemindConsulted{}); err != nil {
 			v.Shell.ShowCommandResult(err)
 			return
 		}
@@ -92,7 +92,7 @@ func (v *returnForm) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "consultation/return/"+v.id, func() *input.TextField { return input.NewTextArea(i18n.T("consultation.return_reason"), "", 4) })
 	send := widget.NewButton(i18n.T("issuing.return"), widget.ButtonFilled, func() {
 		if !v.SubmitText(meeting.MaxReason, func(reason string) error {
-			return v.Consultations.Send(v.id, meeting.ReturnConsultation{Submission: v.submission, Reason: reason})
+			return v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: v.submission, Reason: reason})
 		}) {
 			v.scroll.Refresh() // the error text under the field changes the layout
 			return

@@ -158,7 +158,8 @@ func (f *answerForm) send() {
 		if ballots, f.problem = f.ballots(); f.problem != "" {
 			return
 		}
-		if err := v.Consultations.Answer(v.id, ballots, f.file); err != nil {
+		// With Late, an answer that reaches the server after the end is passed to the secretaries instead of refused.
+		if err := v.Commands.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true}); err != nil {
 			f.problem = i18n.ErrorMessage(err)
 			return
 		}

@@ -4,13 +4,12 @@
 package consultationscreen
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 )
@@ -30,6 +29,7 @@ type Area struct {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands      device.Submitter
 	Device        DeviceService
 	Consultations ConsultationService
 	Uploads       UploadService
@@ -46,8 +46,6 @@ type DeviceService interface {
 type ConsultationService interface {
 	Register() consultations.Register
 	Consultation(id string) consultations.View
-	Answer(id string, ballots []poll.Ballot, file secretariat.AnswerFile) error
-	Send(id string, cmd meeting.Command) error
 	Extend(id string, workdays int) error
 	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile))
 	AnswerUploads(id string) []admin.Upload

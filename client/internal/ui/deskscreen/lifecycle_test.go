@@ -7,12 +7,14 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -27,7 +29,8 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 		click(b.PressButton, i18n.T("desk.create"))
 		click(b.PressButton, i18n.T("desk.publish"))
 		click(b.PressButton, i18n.T("desk.publish"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "open new", "publish")
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "open new",
+			devicetest.Submitted{Meeting: "new", Command: meeting.Publish{}})
 		if clicks > 6 {
 			t.Errorf("%d clicks", clicks)
 		}

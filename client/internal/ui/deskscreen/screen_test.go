@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // The copy form is prefilled with the original meeting's details and a later date. Documents are copied only if the
@@ -252,11 +253,12 @@ func TestShortcutsAndDroppedFilesReachEditor(t *testing.T) {
 		b.TapIconButton(i18n.T("desk.down"))
 		b.PressButton(i18n.T("desk.add_item"))
 		b.UI.Undo()
-		b.AssertCalls(`move i1 before "i3"`)
+		b.AssertCalls(meeting.MoveItem{ID: "i1", Before: "i3"})
 		b.UI.Back()
 		b.UI.Undo()
 		b.UI.Redo()
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/a.pdf")})
-		b.AssertCalls(`move i1 before "i3"`, `move i1 before "i2"`, `move i1 before "i3"`, "attach a.pdf to i1")
+		b.AssertCalls(meeting.MoveItem{ID: "i1", Before: "i3"}, meeting.MoveItem{ID: "i1", Before: "i2"},
+			meeting.MoveItem{ID: "i1", Before: "i3"}, "attach a.pdf to i1")
 	})
 }

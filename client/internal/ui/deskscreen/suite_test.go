@@ -20,8 +20,8 @@ func newSuite(meetingID string) desktest.Suite[*Screen] {
 		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f, Units: f,
 			MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
 			Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
-			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f,
-				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library, Handling: &f.Handling},
+			Editor: editor.Services{Agenda: f, Commands: f, MeetingAdmin: f, RoomAdmin: f,
+				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 				Invitations:  invitations.Services{Agenda: f}}},
 			meetingID, desktest.DialogWithTwoFiles, Callbacks{})

@@ -45,7 +45,9 @@ func (c *Section) openWaitingSpeakerActions(person meeting.PersonID, kind floor.
 				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonOutlined, func() {
+					c.closePagesAndShowResult(c.submit(meeting.MoveFloorRequest{Item: c.view.Item, Person: person, Before: first}))
+				}).WithIcon(icons.ArrowUp))
 			}
 		}
 		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
@@ -60,7 +62,9 @@ func (c *Section) openAddSpeakerPage() {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.service.SpeakerCandidates(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.closePagesAndShowResult(c.service.RequestToSpeak(c.meetingID, p.ID, floor.NewPoint)) }))
+				func() {
+					c.closePagesAndShowResult(c.submit(meeting.RequestFloor{Item: c.view.Item, Person: p.ID, Type: floor.NewPoint}))
+				}))
 		}
 		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
@@ -86,18 +90,20 @@ func (c *Section) openQueueOptions() {
 		}
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
-			func(i int) { c.showCommandResult(c.service.SetSpeakerQueueClosed(c.meetingID, i == 1)) })
+			func(i int) { c.showCommandResult(c.submit(meeting.CloseSpeakerList{Item: c.view.Item, On: i == 1})) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
 			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
 			widget.NewText(i18n.T("floor.clock"), widget.StyleStrong),
 			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[v.ClockOnProjector],
-				func(i int) { c.showCommandResult(c.service.ShowSpeakerClock(c.meetingID, i == 1)) }),
+				func(i int) { c.showCommandResult(c.submit(meeting.SetSpeakerClock{On: i == 1})) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
-			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) { c.showCommandResult(c.service.SortQueue(c.meetingID, queueSortOrders[i])) }),
+			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) {
+				c.showCommandResult(c.submit(meeting.SortFloorRequests{Item: c.view.Item, By: queueSortOrders[i]}))
+			}),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
 			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
-				func(i int) { c.showCommandResult(c.service.SetQuestionsEnabled(c.meetingID, i == 1)) }))
+				func(i int) { c.showCommandResult(c.submit(meeting.EnableQuestions{On: i == 1})) }))
 	})
 }

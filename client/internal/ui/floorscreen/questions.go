@@ -12,15 +12,13 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // QuestionActions is the part of the speaker service that the list of questions uses.
 type QuestionActions interface {
 	Questions(meetingID string) speakers.QuestionsView
-	WithdrawQuestion(meetingID string, q floor.QuestionID) error
 	StartAnsweringQuestion(meetingID string, q floor.QuestionID) error
-	MarkQuestionAnswered(meetingID string, q floor.QuestionID) error
-	SetQuestionsEnabled(meetingID string, enabled bool) error
 }
 
 // maxQuestionPreviewRunes limits the question text in the list. The question's page shows the full text.
@@ -68,8 +66,10 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 			objects = append(objects, widget.NewButton(i18n.T("question.call", addressedName(q.FormOfAddress, q.Addressee.Name)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesAndShowResult(c.service.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("question.settle"), settle, func() {
+				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
+			}).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
 	})
 }

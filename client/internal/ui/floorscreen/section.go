@@ -23,15 +23,10 @@ import (
 type SpeakerQueueService interface {
 	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
-	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	ShowSpeakerClock(meetingID string, on bool) error
 	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
 	ExtendSpeakingTime(meetingID string, extra time.Duration) error
 	EndSpeech(meetingID string, person meeting.PersonID) error
-	MoveInQueue(meetingID string, person, before meeting.PersonID) error
-	SortQueue(meetingID string, order floor.QueueOrder) error
-	SetSpeakerQueueClosed(meetingID string, enabled bool) error
 	SetSpeechTimeLimit(meetingID string, limit time.Duration)
 	QuestionActions
 }
@@ -45,6 +40,7 @@ const collapsedQueueLength = 5
 // Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
 type Section struct {
 	service       SpeakerQueueService
+	commands      device.Submitter
 	meetingID     string
 	pageStack     *pane.Stack
 	component     *pane.Component
@@ -59,9 +55,11 @@ type Section struct {
 }
 
 // NewSection creates the speaker queue section for a meeting.
-func NewSection(actions SpeakerQueueService, meetingID string) *Section {
-	return &Section{service: actions, meetingID: meetingID, component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+func NewSection(actions SpeakerQueueService, commands device.Submitter, meetingID string) *Section {
+	return &Section{service: actions, commands: commands, meetingID: meetingID, component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
+
+func (c *Section) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
 
 // Attach sets the stack on which the section opens its pages.
 func (c *Section) Attach(stack *pane.Stack) { c.pageStack = stack }

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -20,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // fakeSpeakerActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
@@ -37,15 +39,17 @@ func (f *fakeSpeakerActions) record(format string, args ...any) error {
 	return f.err
 }
 
+func (f *fakeSpeakerActions) Submit(meetingID string, cmd meeting.Command) error {
+	return f.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
+}
+
+func (f *fakeSpeakerActions) SubmitTask(cmd task.Command) error {
+	return f.record("%s", devicetest.Call(cmd))
+}
+
 func (f *fakeSpeakerActions) Floor(string) speakers.SpeakerQueueView { return f.view }
 func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
-}
-func (f *fakeSpeakerActions) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind) error {
-	return f.record("ask %s %s", person, kind)
-}
-func (f *fakeSpeakerActions) ShowSpeakerClock(_ string, on bool) error {
-	return f.record("clock %t", on)
 }
 func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID, _ floor.Kind) error {
 	return f.record("drop %s", person)
@@ -59,31 +63,13 @@ func (f *fakeSpeakerActions) ExtendSpeakingTime(_ string, extra time.Duration) e
 func (f *fakeSpeakerActions) EndSpeech(_ string, person meeting.PersonID) error {
 	return f.record("end %s", person)
 }
-func (f *fakeSpeakerActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
-	return f.record("move %s before %s", person, before)
-}
-func (f *fakeSpeakerActions) SortQueue(_ string, order floor.QueueOrder) error {
-	return f.record("sort %s", order)
-}
-func (f *fakeSpeakerActions) SetSpeakerQueueClosed(_ string, enabled bool) error {
-	return f.record("close %t", enabled)
-}
 func (f *fakeSpeakerActions) SetSpeechTimeLimit(_ string, limit time.Duration) {
 	f.record("each %s", limit)
 }
 
 func (f *fakeSpeakerActions) Questions(string) speakers.QuestionsView { return f.questions }
-func (f *fakeSpeakerActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
-	return f.record("withdraw %s", q)
-}
 func (f *fakeSpeakerActions) StartAnsweringQuestion(_ string, q floor.QuestionID) error {
 	return f.record("call %s", q)
-}
-func (f *fakeSpeakerActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
-	return f.record("settle %s", q)
-}
-func (f *fakeSpeakerActions) SetQuestionsEnabled(_ string, enabled bool) error {
-	return f.record("questions %t", enabled)
 }
 
 // pendingQuestionView returns a view with one unanswered question.
@@ -133,7 +119,7 @@ func emptyQueueView() speakers.SpeakerQueueView {
 func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	c := NewSection(r, "m")
+	c := NewSection(r, r, "m")
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, c.Object(), c.QuestionsObject()))))
 	c.Attach(stack)
 	c.Refresh()
@@ -254,7 +240,7 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		c.Refresh()
 		c.openQuestion("q1")
 		pressButton(t, on, i18n.T("question.settle"))
-		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.recordedCommands, want) {
+		if want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"}); !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}
 	})

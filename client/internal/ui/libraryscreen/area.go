@@ -30,6 +30,7 @@ type Area struct {
 
 // Services holds the feature services that this package uses. No method blocks on the network.
 type Services struct {
+	Commands  device.Submitter
 	Library   LibraryService
 	Documents DocumentService
 }
@@ -39,14 +40,10 @@ type LibraryService interface {
 	Open()
 	Shelves() (shared, private library.Shelf)
 	AddFolder(shelfID string, parent meeting.ItemID, title string, audience library.Audience) (meeting.ItemID, error)
-	RenameFolder(shelfID string, folder meeting.ItemID, title string) error
-	SetFolderAudience(folder meeting.ItemID, audience library.Audience) error
-	RemoveFolder(shelfID string, folder meeting.ItemID) error
 	KeepOffline(shelfID string, folder meeting.ItemID, keep bool) error
 	AudienceChoices() (people []device.PersonRow, groups []library.PeopleGroup)
 	Exposure(from library.Source, to library.Place) library.Exposure
 	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
-	Move(from library.Source, to meeting.ItemID) error
 	Notes(offset int, done func(library.NoteList, error))
 }
 
@@ -56,8 +53,6 @@ type DocumentService interface {
 	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
-	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
-	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
 }
 
 // Open shows the folders of a shelf.

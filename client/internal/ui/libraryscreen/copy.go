@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 )
 
 // copyPage lets the user choose the folder to which a file is copied or moved.
@@ -69,7 +70,7 @@ func (v *copyPage) copyTo(to library.Place) {
 		var err error
 		messageKey := "library.copied"
 		if v.isMove {
-			messageKey, err = "library.moved", v.Library.Move(v.source, to.Item)
+			messageKey, err = "library.moved", v.Commands.Submit(v.source.MeetingID, meeting.MoveDocument{Item: v.source.Item, Document: v.source.Document, To: to.Item})
 		} else {
 			_, err = v.Library.Copy(v.source, to)
 		}

@@ -113,7 +113,7 @@ func (v *folderPage) folderActions(f library.Folder) fyne.CanvasObject {
 		buttons = append(buttons, v.newFolderButton(s, f.ID))
 	}
 	return widget.NewWrappingRow(theme.Gap, append(buttons, widget.NewButton(i18n.T("library.remove_folder"), widget.ButtonOutlined, func() {
-		err := v.Library.RemoveFolder(s.ID, f.ID)
+		err := v.Commands.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
 		if err == nil {
 			v.Shell.Pop()
 		}
@@ -129,7 +129,7 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{
 		button(icons.Pencil, "library.rename", func() {
 			v.Shell.Push(newTitleForm(v.Area, "library.rename", d.Title, func(title string) error {
-				return v.Documents.RenameDocument(shelfID, d.Item, d.ID, title, d.Kind)
+				return v.Commands.Submit(shelfID, meeting.RetitleDocument{Item: d.Item, Document: d.ID, Title: title, Type: d.Kind})
 			}))
 		}),
 		button(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
@@ -143,7 +143,9 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) fyne.CanvasObject {
 	return widget.NewWrappingRow(8, append(buttons, button(icons.Trash2, "common.delete", func() {
 		v.Shell.Confirm(widget.Confirmation{Title: i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)), HelpText: i18n.T("library.remove_help"),
 			YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-			func() { v.Shell.ShowCommandResult(v.Documents.RemoveDocument(shelfID, d.Item, d.ID)) })
+			func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(shelfID, meeting.RemoveDocument{Item: d.Item, Document: d.ID}))
+			})
 	}))...)
 }
 

@@ -57,11 +57,12 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 		}
 		// Change the audience first, so that a new title does not reach those who lose access.
 		if v.audience != nil && v.audience.isChanged {
-			if err := a.Library.SetFolderAudience(f.ID, v.audience.value()); err != nil {
+			audience := v.audience.value()
+			if err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: f.ID, Restricted: audience.Restricted, Audience: audience.People}); err != nil {
 				return err
 			}
 		}
-		return a.Library.RenameFolder(s.ID, f.ID, title)
+		return a.Commands.Submit(s.ID, meeting.ChangeItem{ID: f.ID, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
 	}
 	a.Shell.Push(v)
 	if f.ID == "" {

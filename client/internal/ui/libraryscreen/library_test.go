@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/feature/library/librarytest"
@@ -86,9 +87,9 @@ func start(t *testing.T, f *screentest.Fake, labels ...string) *screentest.Harne
 	return s
 }
 
-func expectActions(s *screentest.Harness, want ...string) {
+func expectActions(s *screentest.Harness, calls ...any) {
 	s.T.Helper()
-	if got := s.Fake.Library.Actions; !slices.Equal(got, want) {
+	if got, want := s.Fake.Library.Actions, devicetest.Calls(calls...); !slices.Equal(got, want) {
 		s.T.Errorf("got actions %q, want %q", got, want)
 	}
 }
@@ -133,7 +134,8 @@ func TestMoveStaysOnItsShelf(t *testing.T) {
 		t.Error("a folder of the other shelf is offered")
 	}
 	tap(s, lawsFolder)
-	expectActions(s, "move plan to laws")
+	expectActions(s,
+		devicetest.Submitted{Meeting: meeting.SharedShelfID, Command: meeting.MoveDocument{Item: "staff", Document: "plan", To: "laws"}})
 }
 
 func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {

@@ -4,6 +4,7 @@ package minutesscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/requests"
@@ -24,6 +25,7 @@ type Area struct {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands    device.Submitter
 	Minutes     MinutesService
 	Conclusions ConclusionService
 	Requests    RequestService
@@ -38,17 +40,11 @@ type MinutesService interface {
 	NoteTargets(meetingID string) []minutes.ItemForNotes
 	UpdateNoteDraft(meetingID string, item meeting.ItemID, text string)
 	TakeNote(meetingID string, item meeting.ItemID, text string) error
-	EditNote(meetingID string, r minutes.NoteRow, text string) error
-	RemoveNote(meetingID string, r minutes.NoteRow) error
-	RestoreNote(meetingID string, r minutes.NoteRow) error
 }
 
 // ConclusionService is the part of conclusions.Service that this package uses.
 type ConclusionService interface {
 	Conclusion(meetingID string, item meeting.ItemID) conclusions.View
-	RecordConclusion(meetingID string, item meeting.ItemID, text string) error
-	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
-	ShowConclusion(meetingID string, enabled bool) error
 }
 
 // RequestService is the part of requests.Service that this package uses.

@@ -139,7 +139,9 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
 	if v.conclusionView.CanApprove {
-		add("conclusion.approve", icons.Check, func() { v.Shell.ShowCommandResult(v.Conclusions.ApproveConclusion(v.meetingID, v.item, number)) })
+		add("conclusion.approve", icons.Check, func() {
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))
+		})
 	}
 	if v.conclusionView.CanWrite {
 		key := "conclusion.write"
@@ -151,12 +153,12 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		add(key, icons.Pencil, v.openEditor)
 	}
 	if v.conclusionView.CanShowOnProjector {
-		key := "conclusion.show"
+		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if v.conclusionView.ShownOnProjector {
-			key = "conclusion.hide"
+			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
 		add(key, icons.Presentation, func() {
-			v.Shell.ShowCommandResult(v.Conclusions.ShowConclusion(v.meetingID, !v.conclusionView.ShownOnProjector))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))
 		})
 	}
 	if len(out) == 0 {

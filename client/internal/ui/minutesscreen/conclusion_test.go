@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 )
 
 // screensUnderTest returns the Area that the harness runs.
@@ -57,7 +58,7 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 	f.CommandErr, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("conclusion.record"))
-	s.ExpectCommands("conclude i2: " + want)
+	s.ExpectCommands(meeting.RecordConclusion{Item: "i2", Text: want})
 	if len(f.TextsByName) != 0 || !s.ShowsText(i18n.T("conclusion.open")) {
 		t.Errorf("drafts remain after saving: %v", f.TextsByName)
 	}
@@ -69,13 +70,13 @@ func TestChairShowsConclusionOnProjectorAndApprovesIt(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screensUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
-	s.ExpectCommands("show conclusion true")
+	s.ExpectCommands(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	s.Tap(i18n.T("conclusion.approve"))
-	s.ExpectCommands("approve 2 of i2")
+	s.ExpectCommands(meeting.ApproveConclusion{Item: "i2", Number: 2})
 	f.ConclusionView.ShownOnProjector = true
 	s.Update()
 	s.Tap(i18n.T("conclusion.hide"))
-	s.ExpectCommands("show conclusion false")
+	s.ExpectCommands(meeting.SetProjectorView{Show: meeting.ProjectorAuto})
 }
 
 // Everybody who can see an item can read its conclusion.

@@ -141,7 +141,9 @@ func (v *conclusionEditor) insertSentence(sentence string) {
 }
 
 func (v *conclusionEditor) save() {
-	if !v.SubmitText(meeting.MaxConclusion, func(text string) error { return v.Conclusions.RecordConclusion(v.page.meetingID, v.page.item, text) }) {
+	if !v.SubmitText(meeting.MaxConclusion, func(text string) error {
+		return v.Commands.Submit(v.page.meetingID, meeting.RecordConclusion{Item: v.page.item, Text: text})
+	}) {
 		v.scroll.Refresh()
 		return
 	}

@@ -153,7 +153,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 	}
 	if r := v.lastRemovedNote; r != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
-			v.Shell.ShowCommandResult(v.Minutes.RestoreNote(v.meetingID, *r))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text}))
 			v.lastRemovedNote = nil
 			v.Shell.Update()
 		}))
@@ -261,7 +261,9 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 }
 
 func (v *noteEditor) save() {
-	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error { return v.Minutes.EditNote(v.page.meetingID, v.row, text) }) {
+	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error {
+		return v.Commands.Submit(v.page.meetingID, meeting.EditNote{Item: v.row.Item, Note: v.row.ID, Text: text})
+	}) {
 		v.scroll.Refresh()
 		return
 	}
@@ -269,7 +271,7 @@ func (v *noteEditor) save() {
 }
 
 func (v *noteEditor) remove() {
-	if err := v.Minutes.RemoveNote(v.page.meetingID, v.row); err != nil {
+	if err := v.Commands.Submit(v.page.meetingID, meeting.RemoveNote{Item: v.row.Item, Note: v.row.ID}); err != nil {
 		v.Shell.ShowCommandResult(err)
 		return
 	}

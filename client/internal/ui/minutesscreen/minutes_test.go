@@ -8,11 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // The line being typed survives all updates of the screen.
@@ -72,7 +75,10 @@ func TestEditAndRestoreNote(t *testing.T) {
 	s.Tap(i18n.T("notes.remove"))
 	s.Tap(i18n.T("notes.restore"))
 	did := slices.DeleteFunc(f.RecordedCommands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
-	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
+	a := f.MinutesView.Rows[slices.IndexFunc(f.MinutesView.Rows, func(r minutes.NoteRow) bool { return r.ID == "a" })]
+	want := devicetest.Calls(meeting.EditNote{Item: "i2", Note: "c", Text: "Thống nhất tổng mức đầu tư 1.250 tỷ đồng"},
+		meeting.RemoveNote{Item: a.Item, Note: "a"}, meeting.TakeNote{Item: a.Item, Note: "a", At: a.At, Text: a.Text})
+	if !slices.Equal(did, want) {
 		t.Errorf("%q", did)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
@@ -57,6 +58,7 @@ func (a *Area) CloseTabs() { a.tabsByMeeting = nil }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands     device.Submitter
 	Agenda       AgendaService
 	Search       docsearch.Service
 	Reader       ReaderService
@@ -95,11 +97,8 @@ type ReaderService interface {
 
 // ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	RequestPresenterRole(meetingID string) error
 	WithdrawPresenterRequest(meetingID string) error
 	TakePresenterRole(meetingID string) error
-	ReturnAllToPresenter(meetingID string) error
-	ForbidReadingAhead(meetingID string, enabled bool) error
 }
 
 // InkService is the part of annotations.Service that this package uses.

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // minWideReaderWidth is the width from which the bars also show document tabs and the pen's tools.
@@ -310,6 +311,9 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	if v.CanTurnPageForAll {
 		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
 	}
+	submit := func(cmd meeting.Command) func(string) error {
+		return func(id string) error { return a.Commands.Submit(id, cmd) }
+	}
 	take := "presenter.take"
 	if v.UserPresentedInCurrentItem {
 		take = "presenter.take_back"
@@ -322,10 +326,10 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	}{
 		{v.CanPresentCurrentPage && !v.CanTurnPageForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
 		{v.CanTakePresenterRole && !v.Presenting.UserIsPresenter, take, icons.UserCheck, a.Chair.TakePresenterRole},
-		{v.CanReturnAllToPresenter, "presenter.bring_back", icons.CornerUpLeft, a.Chair.ReturnAllToPresenter},
-		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, true) }},
-		{v.CanForbidReadingAhead && v.ReadingAheadForbidden, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, false) }},
-		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, a.Chair.RequestPresenterRole},
+		{v.CanReturnAllToPresenter, "presenter.bring_back", icons.CornerUpLeft, submit(meeting.RecallFollowers{Item: v.CurrentItem})},
+		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, submit(meeting.HoldFollowers{Item: v.CurrentItem, On: true})},
+		{v.CanForbidReadingAhead && v.ReadingAheadForbidden, "presenter.let_go", icons.Users, submit(meeting.HoldFollowers{Item: v.CurrentItem})},
+		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, submit(meeting.RequestPresenter{Item: v.CurrentItem})},
 		{v.CanWithdrawPresenterRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {
 		if w.live {

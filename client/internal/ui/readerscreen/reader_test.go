@@ -34,7 +34,10 @@ func TestReaderCommands(t *testing.T) {
 	s.PressKey(fyne.KeyHome)
 	r.turnPages(-1)
 	s.ExpectCommands("page 5", "page 1", "turn -1")
-	for key, did := range map[string]string{"presenter.present_page": "present this", "presenter.take": "take", "presenter.bring_back": "recall", "presenter.ask": "ask"} {
+	f.ReaderView.CurrentItem = "i2"
+	s.Shell.Redraw()
+	for key, did := range map[string]any{"presenter.present_page": "present this", "presenter.take": "take",
+		"presenter.bring_back": meeting.RecallFollowers{Item: "i2"}, "presenter.ask": meeting.RequestPresenter{Item: "i2"}} {
 		r.togglePanel(presentPanel)
 		s.Tap(i18n.T(key))
 		s.ExpectCommands(did)

@@ -47,6 +47,7 @@ func (a *Area) newReportsPage(meetingID string) *reportsPage {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands     device.Submitter
 	Agenda       AgendaService
 	Templates    TemplateService
 	Official     OfficialService
@@ -76,9 +77,7 @@ type OfficialService interface {
 	SetNumber(t officialdocs.Target, n official.Number, done func(error))
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
-	ApproveConclusion(meetingID string, item meeting.ItemID, revision int) error
 	Vacancies(meetingID string) []officialdocs.Vacancy
-	FillVacancy(meetingID string, candidate meeting.Participant, role meeting.Role) error
 }
 
 // TemplateService is the part of admin.RoomService that this package uses.
@@ -90,6 +89,4 @@ type TemplateService interface {
 type CorrectionService interface {
 	Corrections(meetingID string, sitting int) minutes.CorrectionsView
 	PossibleSpeakers(meetingID string, item meeting.ItemID) []device.PersonRow
-	CorrectAttendance(meetingID string, c meeting.CorrectAttendance) error
-	CorrectSpeaker(meetingID string, c meeting.CorrectSpeaker) error
 }

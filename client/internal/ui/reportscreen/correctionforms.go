@@ -170,7 +170,7 @@ func (f *attendanceForm) submit(reason string) error {
 	if err := checkLength(c.Excuse, meeting.MaxRSVPReasonLen); err != nil {
 		return err
 	}
-	return f.Corrections.CorrectAttendance(f.meetingID, c)
+	return f.Commands.Submit(f.meetingID, c)
 }
 
 // parseTime returns the time in a field, which is zero if the field is empty. An unchanged field keeps the seconds of
@@ -234,5 +234,5 @@ func (f *speakerForm) submit(reason string) error {
 	if err := checkLength(reason, secretariat.MaxCorrectionReason); err != nil {
 		return err
 	}
-	return f.Corrections.CorrectSpeaker(f.meetingID, meeting.CorrectSpeaker{Item: f.note.Item, Note: f.note.ID, Speaker: f.speaker, Reason: reason})
+	return f.Commands.Submit(f.meetingID, meeting.CorrectSpeaker{Item: f.note.Item, Note: f.note.ID, Speaker: f.speaker, Reason: reason})
 }

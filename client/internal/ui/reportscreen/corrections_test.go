@@ -79,7 +79,9 @@ func TestCorrectAttendanceFromEditor(t *testing.T) {
 	chooseOption(s, 0)
 	fillField(s, "correct.to", "0:10")
 	s.Tap(i18n.T("correct.save"))
-	s.ExpectCommands("correct ngan in sitting 1: absent|Ốm|Nhầm", "correct ngan in sitting 1: present 24 22:17:30-25 00:10:00||Nhầm")
+	span := attendance.Span{From: time.Date(2026, 11, 24, 22, 17, 30, 0, time.Local), To: time.Date(2026, 11, 25, 0, 10, 0, 0, time.Local)}
+	s.ExpectCommands(meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Absent, Excuse: "Ốm", Reason: "Nhầm"},
+		meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Present, Spans: []attendance.Span{span}, Reason: "Nhầm"})
 
 	f.ReportText = fakeWithMinutesText().ReportText
 	f.ReportText.Passages[3].Text = "Sau đính chính"
@@ -98,5 +100,5 @@ func TestCorrectSpeakerFromEditor(t *testing.T) {
 	fillField(s, "correct.reason", "Nhầm")
 	s.Tap("Lê Quốc Bình")
 	s.Tap(i18n.T("correct.save"))
-	s.ExpectCommands("correct i1/n1: binh|Nhầm")
+	s.ExpectCommands(meeting.CorrectSpeaker{Item: "i1", Note: "n1", Speaker: "binh", Reason: "Nhầm"})
 }

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
 
@@ -70,7 +71,7 @@ func (v *officialPage) buildConclusionToApprove(i agenda.ItemRow, open func()) f
 // secretary to submit a new one.
 func (v *officialPage) approveConclusion(i agenda.ItemRow) {
 	m := v.view
-	err := v.Official.ApproveConclusion(v.meetingID, i.ID, i.Conclusion.Revision)
+	err := v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: i.ID, Number: i.Conclusion.Revision})
 	if err == nil && m.State == official.Submitted {
 		err = v.Official.Return(m.Target, i18n.T("issuing.conclusion_approved_reason", i.Number))
 	}

@@ -58,7 +58,7 @@ func (v *vacancyPage) Draw() fyne.CanvasObject {
 func (v *vacancyPage) confirm(p meeting.Participant) {
 	question := widget.Confirmation{Title: p.Name, HelpText: i18n.T(vacancyTextKeys[v.vacancy.Role].effect), YesLabel: i18n.T("issuing.vacancy_assign"), NoLabel: i18n.T("common.cancel")}
 	v.Shell.Confirm(question, func() {
-		err := v.Official.FillVacancy(v.meetingID, p, v.vacancy.Role)
+		err := v.Commands.Submit(v.meetingID, meeting.SetParticipant{Participant: p.WithRole(v.vacancy.Role)})
 		v.Shell.Pop()
 		if err != nil {
 			v.Shell.ShowCommandResult(err)

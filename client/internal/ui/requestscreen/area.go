@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
 
@@ -24,6 +23,7 @@ func (a *Area) Open(meetingID string) {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands device.Submitter
 	Agenda   AgendaService
 	Requests RequestService
 }
@@ -37,9 +37,6 @@ type AgendaService interface {
 type RequestService interface {
 	AssistanceRequests(meetingID string) requests.View
 	AnnouncementRecipients(meetingID string) []device.PersonRow
-	RequestAssistance(meetingID string, kind secretariat.ServiceKind, text string) error
-	SetRequestState(meetingID string, call secretariat.ServiceRequestID, state secretariat.ServiceState) error
-	SendAnnouncement(meetingID string, item meeting.ItemID, to meeting.PersonID, text string) error
 	Announcements(meetingID string) []requests.Announcement
 	DismissAnnouncement(meetingID string, n secretariat.AnnouncementID)
 }

@@ -3,6 +3,8 @@ package requestscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"github.com/google/uuid"
+
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/requests"
@@ -116,7 +118,9 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
 func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceRequest) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.ButtonHeightLarge)
+		return widget.NewButton(i18n.T(key), kind, func() {
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: to}))
+		}).WithHeight(widget.ButtonHeightLarge)
 	}
 	seat := ""
 	if c.SeatNumber > 0 {
@@ -153,13 +157,15 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			continue
 		}
 		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonOutlined, func() {
-			v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.ServiceRequestWithdrawn))
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: secretariat.ServiceRequestWithdrawn}))
 		})))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.ServiceKindQuestion {
-			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonOutlined, func() { v.Shell.ShowCommandResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.ButtonHeightLarge))
+			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonOutlined, func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
+			}).WithHeight(widget.ButtonHeightLarge))
 		}
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
@@ -175,7 +181,7 @@ func (v *serviceRequestPage) sendQuestion() {
 		return // an empty question is an accidental tap
 	}
 	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error {
-		return v.Requests.RequestAssistance(v.meetingID, secretariat.ServiceKindQuestion, text)
+		return v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: secretariat.ServiceKindQuestion, Text: text})
 	}) {
 		v.scroll.Refresh()
 		return
@@ -222,12 +228,14 @@ func (v *announcementForm) send() {
 	if v.isAboutCurrentAgendaItem {
 		item = v.item
 	}
-	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error { return v.Requests.SendAnnouncement(v.meetingID, item, v.recipient.ID, text) }) {
+	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error {
+		return v.Commands.Submit(v.meetingID, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: v.recipient.ID, Text: text})
+	}) {
 		v.scroll.Refresh()
 		return
 	}
 	if v.requestBeingAnswered != "" {
-		_ = v.Requests.SetRequestState(v.meetingID, v.requestBeingAnswered, secretariat.ServiceRequestDone) // fails only if someone else has already served the call
+		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone}) // fails only if someone else has already served the call
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -12,6 +13,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // screensUnderTest returns the Area that the harness runs.
@@ -24,7 +27,8 @@ func TestServiceRequestTakesOneTap(t *testing.T) {
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("service.kind.pen"))
 	s.Tap(i18n.T("service.withdraw"))
-	s.ExpectCommands("call pen ", "mark c0 withdrawn")
+	s.ExpectCommands(meeting.RequestService{Call: devicetest.NewID, Type: secretariat.ServiceKindPen},
+		meeting.SetServiceState{Call: "c0", State: secretariat.ServiceRequestWithdrawn})
 
 	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
@@ -34,7 +38,9 @@ func TestServiceRequestTakesOneTap(t *testing.T) {
 	s.Tap(i18n.T("service.answer"))
 	s.TopView().(*announcementForm).Field.SetText("Trang 14")
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
+	s.ExpectCommands(meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestSeen},
+		meeting.Announce{Notice: devicetest.NewID, To: "binh", Text: "Trang 14"},
+		meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestDone})
 }
 
 // A secretary can send a private announcement to a person who has not made an assistance request. A secretary cannot
@@ -54,7 +60,7 @@ func TestPrivateAnnouncement(t *testing.T) {
 	s.Tap("Trần Thị An")
 	s.TopView().(*announcementForm).Field.SetText("Có điện thoại gấp")
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands(`tell "" "an" Có điện thoại gấp`)
+	s.ExpectCommands(meeting.Announce{Notice: devicetest.NewID, To: "an", Text: "Có điện thoại gấp"})
 }
 
 func TestAnnouncementStaysUntilDismissed(t *testing.T) {

@@ -194,14 +194,6 @@ func (f *Fake) AnswerInvitation(id string, reply meeting.GiveRSVP) error {
 
 func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }
 
-func (f *Fake) ArrangeSeats(id string, layout meeting.ArrangeSeats) error {
-	return f.recordCommand("seats of %s %s %d %t", id, layout.Shape, layout.Seats, layout.ByPrecedence)
-}
-
-func (f *Fake) AssignSeat(id string, seat meeting.AssignSeat) error {
-	return f.recordCommand("seat %d of %s to %s for %s", seat.Seat, id, seat.Person, seat.ExpectedOccupant)
-}
-
 func (f *Fake) Attendance(string) rollcall.AttendanceView { return f.AttendanceView }
 
 func (f *Fake) CheckIn(id string) error { return f.recordCommand("here %s", id) }
@@ -229,17 +221,9 @@ func (f *Fake) PresentCurrentPage(string) error { return f.recordCommand("presen
 
 func (f *Fake) PresentLatestVersion(string) error { return f.recordCommand("present newest") }
 
-func (f *Fake) RequestPresenterRole(string) error { return f.recordCommand("ask") }
-
 func (f *Fake) WithdrawPresenterRequest(string) error { return f.recordCommand("drop ask") }
 
 func (f *Fake) TakePresenterRole(string) error { return f.recordCommand("take") }
-
-func (f *Fake) ForbidReadingAhead(_ string, enabled bool) error {
-	return f.recordCommand("together %t", enabled)
-}
-
-func (f *Fake) ReturnAllToPresenter(string) error { return f.recordCommand("recall") }
 
 func (f *Fake) ShareViewport(_ string, top, height float64) {
 	f.record("part %.2f %.2f", top, height)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/requests"
@@ -17,29 +16,9 @@ import (
 
 func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.ConclusionView }
 
-func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) error {
-	if f.CommandErr == nil {
-		is := &f.ConclusionView.Item.Conclusion
-		*is = agenda.Conclusion{Revision: is.Revision + 1, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
-	}
-	return f.recordCommand("conclude %s: %s", item, text)
-}
-
-func (f *Fake) ApproveConclusion(_ string, item meeting.ItemID, number int) error {
-	return f.recordCommand("approve %d of %s", number, item)
-}
-
-func (f *Fake) ShowConclusion(_ string, enabled bool) error {
-	return f.recordCommand("show conclusion %t", enabled)
-}
-
 func (f *Fake) Floor(string) speakers.SpeakerQueueView { return f.FloorView }
 
 func (f *Fake) SpeakerCandidates(string) []device.PersonRow { return SamplePeople()[:4] }
-
-func (f *Fake) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind) error {
-	return f.recordCommand("speak %s%s", person, kind)
-}
 
 func (f *Fake) WithdrawRequestToSpeak(_ string, _ meeting.PersonID, kind floor.Kind) error {
 	return f.recordCommand("drop speak %s", kind)
@@ -53,10 +32,6 @@ func (f *Fake) QuestionAddressees(string) []device.PersonRow { return SamplePeop
 
 func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) error {
 	return f.recordCommand("question to %s: %s", to, text)
-}
-
-func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) error {
-	return f.recordCommand("withdraw question %s", q)
 }
 
 func (f *Fake) NotesView(_ string, item meeting.ItemID, limit int) minutes.View {
@@ -84,31 +59,7 @@ func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 	return f.recordCommand("take %q %s", item, text)
 }
 
-func (f *Fake) EditNote(_ string, r minutes.NoteRow, text string) error {
-	return f.recordCommand("mend %s %s", r.ID, text)
-}
-
-func (f *Fake) RemoveNote(_ string, r minutes.NoteRow) error {
-	return f.recordCommand("remove %s", r.ID)
-}
-
-func (f *Fake) RestoreNote(_ string, r minutes.NoteRow) error {
-	return f.recordCommand("restore %s", r.ID)
-}
-
 func (f *Fake) AssistanceRequests(string) requests.View { return f.RequestsView }
-
-func (f *Fake) RequestAssistance(_ string, kind secretariat.ServiceKind, text string) error {
-	return f.recordCommand("call %s %s", kind, text)
-}
-
-func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, state secretariat.ServiceState) error {
-	return f.recordCommand("mark %s %s", call, state)
-}
-
-func (f *Fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) error {
-	return f.recordCommand("tell %q %q %s", item, to, text)
-}
 
 func (f *Fake) AnnouncementRecipients(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "an", Name: "Trần Thị An"}, {ID: "binh", Name: "Lê Quốc Bình"}}

@@ -76,10 +76,6 @@ func (f *FakeOfficial) Vacancies(string) []officialdocs.Vacancy {
 	return officialdocs.BuildVacancies(f.meetingContext())
 }
 
-func (f *FakeOfficial) FillVacancy(_ string, candidate meeting.Participant, role meeting.Role) error {
-	return f.Execute(f.User, meeting.SetParticipant{Participant: candidate.WithRole(role)})
-}
-
 func (f *FakeOfficial) RequestComments(t officialdocs.Target, until time.Time) error {
 	return f.Execute(f.User, meeting.RequestOfficialComments{OfficialRef: t.Ref, Version: t.Version, Until: until})
 }
@@ -140,11 +136,6 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 	}
 	done(f.Execute(f.User, meeting.SignOfficial{OfficialRef: t.Ref, Version: t.Version, PreviousHash: t.Hash, Number: v.Number,
 		File: fakeFile(t.Hash, v.LatestFile().Bytes+1), Signatures: []official.Signature{signature}}))
-}
-
-func (f *FakeOfficial) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
-	f.Text += " approved " + string(item)
-	return f.Execute(f.User, meeting.ApproveConclusion{Item: item, Number: revision})
 }
 
 func (f *FakeOfficial) register(year string) (out protocol.NumberRegister, err error) {

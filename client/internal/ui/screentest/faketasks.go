@@ -29,20 +29,6 @@ func (f *Fake) NewSubtask(parent task.ID) tasks.TaskDraft {
 	return tasks.TaskDraft{Parent: parent, DueDate: r.Due}
 }
 
-func (f *Fake) AmendTask(id task.ID, description string, helpers []meeting.PersonID) error {
-	return f.recordCommand("amend %s: %s, %s", id, description, helpers)
-}
-
-func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
-	err := f.recordCommand("remind of %s", id)
-	for i := range f.TaskBoard.AssignedByUser {
-		if f.TaskBoard.AssignedByUser[i].ID == id && err == nil {
-			f.TaskBoard.AssignedByUser[i].Rules = rules
-		}
-	}
-	return err
-}
-
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
 	TaskBoard        tasks.Board
@@ -81,12 +67,6 @@ func (f *Fake) CanAssignTasks() bool { return f.MayAssign }
 func (f *Fake) TaskHistory(task.ID) []tasks.HistoryEntry { return f.History }
 
 func (f *Fake) TaskOrigin(task.ID) tasks.Origin { return f.Origin }
-
-func (f *Fake) AcceptTask(id task.ID) error { return f.recordCommand("accept %s", id) }
-
-func (f *Fake) AskTaskQuestion(id task.ID, text string) error {
-	return f.recordCommand("ask on %s: %s", id, text)
-}
 
 func (f *Fake) Task(id task.ID) (tasks.TaskRow, bool) {
 	all := slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser)
@@ -166,24 +146,8 @@ func (f *Fake) TaskDocument(_ task.ID, hash string) (display.Document, error) {
 	return f.Document("", "", hash)
 }
 
-func (f *Fake) ReportOnTask(id task.ID, text string, files ...task.File) error {
-	return f.recordCommand("report on %s: %s, %d files", id, text, len(files))
-}
-
-func (f *Fake) AnswerTaskQuestion(id task.ID, text string) error {
-	return f.recordCommand("answer on %s: %s", id, text)
-}
-
 func (f *Fake) SetTaskDeadline(id task.ID, dueDate, text string) error {
 	return f.recordCommand("due of %s: %s, %s", id, dueDate, text)
-}
-
-func (f *Fake) ReassignTask(id task.ID, to meeting.PersonID, text string) error {
-	return f.recordCommand("pass %s on to %s: %s", id, to, text)
-}
-
-func (f *Fake) DeclineTaskRequest(id task.ID, request task.StepID, text string) error {
-	return f.recordCommand("decline %s of %s: %s", request, id, text)
 }
 
 func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) error {
@@ -193,13 +157,3 @@ func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) err
 func (f *Fake) ConfirmTaskComplete(r tasks.TaskRow) error {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
-
-func (f *Fake) RejectTaskResult(r tasks.TaskRow, text string) error {
-	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
-}
-
-func (f *Fake) WithdrawTask(id task.ID, text string) error {
-	return f.recordCommand("withdraw %s: %s", id, text)
-}
-
-func (f *Fake) TakeOverTask(id task.ID) error { return f.recordCommand("take over %s", id) }

@@ -16,6 +16,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
@@ -167,8 +168,8 @@ func (s *Harness) RunOneQueuedFunc(wait time.Duration) bool {
 	}
 }
 
-func (s *Harness) HasRecordedCommand(command string) bool {
-	return slices.Contains(s.Fake.RecordedCommands, command)
+func (s *Harness) HasRecordedCommand(command any) bool {
+	return slices.Contains(s.Fake.RecordedCommands, devicetest.Call(command))
 }
 
 // Tap taps the button, card, table cell or menu option with the given label.
@@ -218,9 +219,10 @@ func (s *Harness) PressKey(name fyne.KeyName) {
 	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: name})
 }
 
-func (s *Harness) ExpectCommands(want ...string) {
+// ExpectCommands checks and clears the recorded calls. See devicetest.Call for the types of the arguments.
+func (s *Harness) ExpectCommands(calls ...any) {
 	s.T.Helper()
-	if !slices.Equal(s.Fake.RecordedCommands, want) {
+	if want := devicetest.Calls(calls...); !slices.Equal(s.Fake.RecordedCommands, want) {
 		s.T.Errorf("commands = %q, want %q", s.Fake.RecordedCommands, want)
 	}
 	s.Fake.RecordedCommands = nil

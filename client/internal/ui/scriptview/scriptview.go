@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -21,7 +22,6 @@ import (
 // Service is the part of chair.Service that this package uses.
 type Service interface {
 	Script(meetingID string, item meeting.ItemID) (text string, canEdit bool)
-	SetScript(meetingID string, item meeting.ItemID, text string) error
 }
 
 // maxPreviewRunes limits the script in the panel. A page shows all of it.
@@ -30,6 +30,7 @@ const maxPreviewRunes = 600
 // Panel shows the start of one item's script, with buttons to read and edit it. Use it only on the main goroutine.
 type Panel struct {
 	service   Service
+	commands  device.Submitter
 	drafts    pane.DraftStore
 	stack     *pane.Stack
 	component *pane.Component
@@ -38,8 +39,8 @@ type Panel struct {
 }
 
 // NewPanel creates an empty panel.
-func NewPanel(service Service, drafts pane.DraftStore) *Panel {
-	return &Panel{service: service, drafts: drafts, component: pane.NewComponent()}
+func NewPanel(service Service, commands device.Submitter, drafts pane.DraftStore) *Panel {
+	return &Panel{service: service, commands: commands, drafts: drafts, component: pane.NewComponent()}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -111,7 +112,7 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 	save := func() {
 		if n := utf8.RuneCountInString(field.Text()); n > meeting.MaxScript {
 			field.SetError(i18n.T("script.too_long", meeting.MaxScript, n))
-		} else if err := p.service.SetScript(meetingID, item.ID, field.Text()); err != nil {
+		} else if err := p.commands.Submit(meetingID, meeting.SetScript{Item: item.ID, Text: field.Text()}); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 		} else {
 			draft.Discard()

@@ -103,17 +103,17 @@ func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
 func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
 	namesake := signing.Certificate{Fingerprint: "namesake", Subject: "NGUYEN VAN HUNG", NotAfter: expiry}
 	expired := signing.Certificate{Fingerprint: "expired", Subject: chairCertificate.Subject, NotAfter: expiry.AddDate(-10, 0, 0)}
-	signsWithOwn := []string{`sign abc as chair with token hung, secret "1", image false`}
+	signsWithOwn := []any{`sign abc as chair with token hung, secret "1", image false`}
 	for name, c := range map[string]struct {
 		fake func() *screentest.Fake
-		want []string
+		want []any
 	}{
 		"one token":            {desktop(signing.Choice{}, chairCertificate), signsWithOwn},
 		"two tokens":           {desktop(signing.Choice{}, officeCertificate, chairCertificate), signsWithOwn},
 		"renewed certificate":  {desktop(signing.Choice{}, expired, chairCertificate), signsWithOwn},
 		"two with the name":    {desktop(signing.Choice{}, chairCertificate, namesake), nil},
 		"none with the name":   {desktop(signing.Choice{}, officeCertificate), nil},
-		"only another's token": {desktop(chairChoice, officeCertificate), []string{`sign abc as chair with token hung, secret "1", image true`}},
+		"only another's token": {desktop(chairChoice, officeCertificate), []any{`sign abc as chair with token hung, secret "1", image true`}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := start(t, c.fake)

@@ -33,6 +33,7 @@ func (a *Area) OpenQuestions(meetingID string) {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
+	Commands device.Submitter
 	Agenda   AgendaService
 	Speakers SpeakerService
 }
@@ -46,7 +47,6 @@ type AgendaService interface {
 type SpeakerService interface {
 	Floor(meetingID string) speakers.SpeakerQueueView
 	SpeakerCandidates(meetingID string) []device.PersonRow
-	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	SetTopic(meetingID, topic string) error
 	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	Participants(meetingID string) []speakers.Participant
@@ -55,5 +55,4 @@ type SpeakerService interface {
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow
 	AskQuestion(meetingID string, to meeting.PersonID, text string) error
-	WithdrawQuestion(meetingID string, q floor.QuestionID) error
 }

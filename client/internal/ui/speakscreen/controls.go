@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // floorControls provides the user's controls for speaking: the request button, the queue position, and a banner during
@@ -134,7 +135,7 @@ func (s *floorControls) onTapped() {
 }
 
 func (s *floorControls) requestToSpeak(kind floor.Kind) {
-	err := s.Speakers.RequestToSpeak(s.meetingID, "", kind)
+	err := s.Commands.Submit(s.meetingID, meeting.RequestFloor{Item: s.floorView.Item, Type: kind})
 	s.Shell.ShowCommandResult(err)
 	if err == nil {
 		s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.asked")

@@ -68,9 +68,9 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	f.FloorView.HasPointOfOrder = true
 	openOptions()
 	s.TapDialogButton(i18n.T("floor.withdraw_order"))
-	for _, want := range []string{"topic Vốn đầu tư công", "speak point_of_order", "drop speak point_of_order"} {
+	for _, want := range []any{"topic Vốn đầu tư công", meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder}, "drop speak point_of_order"} {
 		if !s.HasRecordedCommand(want) {
-			t.Errorf("commands %q lack %q", f.RecordedCommands, want)
+			t.Errorf("commands %q lack %v", f.RecordedCommands, want)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // questionsPage is the screen on which the user chooses whom to ask and sees their own questions.
@@ -67,7 +68,9 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonOutlined, func() { v.Shell.ShowCommandResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonOutlined, func() {
+			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
+		})))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // raisedHandsPage is the screen on which a secretary adds people who raised a hand to the speaker queue.
@@ -23,6 +24,7 @@ type raisedHandsPage struct {
 }
 
 type raisedHandsModel struct {
+	Item         meeting.ItemID
 	WaitingCount int
 	People       []device.PersonRow
 }
@@ -32,8 +34,9 @@ func newRaisedHandsPage(a *Area, meetingID string) *raisedHandsPage {
 }
 
 func (v *raisedHandsPage) Model() any {
-	v.data = raisedHandsModel{WaitingCount: v.Speakers.Floor(v.meetingID).QueueLength}
-	if v.Speakers.Floor(v.meetingID).CanAddSpeakers {
+	queue := v.Speakers.Floor(v.meetingID)
+	v.data = raisedHandsModel{Item: queue.Item, WaitingCount: queue.QueueLength}
+	if queue.CanAddSpeakers {
 		v.data.People = v.Speakers.SpeakerCandidates(v.meetingID)
 	}
 	return v.data
@@ -50,7 +53,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
-	err := v.Speakers.RequestToSpeak(v.meetingID, p.ID, floor.NewPoint)
+	err := v.Commands.Submit(v.meetingID, meeting.RequestFloor{Item: v.data.Item, Person: p.ID, Type: floor.NewPoint})
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowSuccess(i18n.T("floor.entered", p.Name))

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // areaUnderTest returns the Area that the harness runs.
@@ -67,7 +68,7 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.ask"))
-	if !s.HasRecordedCommand("speak new_point") {
+	if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint}) {
 		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
 	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
@@ -93,7 +94,7 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 
 func fakeWithQuestion() *screentest.Fake {
 	f := fakeDelegate(viewThatAllowsSpeakRequest)
-	f.QuestionsView = speakers.QuestionsView{Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", AskedByUser: true, CanWithdraw: true,
+	f.QuestionsView = speakers.QuestionsView{Item: "i2", Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", AskedByUser: true, CanWithdraw: true,
 		Addressee: screentest.SamplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
 	return f
 }
@@ -124,7 +125,7 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).OpenQuestions("m")
 	s.Tap(i18n.T("question.withdraw"))
-	if !s.HasRecordedCommand("withdraw question q1") {
+	if !s.HasRecordedCommand(meeting.WithdrawQuestion{Item: "i2", Question: "q1"}) {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	s.Tap(screentest.SamplePeople()[1].Name)
@@ -152,7 +153,7 @@ func TestASecretaryEntersRaisedHands(t *testing.T) {
 	s.AssertScreenshot("speak-raised-vi")
 	for _, p := range screentest.SamplePeople()[1:3] {
 		s.Tap(p.Name)
-		if !s.HasRecordedCommand("speak " + string(p.ID) + "new_point") {
+		if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint, Person: p.ID}) {
 			t.Errorf("commands after a tap on %s: %q", p.Name, f.RecordedCommands)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -79,7 +80,9 @@ func (v *taskEditor) helperName(id meeting.PersonID) string {
 }
 
 func (v *taskEditor) save() {
-	if !v.SubmitText(task.MaxText, func(text string) error { return v.Steps.AmendTask(v.task.ID, text, v.helpers) }) {
+	if !v.SubmitText(task.MaxText, func(text string) error {
+		return v.Commands.SubmitTask(task.Amend{Ref: task.Ref{Task: v.task.ID}, Description: text, Helpers: tasks.Parties(v.helpers)})
+	}) {
 		v.scroll.Refresh()
 		return
 	}

@@ -73,7 +73,7 @@ func TestEditAssignedTask(t *testing.T) {
 	}
 	f.CommandErr, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("common.save"))
-	s.ExpectCommands("amend theirs: Lập danh mục dự án, [khoi]")
+	s.ExpectCommands(task.Amend{Ref: task.Ref{Task: "theirs"}, Description: "Lập danh mục dự án", Helpers: []task.Party{{Person: "khoi"}}})
 	if _, back := s.TopView().(*taskPage); !back || len(f.TextsByName) != 0 {
 		t.Error("the editor or its draft remains after saving")
 	}

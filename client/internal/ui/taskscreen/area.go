@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/tasks"
@@ -40,11 +41,12 @@ func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Agenda AgendaService
-	Admin  AdminService
-	Tasks  TaskService
-	Assign AssignService
-	Steps  TaskActionService
+	Commands device.Submitter
+	Agenda   AgendaService
+	Admin    AdminService
+	Tasks    TaskService
+	Assign   AssignService
+	Steps    TaskActionService
 	// LoadDocument is like a display.DocumentLoader for a file attached to a task.
 	LoadDocument func(id task.ID, hash string) (d display.Document, err error)
 }
@@ -97,19 +99,7 @@ type TaskActionService interface {
 	DetachFromStep(stepKey, uploadID string)
 	SendStep(stepKey string, send func(files []task.File) error) (queued bool, err error)
 	CancelSendStep(stepKey string)
-	AcceptTask(id task.ID) error
-	ReportOnTask(id task.ID, text string, files ...task.File) error
-	AskTaskQuestion(id task.ID, text string) error
-	AnswerTaskQuestion(id task.ID, text string) error
 	SetTaskDeadline(id task.ID, dueDate, text string) error
-	ReassignTask(id task.ID, to meeting.PersonID, text string) error
-	DeclineTaskRequest(id task.ID, request task.StepID, text string) error
 	SubmitTaskResult(id task.ID, text string, files ...task.File) error
 	ConfirmTaskComplete(r tasks.TaskRow) error
-	RejectTaskResult(r tasks.TaskRow, text string) error
-	WithdrawTask(id task.ID, text string) error
-	AmendTask(id task.ID, description string, helpers []meeting.PersonID) error
-	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
-	SetTaskReminders(id task.ID, rules *task.ReminderRules) error
-	TakeOverTask(id task.ID) error
 }

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -65,7 +66,9 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 	}
 	no := func(w requestAwaitingDecision) taskAction {
 		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
+				return a.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
+			}})
 		}}
 	}
 	for _, w := range pendingRequests(r) {
@@ -79,7 +82,9 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 			}
 			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() {
+				v.showCommandResult(a.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: w.To.Person}}))
+			}}, no(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
@@ -131,7 +136,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
 		return []taskAction{confirm, report}, assignerActions
 	case r.IsAssignee && r.State == task.Open:
-		return []taskAction{{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Steps.AcceptTask(v.id)) }}, ask}, assigneeActions
+		return []taskAction{{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Commands.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }}, ask}, assigneeActions
 	case r.IsAssignee && r.State == task.Submitted:
 		return []taskAction{report}, nil
 	case r.IsAssignee:
@@ -175,7 +180,7 @@ func (v *taskPage) buildTakeOverTaskPanel(isPrimary bool) []fyne.CanvasObject {
 	if !r.CanTakeOver {
 		return nil
 	}
-	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.showCommandResult(v.Steps.TakeOverTask(v.id)) }}
+	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.showCommandResult(v.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }}
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
 		taskButtons(isPrimary, way))).WithColors(theme.CardBackground, theme.AccentColor)}
 }

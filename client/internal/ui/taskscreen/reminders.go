@@ -75,7 +75,7 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 			data.Badge, data.Selected = widget.Badge{ShowsCheckMark: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
-			err := a.Steps.SetTaskReminders(v.page.id, r.rules)
+			err := a.Commands.SubmitTask(task.SetReminders{Ref: task.Ref{Task: v.page.id}, Rules: r.rules})
 			if err == nil {
 				a.Shell.Pop()
 			}

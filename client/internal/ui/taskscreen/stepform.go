@@ -36,7 +36,9 @@ type taskFormAction struct {
 type formActionBuilder func(v *taskPage) taskFormAction
 
 func reportProgressAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelTranslationKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
+	return taskFormAction{labelTranslationKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error {
+		return v.Commands.SubmitTask(task.Report{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(text, files...)})
+	}}
 }
 
 func submitResultAction(v *taskPage) taskFormAction {
@@ -46,7 +48,9 @@ func submitResultAction(v *taskPage) taskFormAction {
 }
 
 func askQuestionAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelTranslationKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.do.ask", send: func(f *taskForm) error {
+		return v.Commands.SubmitTask(task.Ask{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
+	}}
 }
 
 func answerQuestionAction(v *taskPage) taskFormAction {
@@ -54,16 +58,22 @@ func answerQuestionAction(v *taskPage) taskFormAction {
 	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskFormAction{labelTranslationKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: word, send: func(f *taskForm) error {
+		return v.Commands.SubmitTask(task.Answer{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
+	}}
 }
 
 func returnResultAction(v *taskPage) taskFormAction {
 	row := v.data.Row // the state that the user saw
-	return taskFormAction{labelTranslationKey: "task.return", send: func(f *taskForm) error { return v.Steps.RejectTaskResult(row, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.return", send: func(f *taskForm) error {
+		return v.Commands.SubmitTask(task.Return{Ref: task.Ref{Task: row.ID}, Result: row.Result.ID, Text: f.comment()})
+	}}
 }
 
 func withdrawTaskAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelTranslationKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
+	return taskFormAction{labelTranslationKey: "task.do.withdraw", send: func(f *taskForm) error {
+		return v.Commands.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
+	}}
 }
 
 func changeDueDateAction(v *taskPage) taskFormAction {
@@ -75,7 +85,9 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 }
 
 func reassignTaskAction(v *taskPage) taskFormAction {
-	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
+	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error {
+		return v.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: f.person.ID}, Text: f.comment()})
+	}}
 	if v.data.Row.IsApprover {
 		s.labelTranslationKey, s.commentOptional = "task.do.change_lead", true
 	}

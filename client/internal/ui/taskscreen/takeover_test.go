@@ -50,7 +50,7 @@ func TestSecretaryTakesOverTask(t *testing.T) {
 	}
 	s.Tap(taskTitle(f.TaskBoard.AssignedByUser[0].Task))
 	s.Tap(i18n.T("task.do.take_over"))
-	s.ExpectCommands("take over left")
+	s.ExpectCommands(task.TakeOver{Ref: task.Ref{Task: "left"}})
 	f.TaskBoard.AssignedByUser[0].CanTakeOver = false
 	s.Update()
 	if s.ShowsText(i18n.T("task.do.take_over")) {

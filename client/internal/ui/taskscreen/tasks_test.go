@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/tasks"
@@ -219,13 +220,13 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("task.mine"))
 	s.Tap(taskTitle(f.TaskBoard.AssignedToUser[0].Task))
 	s.Tap(i18n.T("task.do.accept"))
-	s.ExpectCommands("saw task new", "accept new")
+	s.ExpectCommands("saw task new", task.Accept{Ref: task.Ref{Task: "new"}})
 	s.Tap(i18n.T("task.do.ask"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands() // a question needs text
 	typeComment(s, "Có gồm trụ sở cấp xã không?")
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("ask on new: Có gồm trụ sở cấp xã không?")
+	s.ExpectCommands(task.Ask{Ref: task.Ref{Task: "new"}, Message: task.Message{Step: devicetest.NewID, Text: "Có gồm trụ sở cấp xã không?"}})
 	s.Pop()
 	areaUnderTest(s).openTask("late")
 	s.Tap(i18n.T("common.more_actions"))
@@ -245,13 +246,13 @@ func TestTaskLifecycle(t *testing.T) {
 	typeComment(s, "Thiếu phụ lục")
 	s.Tap(i18n.T("common.send"))
 	s.Tap(i18n.T("task.confirm"))
-	s.ExpectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
+	s.ExpectCommands(task.Return{Ref: task.Ref{Task: "judge"}, Result: "h1", Text: "Thiếu phụ lục"}, "confirm h1 of judge")
 	areaUnderTest(s).openTask("asks")
 	s.Tap(i18n.T("task.grant"))
 	s.ExpectCommands("due of asks: 2026-12-04, ")
 	s.Tap(i18n.T("task.decline"))
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("decline w1 of asks: ")
+	s.ExpectCommands(task.Decline{Ref: task.Ref{Task: "asks"}, Request: "w1"})
 	f.TaskBoard.AssignedByUser = nil
 	s.Update()
 	if !s.ShowsText(i18n.T("task.gone")) {
@@ -282,7 +283,7 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	f.Attachments.Files[0].Stage = admin.UploadDone
 	f.SendAfterUploads(make([]task.File, 1))
 	s.RunQueuedWork()
-	s.ExpectCommands("report on late: Đã làm việc mới, 1 files")
+	s.ExpectCommands(task.Report{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: devicetest.NewID, Text: "Đã làm việc mới", Files: make([]task.File, 1)}})
 	if _, on := s.TopView().(*taskPage); !on || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after sending")
 	}

@@ -28,19 +28,13 @@ type ChairActions interface {
 	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
-	ShowVoteQuestion(vote agenda.VoteRef) error
 	OpenVote(vote agenda.VoteRef) error
-	RemindVoters(vote agenda.VoteRef) error
 	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
-	CloseVote(vote agenda.VoteRef) error
-	CancelVote(vote agenda.VoteRef, reason string) error
 	// RepeatVote prepares a copy of the vote and returns the new vote.
 	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
-	AnnounceResult(vote agenda.VoteRef) error
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
 	EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error
-	CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
 	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
 	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
@@ -52,6 +46,7 @@ const voteTimeExtension = 2 * time.Minute
 // ChairPanel is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type ChairPanel struct {
 	actions                      ChairActions
+	commands                     device.Submitter
 	draftStore                   pane.DraftStore
 	meetingID                    string
 	saveFile                     FileSaver // nil if saving is not supported
@@ -71,8 +66,8 @@ type ChairPanel struct {
 }
 
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
-func NewChairPanel(actions ChairActions, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
-	return &ChairPanel{actions: actions, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
+func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
+	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
 		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
 }
 
@@ -389,7 +384,9 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	switch {
 	case vote.CanShowQuestion:
-		return step("vote.chair.pose", icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
+		return step("vote.chair.pose", icons.Presentation, func() {
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
+		})
 	case vote.CanOpen && vote.IsWrittenOpinion:
 		return step("vote.ahead.send", icons.Send, func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) })
 	case vote.CanOpen:
@@ -397,7 +394,9 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	case vote.CanClose && !vote.IsWrittenOpinion:
 		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.showCommandResult(c.actions.AnnounceResult(vote.VoteRef)) })
+		return step("vote.chair.announce", icons.Tv, func() {
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{Item: vote.Item, Vote: vote.Vote}))
+		})
 	}
 	return nil
 }
@@ -413,7 +412,9 @@ func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
 }
 
 func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {
-	c.confirm(closeVoteConfirmation(vote), func() { c.showCommandResult(c.actions.CloseVote(vote.VoteRef)) })
+	c.confirm(closeVoteConfirmation(vote), func() {
+		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.CloseVote{Item: vote.Item, Vote: vote.Vote}))
+	})
 }
 
 // secondaryButtons returns the buttons for the other actions on a vote.
@@ -424,7 +425,9 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(vote.CanRemind, "vote.chair.remind", widget.ButtonOutlined, icons.Bell, func() { c.showCommandResult(c.actions.RemindVoters(vote.VoteRef)) })
+	add(vote.CanRemind, "vote.chair.remind", widget.ButtonOutlined, icons.Bell, func() {
+		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RemindVoters{Item: vote.Item, Vote: vote.Vote}))
+	})
 	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonOutlined, icons.Check, func() { c.confirmCloseVote(vote) })
 	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
@@ -461,7 +464,7 @@ func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
 			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
-		if err := c.actions.CancelVote(vote.VoteRef, reason); err != nil {
+		if err := c.commands.Submit(vote.Meeting, meeting.CancelVote{Item: vote.Item, Vote: vote.Vote, Reason: reason}); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,7 +27,7 @@ import (
 func showChairPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size, save FileSaver) (*ChairPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	c := NewChairPanel(actions, actions, "m", save)
+	c := NewChairPanel(actions, actions, actions, "m", save)
 	t.Cleanup(c.Close)
 	w := chairWindow(t, c, size)
 	return c, w.Canvas()
@@ -46,7 +47,7 @@ func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
 func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size) (*SecretaryPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, "", nil), func(string) admin.RulesView { return actions.Rules() })
+	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, actions, "", nil), func(string) admin.RulesView { return actions.Rules() })
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)
@@ -168,9 +169,9 @@ func showsText(c fyne.Canvas, text string) bool {
 	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-func wantCalls(t *testing.T, got []string, want ...string) {
+func wantCalls(t *testing.T, got []string, calls ...any) {
 	t.Helper()
-	if !slices.Equal(got, want) {
+	if want := devicetest.Calls(calls...); !slices.Equal(got, want) {
 		t.Errorf("wished %q, want %q", got, want)
 	}
 }
@@ -208,7 +209,9 @@ func TestChairRunsAVote(t *testing.T) {
 			t.Error("nothing says that only the chair sees the result")
 		}
 		step("vote.chair.announce", announcedVoteRow())
-		wantCalls(t, o.calls, "pose v1", "absent p2 true", "open v1", "remind v1", "extend v1 2m0s", "close v1", "announce v1")
+		wantCalls(t, o.calls, meeting.PoseVote{Item: "i2", Vote: "v1"}, "absent p2 true", "open v1",
+			meeting.RemindVoters{Item: "i2", Vote: "v1"}, "extend v1 2m0s", meeting.CloseVote{Item: "i2", Vote: "v1"},
+			meeting.AnnounceVote{Item: "i2", Vote: "v1"})
 	})
 }
 
@@ -221,7 +224,7 @@ func TestChairCancelsWithAReason(t *testing.T) {
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[0].SetText(" Nhầm nội dung ")
 	tapButton(t, canvas, "vote.chair.cancel")
-	wantCalls(t, o.calls, "cancel v1: Nhầm nội dung")
+	wantCalls(t, o.calls, meeting.CancelVote{Item: "i2", Vote: "v1", Reason: "Nhầm nội dung"})
 }
 
 func TestChairDownloadsVoteRecord(t *testing.T) {

@@ -22,7 +22,6 @@ import (
 type SecretaryActions interface {
 	PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
 	VoteForm(vote agenda.VoteRef) (votes.VoteForm, bool)
-	RemoveVote(vote agenda.VoteRef) error
 	// EligibleVoters lists the people who can be given a vote on an item.
 	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
 }
@@ -120,7 +119,9 @@ func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.openVot
 
 func (d *SecretaryPanel) confirmRemove(vote votes.VoteRow) {
 	d.chairPanel.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-		func() { d.showCommandResult(d.actions.RemoveVote(vote.VoteRef)) })
+		func() {
+			d.showCommandResult(d.chairPanel.commands.Submit(vote.Meeting, meeting.RemoveVote{Item: vote.Item, Vote: vote.Vote}))
+		})
 }
 
 func (d *SecretaryPanel) editVote(vote agenda.VoteRef) {

@@ -212,7 +212,7 @@ func BenchmarkThousandNames(b *testing.B) {
 	var show, turn []time.Duration
 	for b.Loop() {
 		fake := &fakeVotePanelActions{view: votesView(row)}
-		c := NewChairPanel(fake, fake, "m", nil)
+		c := NewChairPanel(fake, fake, fake, "m", nil)
 		w := chairWindow(b, c, tabletSize)
 		w.Canvas().Capture() // exclude the console's own first render
 		at := time.Now()

@@ -6,12 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -41,28 +43,24 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 	return a.err
 }
 
+func (a *fakeVotePanelActions) Submit(meetingID string, cmd meeting.Command) error {
+	return a.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
+}
+
+func (a *fakeVotePanelActions) SubmitTask(cmd task.Command) error {
+	return a.record("%s", devicetest.Call(cmd))
+}
+
 func (a *fakeVotePanelActions) ListVotes(string) votes.VoteListView { return a.view }
 func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef)    {}
 func (a *fakeVotePanelActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
 	a.record("absent %s %t", person, absent)
 }
-func (a *fakeVotePanelActions) ShowVoteQuestion(vote agenda.VoteRef) error {
-	return a.record("pose %s", vote.Vote)
-}
 func (a *fakeVotePanelActions) OpenVote(vote agenda.VoteRef) error {
 	return a.record("open %s", vote.Vote)
 }
-func (a *fakeVotePanelActions) RemindVoters(vote agenda.VoteRef) error {
-	return a.record("remind %s", vote.Vote)
-}
 func (a *fakeVotePanelActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
 	return a.record("extend %s %s", vote.Vote, extra)
-}
-func (a *fakeVotePanelActions) CloseVote(vote agenda.VoteRef) error {
-	return a.record("close %s", vote.Vote)
-}
-func (a *fakeVotePanelActions) CancelVote(vote agenda.VoteRef, reason string) error {
-	return a.record("cancel %s: %s", vote.Vote, reason)
 }
 func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
 	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
@@ -72,9 +70,6 @@ func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) 
 		a.view.Votes = append(a.view.Votes, again)
 	}
 	return again.VoteRef, err
-}
-func (a *fakeVotePanelActions) AnnounceResult(vote agenda.VoteRef) error {
-	return a.record("announce %s", vote.Vote)
 }
 
 // Download records the path after that of the vote, and uses it as the file's name.
@@ -91,9 +86,6 @@ func (a *fakeVotePanelActions) Rules() admin.RulesView                         {
 func (a *fakeVotePanelActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
 func (a *fakeVotePanelActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
 	return testEligibleVoters()
-}
-func (a *fakeVotePanelActions) RemoveVote(vote agenda.VoteRef) error {
-	return a.record("remove %s", vote.Vote)
 }
 
 func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
@@ -260,7 +261,7 @@ func (f *manualTallyForm) save() {
 	}
 	var err error
 	if f.view.IsCorrection {
-		err = f.chairPanel.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
+		err = f.chairPanel.commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
 	} else {
 		err = f.chairPanel.actions.EnterManualTally(f.view.VoteRef, figures)
 	}

@@ -25,10 +25,6 @@ func (a *fakeVotePanelActions) EnterManualTally(vote agenda.VoteRef, tally poll.
 	return a.record("figures %s %v of %d, chairman %d", vote.Vote, countsOrGrades(tally), tally.Cast, tally.Chairman)
 }
 
-func (a *fakeVotePanelActions) CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error {
-	return a.record("correct %s %v of %d: %s", vote.Vote, countsOrGrades(tally), tally.Cast, reason)
-}
-
 func (a *fakeVotePanelActions) CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error {
 	return a.record("for %s on %s %v %q", person, vote.Vote, b.Marks, b.Remark)
 }
@@ -181,7 +177,8 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[3].SetText(" Đếm lại ")
 	tapButton(t, canvas, "vote.figures.correct")
-	wantCalls(t, o.calls, "correct v1 [11 4 2] of 17: Đếm lại")
+	wantCalls(t, o.calls,
+		meeting.CorrectManualTally{Item: "i2", Vote: "v1", Tally: poll.ManualTally{Counts: []int{11, 4, 2}, Cast: 17, Chairman: -1}, Reason: "Đếm lại"})
 }
 
 func TestRefusedTallyKeepsInput(t *testing.T) {

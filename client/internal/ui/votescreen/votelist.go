@@ -97,7 +97,9 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
 		buttons = append(buttons, b)
 	}
 	if vote.CanShowQuestion {
-		add("vote.chair.pose", widget.ButtonOutlined, icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
+		add("vote.chair.pose", widget.ButtonOutlined, icons.Presentation, func() {
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
+		})
 	}
 	if vote.CanOpen {
 		kind := widget.ButtonOutlined

@@ -5,11 +5,13 @@ import (
 	"fmt"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -82,21 +84,6 @@ func (f *Fake) AddFolder(shelfID string, parent meeting.ItemID, title string, a 
 	return "new", f.record("add %q to %s/%s %v", title, shelfID, parent, a)
 }
 
-// RenameFolder records the action.
-func (f *Fake) RenameFolder(_ string, folder meeting.ItemID, title string) error {
-	return f.record("rename %s %q", folder, title)
-}
-
-// SetFolderAudience records the action.
-func (f *Fake) SetFolderAudience(folder meeting.ItemID, a library.Audience) error {
-	return f.record("audience %s %v", folder, a)
-}
-
-// RemoveFolder records the action.
-func (f *Fake) RemoveFolder(_ string, folder meeting.ItemID) error {
-	return f.record("remove %s", folder)
-}
-
 // KeepOffline records the action.
 func (f *Fake) KeepOffline(_ string, folder meeting.ItemID, keep bool) error {
 	return f.record("keep %s %t", folder, keep)
@@ -105,11 +92,6 @@ func (f *Fake) KeepOffline(_ string, folder meeting.ItemID, keep bool) error {
 // Copy records the action.
 func (f *Fake) Copy(from library.Source, to library.Place) (meeting.DocumentID, error) {
 	return "copy", f.record("copy %s%s to %s", from.Document, from.OfficialHash, to.Item)
-}
-
-// Move records the action.
-func (f *Fake) Move(from library.Source, to meeting.ItemID) error {
-	return f.record("move %s to %s", from.Document, to)
 }
 
 // AttachFile records the action.
@@ -130,12 +112,10 @@ func (f *Fake) CancelUpload(id string) { _ = f.record("cancel %s", id) }
 // RetryUpload records the action.
 func (f *Fake) RetryUpload(id string) { _ = f.record("retry %s", id) }
 
-// RenameDocument records the action.
-func (f *Fake) RenameDocument(_ string, _ meeting.ItemID, doc meeting.DocumentID, title, _ string) error {
-	return f.record("rename %s %q", doc, title)
+// Submit records the command.
+func (f *Fake) Submit(meetingID string, cmd meeting.Command) error {
+	return f.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
 }
 
-// RemoveDocument records the action.
-func (f *Fake) RemoveDocument(_ string, _ meeting.ItemID, doc meeting.DocumentID) error {
-	return f.record("remove %s", doc)
-}
+// SubmitTask records the command.
+func (f *Fake) SubmitTask(cmd task.Command) error { return f.record("%s", devicetest.Call(cmd)) }

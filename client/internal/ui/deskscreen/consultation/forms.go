@@ -145,7 +145,7 @@ func (s *Screen) openReasonForm(titleKey string, command func(reason string) mee
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxScheduleReason)
 	f.DismissLabel = i18n.T("common.back")
 	f.Save = func() error {
-		err := s.Desk.Send(s.id, command(reason.Value()))
+		err := s.Commands.Submit(s.id, command(reason.Value()))
 		if err == nil {
 			f.Close()
 			s.leave()

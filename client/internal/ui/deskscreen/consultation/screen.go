@@ -26,11 +26,12 @@ import (
 
 // Services holds the feature services that the package uses.
 type Services struct {
-	Desk    DeskService
-	Device  DeviceService
-	People  PeopleService
-	Uploads UploadService
-	Drafts  pane.DraftStore
+	Commands device.Submitter
+	Desk     DeskService
+	Device   DeviceService
+	People   PeopleService
+	Uploads  UploadService
+	Drafts   pane.DraftStore
 }
 
 // DeskService is implemented by consultations.Desk.
@@ -42,8 +43,6 @@ type DeskService interface {
 	Save(id string, f consultations.Draft) (string, error)
 	SetMembers(id string, members []meeting.PersonID) error
 	UseBodyMembers(id string) error
-	RemoveDocument(id string, document meeting.DocumentID) error
-	Send(id string, cmd meeting.Command) error
 }
 
 // DeviceService is implemented by device.Device.
@@ -115,7 +114,7 @@ func (s *Screen) showResult(err error) {
 	s.Refresh()
 }
 
-func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Desk.Send(s.id, cmd)) }
+func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Commands.Submit(s.id, cmd)) }
 
 func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []admin.Upload) fyne.CanvasObject {
 	title, notices := i18n.T("consultation.manage"), deskui.ConnectionBanners(v.Status)
@@ -172,7 +171,9 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 				s.OpenDocument(s.id, d.Item, d.ID)
 			}
 		})
-		out = append(out, widget.Row(theme.Gap, 0, card, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() { s.showResult(s.Desk.RemoveDocument(s.id, d.ID)) })))
+		out = append(out, widget.Row(theme.Gap, 0, card, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
+			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
+		})))
 	}
 	for _, u := range uploads {
 		out = append(out, s.buildUpload(u))

@@ -26,7 +26,7 @@ func (noUploads) UploadsFor(string) []admin.Upload { return nil }
 
 func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Size) desktest.Driver {
 	uitest.App(o)
-	s := New(Services{Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
+	s := New(Services{Commands: h, Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
 		h.ID, desktest.FakeFileDialog{}, func() {})
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())

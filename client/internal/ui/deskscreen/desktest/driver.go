@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
@@ -124,10 +125,10 @@ func (d Driver) FocusedInput() fyne.Focusable {
 	return d.Canvas.Focused()
 }
 
-// AssertCalls fails the test unless the fake has recorded exactly the given calls.
-func (d Driver) AssertCalls(want ...string) {
+// AssertCalls fails the test unless the fake has recorded exactly the given calls. See devicetest.Call for their types.
+func (d Driver) AssertCalls(calls ...any) {
 	d.T.Helper()
-	if !slices.Equal(d.Fake.RecordedCalls, want) {
+	if want := devicetest.Calls(calls...); !slices.Equal(d.Fake.RecordedCalls, want) {
 		d.T.Errorf("calls = %q, want %q", d.Fake.RecordedCalls, want)
 	}
 }

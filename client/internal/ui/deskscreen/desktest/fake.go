@@ -4,7 +4,6 @@ package desktest
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
@@ -99,10 +98,6 @@ func (r *Fake) OpenMeeting(id string) { r.record("open %s", id) }
 
 func (r *Fake) People() admin.PeopleView { return r.Roster }
 
-func (r *Fake) Publish(string) error { return r.recordCommand("publish") }
-
-func (r *Fake) RestoreMeeting(string) error { return r.recordCommand("restore meeting") }
-
 func (r *Fake) CancelUpload(uploadID string) { r.record("cancel %s", uploadID) }
 
 func (r *Fake) RetryUpload(uploadID string) { r.record("retry %s", uploadID) }
@@ -111,30 +106,8 @@ func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
 	return "new", r.recordCommand("create %s %s", f.Title, i18n.FormatTimeRange(f.Starts, f.Ends))
 }
 
-func (r *Fake) UpdateMeeting(_ string, f admin.MeetingForm) error {
-	if r.ErrToReturn == nil {
-		r.View.Form = f
-	}
-	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.FormOfAddress, i18n.FormatTimeRange(f.Starts, f.Ends))
-}
-
 func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
 	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v%s", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience, formatParentSuffix(f.Parent))
-}
-
-func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) error {
-	r.UpdateItem(i, func(x *agenda.ItemRow) {
-		x.Title, x.Unit, x.ReporterID, x.Kind, x.PlannedTime = f.Title, f.Unit, f.Reporter, f.Kind, time.Duration(f.PlannedMinutes)*time.Minute
-	})
-	return r.recordCommand("change %s: %s|%s|%s|%s|%d", i, f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes)
-}
-
-func (r *Fake) MoveItem(_ string, i, parent, before meeting.ItemID) error {
-	return r.recordCommand("move %s%s before %q", i, formatParentSuffix(parent), before)
-}
-
-func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) error {
-	return r.recordCommand("restore %s%s before %q", i, formatParentSuffix(parent), before)
 }
 
 // UpdateItem applies change to an agenda item in the fake's view. It does nothing while the fake is set to refuse
@@ -177,10 +150,6 @@ func (r *Fake) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pag
 	r.recordAsync(done, "rotate %v of %s of %s by %d", pages, d, i, degrees)
 }
 
-func (r *Fake) SetLatestVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) error {
-	return r.recordCommand("version %d of %s of %s", v.Number, d, i)
-}
-
 func (r *Fake) nextUploadID() string {
 	r.uploadCount++
 	return fmt.Sprint("up", r.uploadCount)
@@ -195,34 +164,9 @@ func formatParentSuffix(parent meeting.ItemID) string {
 	return " in " + string(parent)
 }
 
-func (r *Fake) RemoveItem(_ string, i meeting.ItemID) error { return r.recordCommand("remove %s", i) }
-
-func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, people []meeting.PersonID, widerThanParent bool) error {
-	r.UpdateItem(i, func(x *agenda.ItemRow) {
-		x.Restricted, x.Audience, x.AudienceWiderThanParent = restricted, people, widerThanParent
-	})
-	return r.recordCommand("audience %s: %t %v%s", i, restricted, people, map[bool]string{true: " wider"}[widerThanParent])
-}
-
-func (r *Fake) SetParticipant(_ string, p meeting.Participant) error {
-	r.View.People = slices.Clone(r.View.People)
-	for n := range r.View.People {
-		if r.View.People[n].Person == p.Person && r.ErrToReturn == nil {
-			r.View.People[n].Participant = p
-		}
-	}
-	return r.recordCommand("participant %s %v %t %s", p.Person, p.Roles, p.Member, p.StandInFor)
-}
-
-func (r *Fake) RemoveParticipant(_ string, person meeting.PersonID) error {
-	return r.recordCommand("remove participant %s", person)
-}
-
 func (r *Fake) AnswerInvitation(_ string, reply meeting.GiveRSVP) error {
 	return r.recordCommand("answer %s: %s|%s|%s|%s", reply.Person, reply.Reply, reply.Reason, reply.Name, reply.Position)
 }
-
-func (r *Fake) RemindUnansweredInvitees(string) error { return r.recordCommand("remind") }
 
 func (r *Fake) AddStandIn(_ string, principal meeting.PersonID, account roster.Person) error {
 	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, principal)
@@ -238,45 +182,13 @@ func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f a
 	return r.nextUploadID()
 }
 
-func (r *Fake) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, dueDate string) error {
-	return r.recordCommand("submission for %s from %s until %s", i, from, dueDate)
-}
-
-func (r *Fake) RemindSubmitter(_ string, i meeting.ItemID) error {
-	return r.recordCommand("remind submitter of %s", i)
-}
-
 func (r *Fake) AcceptSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) error {
 	return r.recordCommand("accept %s of %s: %s|%s", p, i, title, kind)
-}
-
-func (r *Fake) ReturnSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, comment string) error {
-	return r.recordCommand("return %s of %s: %s", p, i, comment)
 }
 
 func (r *Fake) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, error)) {
 	r.record("page %d of %s of %s", page, hash, i)
 	done(r.PageImage, r.ErrToReturn)
-}
-
-func (r *Fake) RemoveDocument(_ string, i meeting.ItemID, d meeting.DocumentID) error {
-	return r.recordCommand("remove %s of %s", d, i)
-}
-
-func (r *Fake) RenameDocument(_ string, i meeting.ItemID, d meeting.DocumentID, title, kind string) error {
-	r.UpdateItem(i, func(x *agenda.ItemRow) {
-		x.Documents = slices.Clone(x.Documents)
-		for n := range x.Documents {
-			if x.Documents[n].ID == d {
-				x.Documents[n].Title, x.Documents[n].Kind = title, kind
-			}
-		}
-	})
-	return r.recordCommand("rename %s of %s: %s|%s", d, i, title, kind)
-}
-
-func (r *Fake) MoveDocument(_ string, i meeting.ItemID, d, before meeting.DocumentID) error {
-	return r.recordCommand("move %s of %s before %q", d, i, before)
 }
 
 func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error)) {

@@ -51,7 +51,7 @@ func NewHost(f *Fake) *pane.Host {
 
 // NewSession opens the fake's meeting on a pane.Host whose bottom page is empty.
 func NewSession(f *Fake) *meetingedit.Session {
-	m := meetingedit.New(NewHost(f), "m", f.MeetingEditorView)
+	m := meetingedit.New(NewHost(f), "m", f, f.MeetingEditorView)
 	m.Host.Refresh = func() { m.Reload(); m.Host.Stack.Refresh() }
 	m.Reload()
 	return m
@@ -140,8 +140,8 @@ func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, o
 // NewUndoRedoChecker returns a function that tests one edit of a draft meeting. That function runs the edit, undoes it
 // and redoes it. It compares the service calls of the three stages with its done, undone and redone arguments. If
 // redone is nil, it skips the redo.
-func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
-	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
+func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []any) {
+	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []any) {
 		t.Run(name, func(t *testing.T) {
 			s.Run(t, DraftMeetingView(), func(b Harness[U]) {
 				step(b)

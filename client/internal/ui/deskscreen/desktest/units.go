@@ -66,11 +66,3 @@ func (r *Fake) UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([
 		{MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{ID: "past", Title: "Giao ban phòng", Phase: "closed", Starts: next.AddDate(0, 0, -14), HostUnit: "economy"}, next)},
 	}, r.recordCommand("meetings of %s as %q", unit, role))
 }
-
-func (r *Fake) InviteUnit(_ string, c meeting.InviteUnit) error {
-	return r.recordCommand("invite %s withdraw %t", c.Unit, c.Withdraw)
-}
-
-func (r *Fake) NameAttendees(id string, c meeting.NameAttendees) error {
-	return r.recordCommand("name for %s at %s: %v", c.Unit, id, c.People)
-}

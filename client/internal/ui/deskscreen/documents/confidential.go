@@ -18,7 +18,7 @@ import (
 )
 
 func (d *Section) handlingPages() handling.Pages {
-	return handling.Pages{Host: d.host, Service: d.services.Handling}
+	return handling.Pages{Host: d.host}
 }
 
 // announceSecrecyStamp shows a dialog, once, for an upload with a secrecy stamp. The upload's row is often out of view,
@@ -53,7 +53,9 @@ func (d *Section) addConfidentialFiles(item meeting.ItemID) {
 func (d *Section) handlingButtons(doc agenda.DocumentRow) []fyne.CanvasObject {
 	pages := d.handlingPages()
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("handling.title"), widget.ButtonOutlined, func() {
-		pages.EditRules(d.meeting.ID, doc.Item, doc.ID, doc.Title, doc.Handling)
+		pages.EditRules(doc.Title, doc.Handling, func(rules meeting.Handling) error {
+			return d.meeting.Submit(meeting.SetDocumentHandling{Item: doc.Item, Document: doc.ID, Handling: rules})
+		})
 	}).WithIcon(icons.Lock)}
 	if doc.Handling.IsConfidential() {
 		buttons = append(buttons, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonOutlined, func() {

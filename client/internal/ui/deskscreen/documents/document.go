@@ -168,7 +168,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			return documentTitleAndKind{now.Title, now.Kind}, ok
 		},
 		Set: func(_, want documentTitleAndKind) error {
-			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, doc.ID, want.title, want.kind)
+			return d.meeting.Submit(meeting.RetitleDocument{Item: item, Document: doc.ID, Title: want.title, Type: want.kind})
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
 	f.Autosave = func() error {

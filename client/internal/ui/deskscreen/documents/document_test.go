@@ -47,7 +47,7 @@ func TestRotatePages(t *testing.T) {
 		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Back()
 		b.UI.meeting.Undo()
-		b.AssertCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", "version 1 of b of i2")
+		b.AssertCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", firstVersionOfB())
 	})
 }
 

@@ -92,7 +92,7 @@ func (d *Section) attachFromLibrary(c libraryChoice, item meeting.ItemID) {
 		err := attach()
 		if err == nil {
 			d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.N("desk.did_documents", 1), Redo: attach,
-				Undo: func() error { return d.services.MeetingAdmin.RemoveDocument(to.MeetingID, item, id) }})
+				Undo: func() error { return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id}) }})
 		}
 		d.host.Back()
 		d.meeting.ShowCommandResult(err)

@@ -77,7 +77,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 	from := sortable.PositionOf(documentListNodes(i.Documents), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
-			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.BeforeID))
+			return d.meeting.Submit(meeting.MoveDocument{Item: item, Document: id, Before: meeting.DocumentID(target.BeforeID)})
 		}
 	}
 	err := move(target)()
@@ -93,7 +93,7 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	i, _ := d.meeting.FindItem(item)
 	before := meeting.DocumentID(sortable.PositionOf(documentListNodes(i.Documents), string(doc.ID)).BeforeID)
 	whole, known := svc.FindDocument(d.meeting.ID, item, doc.ID)
-	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
+	remove := func() error { return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: doc.ID}) }
 	err := remove()
 	if err == nil {
 		s := meetingedit.UndoStep{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}

@@ -62,7 +62,7 @@ func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.Canvas
 func (d *Section) acceptProposal(item meeting.ItemID, p nameProposal) {
 	rename := func(to documentTitleAndKind) func() error {
 		return func() error {
-			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, p.document, to.title, to.kind)
+			return d.meeting.Submit(meeting.RetitleDocument{Item: item, Document: p.document, Title: to.title, Type: to.kind})
 		}
 	}
 	err := rename(p.proposed)()

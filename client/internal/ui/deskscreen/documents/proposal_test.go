@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // viewWithFileNameAsTitle has one document that is named after its file, in item i2.
@@ -38,7 +39,7 @@ func TestProposedNameIsAcceptedWithOneClick(t *testing.T) {
 			t.Errorf("proposals = %v, want none for the titles that the secretary typed", got)
 		}
 		b.PressButton(i18n.T("desk.proposed_accept"))
-		b.AssertCalls("rename b of i2: Tờ trình 15/TTr-STC về dự toán ngân sách năm 2027|Tờ trình")
+		b.AssertCalls(meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 15/TTr-STC về dự toán ngân sách năm 2027", Type: "Tờ trình"})
 	})
 }
 

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/letterhead"
-	"phonghop/client/internal/ui/deskscreen/handling"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -31,7 +30,6 @@ type Services struct {
 	Reader       Reader
 	RoomAdmin    RoomAdmin
 	Library      Library
-	Handling     handling.Service
 }
 
 // MeetingAdmin is implemented by admin.MeetingService.
@@ -40,18 +38,11 @@ type MeetingAdmin interface {
 	ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (uploadID string)
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
-	RequestSubmission(meetingID string, item meeting.ItemID, from meeting.PersonID, dueDate string) error
-	RemindSubmitter(meetingID string, item meeting.ItemID) error
 	AcceptSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
-	ReturnSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, comment string) error
 	SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
-	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
 	FindDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
 	RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
 	RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
-	SetLatestVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
-	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
-	MoveDocument(meetingID string, item meeting.ItemID, doc, before meeting.DocumentID) error
 }
 
 // Reader is implemented by reader.Service.

@@ -64,7 +64,7 @@ func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
@@ -112,7 +112,7 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 	f := form.New(d.host, "return", d.meeting.ID, string(item), string(submission))
 	comment := f.AddInput(i18n.T("approving.word"), i18n.T("approving.word_hint"), "", true, desks.MaxReturnText)
 	f.Save = func() error {
-		err := d.services.MeetingAdmin.ReturnSubmission(d.meeting.ID, item, submission, comment.Value())
+		err := d.meeting.Submit(meeting.ReturnSubmission{Item: item, Submission: submission, Text: comment.Value()})
 		if err == nil {
 			f.Close()
 			d.meeting.ShowCommandResult(nil)
@@ -137,7 +137,7 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	f.NonTextControlValues = func() any { return who.Selected() }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
-		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, who.Selected(), day.AtMinuteOfDay(12*60).Format(time.DateOnly))
+		err := d.meeting.Submit(meeting.RequestSubmission{Item: i.ID, From: who.Selected(), Due: day.AtMinuteOfDay(12 * 60).Format(time.DateOnly)})
 		if err == nil {
 			f.Close()
 			d.meeting.ShowCommandResult(nil)

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // showSubmissionPreview previews a page with a few lines on it.
@@ -46,7 +47,8 @@ func TestSubmissionActions(t *testing.T) {
 		b.OpenDropDown(i18n.T("approving.who"))
 		b.PickOption("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("remind submitter of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
-			"submission for i2 from ha until 2026-11-18", "submission for i5 from tuan until 2026-11-18")
+		b.AssertCalls(meeting.RemindSubmitter{Item: "i4"}, "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2",
+			meeting.ReturnSubmission{Item: "i2", Submission: "h1", Text: "Thiếu phụ lục 2"},
+			meeting.RequestSubmission{Item: "i2", From: "ha", Due: "2026-11-18"}, meeting.RequestSubmission{Item: "i5", From: "tuan", Due: "2026-11-18"})
 	})
 }

@@ -40,14 +40,14 @@ func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.Document
 			return nil
 		}
 		after = now.LatestVersion()
-		return svc.SetLatestVersion(d.meeting.ID, item, id, before.LatestVersion())
+		return d.meeting.Submit(admin.NewVersionCommand(item, id, before.LatestVersion()))
 	}
 	s.Redo = func() error {
 		if after.Hash == "" {
 			upload = send()
 			return nil
 		}
-		return svc.SetLatestVersion(d.meeting.ID, item, id, after)
+		return d.meeting.Submit(admin.NewVersionCommand(item, id, after))
 	}
 	return s
 }
@@ -110,7 +110,7 @@ func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *mee
 		if !uploaded {
 			return nil
 		}
-		return svc.RemoveDocument(d.meeting.ID, item, id)
+		return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id})
 	}, Redo: func() error {
 		if uploaded {
 			return svc.RestoreDocument(d.meeting.ID, item, whole, "")

@@ -152,7 +152,7 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 	from := sortable.PositionOf(ed.agendaList.Nodes(), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
-			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.ParentID), meeting.ItemID(target.BeforeID))
+			return ed.Meeting.Submit(meeting.MoveItem{ID: id, Parent: meeting.ItemID(target.ParentID), Before: meeting.ItemID(target.BeforeID)})
 		}
 	}
 	ed.Meeting.ShowCommandResult(ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)}))
@@ -173,7 +173,6 @@ func (ed *Editor) canMoveItemOneStep(id meeting.ItemID, dir sortable.Direction) 
 
 // removeItem removes an item and its sub-items from the draft.
 func (ed *Editor) removeItem(i agenda.ItemRow) error {
-	svc := ed.services.MeetingAdmin
 	var children []meeting.ItemID
 	var nextSibling meeting.ItemID
 	passed := false
@@ -186,12 +185,12 @@ func (ed *Editor) removeItem(i agenda.ItemRow) error {
 		}
 		passed = passed || x.ID == i.ID
 	}
-	return ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: func() error { return svc.RemoveItem(ed.Meeting.ID, i.ID) }, Undo: func() error {
-		if err := svc.RestoreItem(ed.Meeting.ID, i.ID, i.Parent, nextSibling); err != nil {
+	return ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: i.ID}) }, Undo: func() error {
+		if err := ed.Meeting.Submit(meeting.RestoreItem{ID: i.ID, Parent: i.Parent, Before: nextSibling}); err != nil {
 			return err
 		}
 		for _, id := range children {
-			if err := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); err != nil {
+			if err := ed.Meeting.Submit(meeting.RestoreItem{ID: id, Parent: i.ID}); err != nil {
 				return err
 			}
 		}

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // isDropIndicatorVisible reports whether the line that marks the drop position is visible. It also checks the line's
@@ -52,7 +53,7 @@ func TestDragMovesItem(t *testing.T) {
 		desktest.RowDragHandle(list, "i5").DragEnd()
 		dragTo("i5", 0, "i4", 0.9) // dropped at its current position
 		desktest.RowDragHandle(list, "i5").DragEnd()
-		b.AssertCalls(`move i3 before "i1"`, `move i4 in i2 before ""`)
+		b.AssertCalls(meeting.MoveItem{ID: "i3", Before: "i1"}, meeting.MoveItem{ID: "i4", Parent: "i2"})
 	})
 }
 
@@ -157,7 +158,8 @@ func TestEditItemAndItsAudience(t *testing.T) {
 		b.TapIconButton(i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.restrict"))
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("change i2: Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027|Sở Tài chính|ha|decide|30", "audience i2: true []")
+		b.AssertCalls(meeting.ChangeItem{ID: "i2", Type: meeting.ItemDecision, Minutes: 30, Details: meeting.ItemDetails{Title: "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", Unit: "Sở Tài chính", Reporter: "ha"}},
+			meeting.SetAudience{ID: "i2", Restricted: true})
 	})
 }
 
@@ -170,7 +172,8 @@ func TestMoveAndDeleteItems(t *testing.T) {
 		b.PressButton(i18n.T("desk.delete_item"))
 		b.TapCard("Công tác nhân sự")
 		b.TapIconButton(i18n.T("desk.down"))
-		b.AssertCalls(`move i4 before "i3"`, `move i4 before "i6"`, "remove i4", `move i5 before ""`)
+		b.AssertCalls(meeting.MoveItem{ID: "i4", Before: "i3"}, meeting.MoveItem{ID: "i4", Before: "i6"},
+			meeting.RemoveItem{ID: "i4"}, meeting.MoveItem{ID: "i5"})
 	})
 }
 

@@ -32,8 +32,11 @@ func TestEditAgendaInPlace(t *testing.T) {
 		b.PressCell("Đề án 06", presenterColumn)
 		b.PickOption("Lê Thu Hà")
 		b.UI.Undo()
-		const unit = "|Sở Khoa học và Công nghệ|"
-		b.AssertCalls("change i4: Đề án 06"+unit+"|discuss|25", "change i4: Đề án 06"+unit+"|discuss|45", "change i4: Đề án 06"+unit+"ha|discuss|45", "change i4: Đề án 06"+unit+"|discuss|45")
+		changed := func(reporter meeting.PersonID, minutes int) meeting.ChangeItem {
+			return meeting.ChangeItem{ID: "i4", Type: meeting.ItemDiscussion, Minutes: minutes,
+				Details: meeting.ItemDetails{Title: "Đề án 06", Unit: "Sở Khoa học và Công nghệ", Reporter: reporter}}
+		}
+		b.AssertCalls(changed("", 25), changed("", 45), changed("ha", 45), changed("", 45))
 	})
 }
 
@@ -48,7 +51,7 @@ func TestInlineEditorSurvivesRemoteChangesWhileTyping(t *testing.T) {
 		b.PressKeys(fyne.KeyBackspace)
 		test.Type(b.Canvas.Focused(), "ã")
 		b.PressEnter()
-		b.AssertCalls("change i4: " + digitalPlan + " xã|Sở Y tế||discuss|25")
+		b.AssertCalls(itemChange("i4", digitalPlan+" xã", "Sở Y tế", 25))
 	})
 }
 
@@ -64,7 +67,8 @@ func TestAgendaTableWithKeyboard(t *testing.T) {
 		b.PressKeys(fyne.KeySpace, fyne.KeyDown, fyne.KeySpace, fyne.KeyDelete)
 		b.PressButton(i18n.T("desk.delete_item"))
 		b.UI.Undo()
-		b.AssertCalls(`move i3 before "i2"`, "remove i3", "remove i4", `restore i4 before "i5"`, `restore i3 before "i4"`)
+		b.AssertCalls(meeting.MoveItem{ID: "i3", Before: "i2"}, meeting.RemoveItem{ID: "i3"}, meeting.RemoveItem{ID: "i4"},
+			meeting.RestoreItem{ID: "i4", Before: "i5"}, meeting.RestoreItem{ID: "i3", Before: "i4"})
 	})
 }
 
@@ -113,7 +117,7 @@ func TestPasteAgenda(t *testing.T) {
 		b.PressButton(i18n.N("desk.add_items", 3))
 		b.UI.Undo()
 		b.AssertCalls("add Báo cáo thu ngân sách||ha|report|20|false|[]", "add Thu từ đất|Sở Tài chính|ha|discuss|10|false|[] in new", "add Kế hoạch Tết 2027||tuan|discuss|30|false|[]",
-			"remove new", "remove new", "remove new")
+			meeting.RemoveItem{ID: "new"}, meeting.RemoveItem{ID: "new"}, meeting.RemoveItem{ID: "new"})
 	})
 }
 

@@ -19,16 +19,16 @@ func TestFieldsAutosave(t *testing.T) {
 		b.TextFieldAt(0).SetText("Báo cáo")
 		b.AssertCalls()
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo", "Sở Tài chính", 40))
 		b.Fake.RecordedCalls = nil
 		b.TextFieldAt(0).SetText("Báo cáo quý")
 		b.Canvas.Focus(b.TextFieldAt(1).Focusable())
-		b.AssertCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo quý", "Sở Tài chính", 40))
 		b.Fake.RecordedCalls = nil
 		b.TextFieldAt(2).SetText("nhiều")
 		b.TextFieldAt(1).SetText("Sở Y tế")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("change i1: Báo cáo quý|Sở Y tế||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo quý", "Sở Y tế", 40))
 		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.T("desk.minutes_bad", meeting.MaxMinutes)) {
 			t.Error("no error for the invalid field")
@@ -56,7 +56,7 @@ func TestConcurrentItemEdits(t *testing.T) {
 			t.Error("the remote change overwrote the input")
 		}
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("change i1: " + written + "|Sở Y tế||discuss|40")
+		b.AssertCalls(itemChange("i1", written, "Sở Y tế", 40))
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))
@@ -67,7 +67,7 @@ func TestConcurrentItemEdits(t *testing.T) {
 			t.Errorf("the remote title is not shown: %q", got)
 		}
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("describe Phiên họp của người khác|Phiên họp thường kỳ|Phòng họp C|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
+		b.AssertCalls(description("Phiên họp của người khác", "Phòng họp C"))
 	})
 }
 
@@ -76,7 +76,7 @@ func TestCloseSavesPendingInput(t *testing.T) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.TextFieldAt(0).SetText("Báo cáo")
 		b.Host.Close()
-		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo", "Sở Tài chính", 40))
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
@@ -92,7 +92,7 @@ func TestBackSavesPendingInput(t *testing.T) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.TextFieldAt(0).SetText("Báo cáo")
 		b.Host.Stack.HandleEscape()
-		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo", "Sở Tài chính", 40))
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
 		}
@@ -101,7 +101,7 @@ func TestBackSavesPendingInput(t *testing.T) {
 		b.TextFieldAt(0).SetText("Báo cáo quý")
 		b.TextFieldAt(2).SetText("nhiều")
 		b.Host.Stack.HandleEscape()
-		b.AssertCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo quý", "Sở Tài chính", 40))
 		if b.Host.Stack.Depth() != 1 {
 			t.Error("invalid input was discarded without confirmation")
 		}

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // To delete a draft meeting, the user must give a reason. The user may pick one of the suggested reasons.
@@ -39,7 +40,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 			}
 		}
 		b.PressButton(i18n.T("discard.undo"))
-		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}", "restore meeting")
+		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}", meeting.Discard{Undo: true})
 	})
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))
@@ -89,7 +90,7 @@ func TestTypedTextIsKeptAfterErrorOrEscapeKey(t *testing.T) {
 		b.PressButton(i18n.T("desk.stay"))
 		b.Fake.ErrToReturn, b.Fake.RecordedCalls = nil, nil
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
+		b.AssertCalls(description("Phiên họp tháng 12", "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"))
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open after saving")
 		}

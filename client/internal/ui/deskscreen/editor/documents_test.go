@@ -63,8 +63,10 @@ func TestManageItemDocuments(t *testing.T) {
 		b.TapCard("Phụ lục 1 Thu ngân sách")
 		b.PressButton(i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls("attach Báo cáo.pdf to i2", "attach Phụ lục.pdf to i2", "cancel u2", `move b of i2 before ""`, "rename b of i2: Tờ trình về dự toán|Tờ trình",
-			"replace b of i2 by Báo cáo.pdf", "remove c of i2")
+		b.AssertCalls("attach Báo cáo.pdf to i2", "attach Phụ lục.pdf to i2", "cancel u2",
+			meeting.MoveDocument{Item: "i2", Document: "b"},
+			meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình về dự toán", Type: "Tờ trình"},
+			"replace b of i2 by Báo cáo.pdf", meeting.RemoveDocument{Item: "i2", Document: "c"})
 	})
 }
 
@@ -148,7 +150,7 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 		}
 		b.PressButton(i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls("remove scan of " + string(closed.Items[0].ID))
+		b.AssertCalls(meeting.RemoveDocument{Item: closed.Items[0].ID, Document: "scan"})
 	})
 }
 

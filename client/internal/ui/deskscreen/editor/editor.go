@@ -67,7 +67,7 @@ type Editor struct {
 
 // New creates the editor of the meeting with the given ID. Call Refresh before showing it.
 func New(host *pane.Host, id string, services Services, options Options) *Editor {
-	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditorView)
+	m := meetingedit.New(host, id, services.Commands, services.MeetingAdmin.MeetingEditorView)
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
 		participantPages: participants.New(m, services.Participants), invitationPages: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), summary: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}

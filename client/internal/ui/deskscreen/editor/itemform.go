@@ -239,7 +239,6 @@ func runUntilFirstError(commands ...func() error) error {
 // setItem changes an agenda item from the current values to the wanted values. It sends commands only for the fields
 // that differ.
 func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error {
-	svc := ed.services.MeetingAdmin
 	brief, audience := current, current
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
 	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
@@ -248,11 +247,11 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 		if sameItem(current, brief) {
 			return nil
 		}
-		return svc.SetItem(ed.Meeting.ID, id, brief)
+		return ed.Meeting.Submit(brief.ChangeCommand(id))
 	}, func() error {
 		if same {
 			return nil
 		}
-		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.AudienceWiderThanParent)
+		return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: want.Restricted, Audience: want.Audience, Wider: want.AudienceWiderThanParent})
 	})
 }

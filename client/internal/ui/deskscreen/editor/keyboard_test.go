@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // When a page closes, the keyboard focus returns to its previous place on the page below, even if that page was rebuilt
@@ -27,7 +28,7 @@ func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 		b.PressKeys(fyne.KeyDown, fyne.KeyReturn)
 		b.TapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("participant tuan [secretary] true ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true}})
 		b.PressEnter()
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText("Trần Anh Tuấn") {
 			t.Errorf("the focus is not on the same person: %T", b.Canvas.Focused())
@@ -56,7 +57,7 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 		if x, ok := b.Canvas.Focused().(*widget.IconButton); !ok || x.LabelText() != i18n.T("common.delete") {
 			t.Errorf("the focus is on %T", b.Canvas.Focused())
 		}
-		b.AssertCalls("remove i4")
+		b.AssertCalls(meeting.RemoveItem{ID: "i4"})
 	})
 }
 

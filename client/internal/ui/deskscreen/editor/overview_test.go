@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -25,7 +26,7 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 			}
 		}
 		b.PressButton(i18n.N("rsvp.remind", 1))
-		b.AssertCalls("remind")
+		b.AssertCalls(meeting.RemindInvited{})
 		b.PressButton(i18n.T("rsvp.copy_names"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != "Nguyễn Quốc Bảo, Chánh Thanh tra, Thanh tra thành phố\n" {
 			t.Errorf("copied %q", got)

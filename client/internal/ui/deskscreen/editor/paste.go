@@ -51,8 +51,8 @@ func (ed *Editor) addItem(f admin.ItemForm) (meeting.ItemID, error) {
 	m.SelectedItemID = id
 	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", f.Title)}
 	if m.View.Phase == meeting.Draft {
-		s.Undo = func() error { return svc.RemoveItem(m.ID, id) }
-		s.Redo = func() error { return svc.RestoreItem(m.ID, id, f.Parent, "") }
+		s.Undo = func() error { return m.Submit(meeting.RemoveItem{ID: id}) }
+		s.Redo = func() error { return m.Submit(meeting.RestoreItem{ID: id, Parent: f.Parent}) }
 	}
 	m.RecordUndoStep(s)
 	return id, nil

@@ -31,7 +31,7 @@ func (ed *Editor) openPublishPage() {
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.ButtonFilled, func() {
-			err := ed.services.Chair.Publish(ed.Meeting.ID)
+			err := ed.Meeting.Submit(meeting.Publish{})
 			if err == nil {
 				ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(ed.Meeting.View.Status.ConfirmationMessageKey("desk.did_publish"))})
 			}
@@ -155,7 +155,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		set := func(who []meeting.PersonID) func() error {
 			return func() error {
-				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.AudienceWiderThanParent)
+				return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: i.Restricted, Audience: who, Wider: i.AudienceWiderThanParent})
 			}
 		}
 		err := set(p.SelectedIDs())()

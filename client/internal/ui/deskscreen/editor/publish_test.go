@@ -59,7 +59,8 @@ func TestTapOnPublishProblemOpensPersonPicker(t *testing.T) {
 		b.TapCard("Quy hoạch khu đô thị ven sông")
 		b.TapCard("Nguyễn Quốc Bảo")
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("audience i5: true [tuan lan]", "audience i3: false [bao]")
+		b.AssertCalls(meeting.SetAudience{ID: "i5", Restricted: true, Audience: []meeting.PersonID{"tuan", "lan"}},
+			meeting.SetAudience{ID: "i3", Audience: []meeting.PersonID{"bao"}})
 	})
 }
 
@@ -73,7 +74,7 @@ func TestPublish(t *testing.T) {
 		b.PressButton(i18n.T("desk.publish"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("desk.publish"))
-		b.AssertCalls("publish")
+		b.AssertCalls(meeting.Publish{})
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the preview is still open")
 		}

@@ -1,6 +1,7 @@
 package editor
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/documents"
@@ -12,7 +13,7 @@ import (
 // Services holds the feature services that the package uses.
 type Services struct {
 	Agenda       AgendaService
-	Chair        ChairService
+	Commands     device.Submitter
 	MeetingAdmin MeetingAdmin
 	RoomAdmin    RoomAdmin
 	// Offers proposes further items for the agenda. It may be nil.
@@ -26,18 +27,10 @@ type Services struct {
 // AgendaService is implemented by agenda.Service.
 type AgendaService interface{ Meetings() agenda.MeetingsView }
 
-// ChairService is implemented by chair.Service.
-type ChairService interface{ Publish(meetingID string) error }
-
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
 	MeetingEditorView(meetingID string) admin.MeetingEditorView
 	AddItem(meetingID string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
-	SetItem(meetingID string, item meeting.ItemID, f admin.ItemForm) error
-	MoveItem(meetingID string, item, parent, before meeting.ItemID) error
-	RestoreItem(meetingID string, item, parent, before meeting.ItemID) error
-	RemoveItem(meetingID string, item meeting.ItemID) error
-	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
 	// AddTaskReviewItem puts the open tasks on the agenda, or updates their list if it is already there.
 	AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error))
 }

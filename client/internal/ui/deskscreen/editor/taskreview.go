@@ -113,8 +113,8 @@ func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists 
 		if len(ed.Meeting.View.Items) > 0 {
 			before = ed.Meeting.View.Items[0].ID
 		}
-		s.Undo = func() error { return r.editor.services.MeetingAdmin.RemoveItem(ed.Meeting.ID, item) }
-		s.Redo = func() error { return r.editor.services.MeetingAdmin.RestoreItem(ed.Meeting.ID, item, "", before) }
+		s.Undo = func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: item}) }
+		s.Redo = func() error { return ed.Meeting.Submit(meeting.RestoreItem{ID: item, Before: before}) }
 	}
 	ed.Meeting.RecordUndoStep(s)
 }

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
 
@@ -35,7 +36,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
 		b.PressButton(i18n.T("desk.review_again"))
-		b.AssertCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
+		b.AssertCalls("review tasks in m", meeting.RemoveItem{ID: "review"}, meeting.RestoreItem{ID: "review", Before: "i1"}, "review tasks in m")
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText(i18n.T("desk.did_replace", task.TaskReviewItemTitle)) {
 			t.Error("no notice about the updated list")

@@ -15,30 +15,38 @@ import (
 // Every kind of edit can be undone and redone.
 func TestUndo(t *testing.T) {
 	assertUndoable := suite.NewUndoRedoChecker(func(b harness) { b.TapIconButton(i18n.T("common.undo")) }, func(b harness) { b.TapIconButton(i18n.T("common.redo")) })
-	details := func(place string) string {
-		return "describe Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|" + place + "|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026"
+	details := func(place string) meeting.Describe {
+		return description("Phiên họp thường kỳ tháng 11", place)
 	}
-	assertUndoable(t, "move", func(b harness) { b.UI.moveItemOneStep("i2", sortable.Up) }, []string{`move i2 before "i1"`}, []string{`move i2 before "i3"`}, []string{`move i2 before "i1"`})
-	assertUndoable(t, "move to end", func(b harness) { b.UI.moveItemOneStep("i5", sortable.Down) }, []string{`move i5 before ""`}, []string{`move i5 before "i6"`}, []string{`move i5 before ""`})
-	assertUndoable(t, "indent", func(b harness) { b.UI.moveItemOneStep("i3", sortable.Indent) }, []string{`move i3 in i2 before ""`}, []string{`move i3 before "i4"`}, []string{`move i3 in i2 before ""`})
+	assertUndoable(t, "move", func(b harness) { b.UI.moveItemOneStep("i2", sortable.Up) },
+		[]any{meeting.MoveItem{ID: "i2", Before: "i1"}}, []any{meeting.MoveItem{ID: "i2", Before: "i3"}},
+		[]any{meeting.MoveItem{ID: "i2", Before: "i1"}})
+	assertUndoable(t, "move to end", func(b harness) { b.UI.moveItemOneStep("i5", sortable.Down) },
+		[]any{meeting.MoveItem{ID: "i5"}}, []any{meeting.MoveItem{ID: "i5", Before: "i6"}}, []any{meeting.MoveItem{ID: "i5"}})
+	assertUndoable(t, "indent", func(b harness) { b.UI.moveItemOneStep("i3", sortable.Indent) },
+		[]any{meeting.MoveItem{ID: "i3", Parent: "i2"}}, []any{meeting.MoveItem{ID: "i3", Before: "i4"}},
+		[]any{meeting.MoveItem{ID: "i3", Parent: "i2"}})
 	assertUndoable(t, "details", func(b harness) {
 		b.PressButton(i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp B")
 		b.PressButton(i18n.T("common.done"))
-	}, []string{details("Phòng họp B")}, []string{details("Phòng họp A, Trụ sở Ủy ban nhân dân thành phố")}, []string{details("Phòng họp B")})
+	}, []any{details("Phòng họp B")}, []any{details("Phòng họp A, Trụ sở Ủy ban nhân dân thành phố")}, []any{details("Phòng họp B")})
 	assertUndoable(t, "item and its audience", func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[4])
 		b.TextFieldAt(0).SetText("Nhân sự")
 		b.TapIconButton(i18n.T("desk.restrict"))
 		b.PressButton(i18n.T("common.done"))
-	}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"},
-		[]string{"change i5: Công tác nhân sự|Sở Nội vụ||discuss|30", "audience i5: true [lan]"}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"})
+	}, []any{itemChange("i5", "Nhân sự", "Sở Nội vụ", 30), meeting.SetAudience{ID: "i5", Audience: []meeting.PersonID{"lan"}}},
+		[]any{itemChange("i5", "Công tác nhân sự", "Sở Nội vụ", 30),
+			meeting.SetAudience{ID: "i5", Restricted: true, Audience: []meeting.PersonID{"lan"}}},
+		[]any{itemChange("i5", "Nhân sự", "Sở Nội vụ", 30), meeting.SetAudience{ID: "i5", Audience: []meeting.PersonID{"lan"}}})
 	assertUndoable(t, "new item", func(b harness) {
 		b.UI.openNewItem()
 		b.TextFieldAt(0).SetText("Nội dung khác")
 		b.PressButton(i18n.T("common.add"))
-	}, []string{"add Nội dung khác|||discuss|0|false|[]"}, []string{"remove new"}, []string{`restore new before ""`})
-	assertUndoable(t, "delete item", func(b harness) { b.UI.Meeting.ShowCommandResult(b.UI.removeItem(b.Fake.View.Items[1])) }, []string{"remove i2"}, []string{`restore i2 before "i3"`}, []string{"remove i2"})
+	}, []any{"add Nội dung khác|||discuss|0|false|[]"}, []any{meeting.RemoveItem{ID: "new"}}, []any{meeting.RestoreItem{ID: "new"}})
+	assertUndoable(t, "delete item", func(b harness) { b.UI.Meeting.ShowCommandResult(b.UI.removeItem(b.Fake.View.Items[1])) },
+		[]any{meeting.RemoveItem{ID: "i2"}}, []any{meeting.RestoreItem{ID: "i2", Before: "i3"}}, []any{meeting.RemoveItem{ID: "i2"}})
 }
 
 func TestUndoRedoSequence(t *testing.T) {
@@ -53,7 +61,8 @@ func TestUndoRedoSequence(t *testing.T) {
 		b.UI.Undo()
 		b.UI.Undo()
 		b.UI.Undo()
-		b.AssertCalls(`move i4 before "i5"`, `move i3 before "i4"`, `move i3 before "i2"`, `move i3 before "i4"`, `move i2 before "i3"`)
+		b.AssertCalls(meeting.MoveItem{ID: "i4", Before: "i5"}, meeting.MoveItem{ID: "i3", Before: "i4"},
+			meeting.MoveItem{ID: "i3", Before: "i2"}, meeting.MoveItem{ID: "i3", Before: "i4"}, meeting.MoveItem{ID: "i2", Before: "i3"})
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		b.Fake.RecordedCalls = nil
 		b.UI.Redo() // a new step clears the redo stack
@@ -67,14 +76,14 @@ func TestNothingToUndo(t *testing.T) {
 		b.Fake.ErrToReturn = device.NewError("forbidden")
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		b.TapIconButton(i18n.T("common.undo"))
-		b.AssertCalls(`move i2 before "i1"`)
+		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"})
 	})
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		b.UI.openPublishPage()
 		b.PressButton(i18n.T("desk.publish"))
 		b.UI.Undo()
-		b.AssertCalls(`move i2 before "i1"`, "publish")
+		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"}, meeting.Publish{})
 		if !b.ShowsText(i18n.T("desk.undo_not", i18n.T("desk.did_publish"))) {
 			t.Error("no notice that the step cannot be undone")
 		}
@@ -98,7 +107,7 @@ func TestFooterOffersUndo(t *testing.T) {
 		}
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
-		b.AssertCalls(`move i2 before "i1"`, `move i2 before "i3"`, `move i2 before "i1"`)
+		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"}, meeting.MoveItem{ID: "i2", Before: "i3"}, meeting.MoveItem{ID: "i2", Before: "i1"})
 		desktest.AdvanceTime(2 * pane.NoticeDuration)
 		if b.ShowsText(i18n.T("desk.did_move", "2")) {
 			t.Error("the notice does not disappear")
@@ -117,7 +126,7 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 		b.Host.Refresh()
 		b.Fake.RecordedCalls = nil
 		b.UI.Undo()
-		b.AssertCalls("change i1: Báo cáo của người khác|Sở Y tế||discuss|40")
+		b.AssertCalls(itemChange("i1", "Báo cáo của người khác", "Sở Y tế", 40))
 	})
 }
 
@@ -134,9 +143,9 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.RecordedCalls = nil
 		b.UI.Undo()
-		b.AssertCalls("change i1: " + desktest.DraftMeetingView().Items[0].Title + "|Sở Y tế||discuss|40")
+		b.AssertCalls(itemChange("i1", desktest.DraftMeetingView().Items[0].Title, "Sở Y tế", 40))
 		b.UI.Redo()
-		b.AssertCalls("change i1: "+desktest.DraftMeetingView().Items[0].Title+"|Sở Y tế||discuss|40", "change i1: Báo cáo mới|Sở Y tế||discuss|50")
+		b.AssertCalls(itemChange("i1", desktest.DraftMeetingView().Items[0].Title, "Sở Y tế", 40), itemChange("i1", "Báo cáo mới", "Sở Y tế", 50))
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.View.Form

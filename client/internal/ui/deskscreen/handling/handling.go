@@ -8,18 +8,11 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 )
-
-// Service is implemented by confidential.Service.
-type Service interface {
-	SetHandling(meetingID string, item meeting.ItemID, doc meeting.DocumentID, rules meeting.Handling) error
-}
 
 // Pages opens the pages on a host. Use it only on the main goroutine.
 type Pages struct {
-	Host    *pane.Host
-	Service Service
+	Host *pane.Host
 }
 
 func help(key string, values ...any) fyne.CanvasObject {

@@ -1,7 +1,6 @@
 package handling
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -18,14 +17,21 @@ type harness = desktest.Harness[Pages]
 
 var suite = desktest.Suite[Pages](func(f *desktest.Fake) (Pages, *pane.Host) {
 	h := desktest.NewHost(f)
-	return Pages{Host: h, Service: &f.Handling}, h
+	return Pages{Host: h}, h
 })
 
 var sampleTime = time.Date(2026, 11, 24, 1, 5, 0, 0, time.UTC)
 
+func submitRules(b harness) func(meeting.Handling) error {
+	return func(rules meeting.Handling) error {
+		return b.Fake.Submit("m", meeting.SetDocumentHandling{Handling: rules})
+	}
+}
+
 func showRules(b harness) {
 	b.Fake.Handling.LAN.Declared = true
-	b.UI.EditRules("m", "i", "d", "Báo cáo tình hình an ninh", meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem})
+	b.UI.EditRules("Báo cáo tình hình an ninh",
+		meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}, submitRules(b))
 }
 
 func showDeliveries(b harness) {
@@ -48,7 +54,7 @@ func showFailedLAN(b harness) {
 
 func TestEditRules(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
-		b.UI.EditRules("m", "i", "d", "Báo cáo", meeting.Handling{})
+		b.UI.EditRules("Báo cáo", meeting.Handling{}, submitRules(b))
 		b.TapIconButton("Bảo mật tài liệu này")
 		if b.ShowsText("Bí mật nhà nước độ Mật") || !b.ShowsText(i18n.Refusal("needs_independent_lan")) {
 			t.Error("the grade is offered outside an independent LAN")
@@ -60,12 +66,9 @@ func TestEditRules(t *testing.T) {
 		b.TapIconButton("Bí mật nhà nước độ Mật")
 		b.PressButton("Lưu")
 		b.PressButton("Đặt độ Mật")
-		want := []meeting.SetDocumentHandling{
-			{Item: "i", Document: "d", Handling: meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}},
-			{Item: "i", Document: "d", Handling: meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterItem, Grade: meeting.GradeSecret}}}
-		if got := b.Fake.Handling.Saved; !slices.Equal(got, want) {
-			t.Errorf("saved %+v, want %+v", got, want)
-		}
+		b.AssertCalls(
+			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}},
+			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterItem, Grade: meeting.GradeSecret}})
 	})
 }
 

@@ -27,10 +27,10 @@ type rulesPage struct {
 	saveErr      error
 }
 
-// EditRules opens the page for the rules of a document, which are now saved.
-func (p Pages) EditRules(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string, saved meeting.Handling) {
+// EditRules opens the page for the rules of a document, which are now saved. The page closes when save succeeds.
+func (p Pages) EditRules(title string, saved meeting.Handling, save func(meeting.Handling) error) {
 	page := &rulesPage{Pages: p, title: title, saved: saved, rules: saved, save: func(rules meeting.Handling) error {
-		err := p.Service.SetHandling(meetingID, item, doc, rules)
+		err := save(rules)
 		if err == nil {
 			p.Host.Back()
 		}

@@ -27,14 +27,18 @@ type Session struct {
 	// IsEditorClosedOrCovered is true after the user has left this meeting's editor, and also while the editor of
 	// another meeting is open on top of it.
 	IsEditorClosedOrCovered bool
+	commands                device.Submitter
 	loadView                func(meetingID string) admin.MeetingEditorView
 }
 
 // New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
 // Reload before using View.
-func New(host *pane.Host, id string, load func(meetingID string) admin.MeetingEditorView) *Session {
-	return &Session{Host: host, ID: id, loadView: load}
+func New(host *pane.Host, id string, commands device.Submitter, load func(meetingID string) admin.MeetingEditorView) *Session {
+	return &Session{Host: host, ID: id, commands: commands, loadView: load}
 }
+
+// Submit submits a command to the meeting.
+func (m *Session) Submit(cmd meeting.Command) error { return m.commands.Submit(m.ID, cmd) }
 
 // Reload updates View without redrawing.
 func (m *Session) Reload() { m.View = m.loadView(m.ID) }

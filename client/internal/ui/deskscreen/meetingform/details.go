@@ -46,7 +46,7 @@ func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
 		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.DeletedBy, datefmt.Time(at)+" "+datefmt.Date(at)), widget.StyleSecondary),
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.ButtonFilled, func() { d.meeting.ShowCommandResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).WithColors(theme.CardBackground, theme.NegativeColor)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.ButtonFilled, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.Discard{Undo: true})) }).WithIcon(icons.Undo2)))).WithColors(theme.CardBackground, theme.NegativeColor)
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
@@ -76,7 +76,7 @@ func (d *DetailsForms) Open() {
 	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {
-			return d.forms.services.MeetingAdmin.UpdateMeeting(d.meeting.ID, want)
+			return d.meeting.Submit(meeting.Describe{Description: want.Description()})
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
 	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }

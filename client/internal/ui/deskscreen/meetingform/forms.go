@@ -29,8 +29,6 @@ type MeetingAdmin interface {
 	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
 	CopyMeeting(meetingID string, f admin.MeetingForm, options admin.CopyOptions) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)
-	UpdateMeeting(meetingID string, f admin.MeetingForm) error
-	RestoreMeeting(meetingID string) error
 	ScheduleConflicts(meetingID, chairsFromID string, f admin.MeetingForm) []admin.ScheduleConflict
 }
 

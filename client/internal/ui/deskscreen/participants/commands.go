@@ -15,11 +15,11 @@ import (
 func (pp *Pages) saveParticipant(want meeting.Participant) error {
 	if old, ok := pp.findCommitteeChairman(); ok && want.Chairman && old.Person != want.Person {
 		old.Chairman = false
-		if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, old.Participant); err != nil {
+		if err := pp.meeting.Submit(meeting.SetParticipant{Participant: old.Participant}); err != nil {
 			return err
 		}
 	}
-	return pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, want)
+	return pp.meeting.Submit(meeting.SetParticipant{Participant: want})
 }
 
 // withPreset returns people from the roster as participants with a preset's roles. A member whose job title is that of
@@ -48,7 +48,7 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 
 // addParticipants adds those of the people who are not in the meeting yet, as one undo step.
 func (pp *Pages) addParticipants(people []meeting.Participant) {
-	m, svc := pp.meeting, pp.services.MeetingAdmin
+	m := pp.meeting
 	_, hasChairman := pp.findCommitteeChairman()
 	people = slices.DeleteFunc(slices.Clone(people), func(p meeting.Participant) bool { _, ok := m.Participant(p.Person); return ok })
 	if len(people) == 0 {
@@ -56,7 +56,7 @@ func (pp *Pages) addParticipants(people []meeting.Participant) {
 	}
 	m.ShowCommandResult(meetingedit.DoEach(m, people, "desk.did_people", func(p meeting.Participant) error {
 		p.Chairman = p.Chairman && !hasChairman
-		return m.Do(meetingedit.UndoStep{Redo: func() error { return svc.SetParticipant(m.ID, p) }, Undo: func() error { return svc.RemoveParticipant(m.ID, p.Person) }})
+		return m.Do(meetingedit.UndoStep{Redo: func() error { return m.Submit(meeting.SetParticipant{Participant: p}) }, Undo: func() error { return m.Submit(meeting.RemoveParticipant{Person: p.Person}) }})
 	}))
 }
 
@@ -85,19 +85,18 @@ func (pp *Pages) newEditTracker(p admin.ParticipantRow) *meetingedit.FormEditTra
 // removeParticipant removes a person from the meeting. Undo adds the person again and also restores the person's access
 // to individual agenda items.
 func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
-	svc := pp.services.MeetingAdmin
 	var named []agenda.ItemRow
 	for _, i := range pp.meeting.View.Items {
 		if slices.Contains(i.Audience, p.Person) {
 			named = append(named, i)
 		}
 	}
-	remove := func() error { return svc.RemoveParticipant(pp.meeting.ID, p.Person) }
+	remove := func() error { return pp.meeting.Submit(meeting.RemoveParticipant{Person: p.Person}) }
 	return pp.meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
-		err := svc.SetParticipant(pp.meeting.ID, p.Participant)
+		err := pp.meeting.Submit(meeting.SetParticipant{Participant: p.Participant})
 		for _, was := range named {
 			if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {
-				err = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.AudienceWiderThanParent)
+				err = pp.meeting.Submit(meeting.SetAudience{ID: i.ID, Restricted: i.Restricted, Audience: append(slices.Clone(i.Audience), p.Person), Wider: i.AudienceWiderThanParent})
 			}
 		}
 		return err

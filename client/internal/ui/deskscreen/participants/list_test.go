@@ -42,7 +42,11 @@ func TestParticipants(t *testing.T) {
 		b.TapCard("Nguyễn Quốc Bảo")
 		b.PressButton(i18n.T("desk.remove_participant"))
 		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls("participant anh [guest] false ", "participant hung [guest] false ", "participant tuan [chair] true ", "participant bao [] false tuan", "remove participant bao")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Guest}}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Guest}}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", StandInFor: "tuan"}},
+			meeting.RemoveParticipant{Person: "bao"})
 	})
 }
 
@@ -83,7 +87,10 @@ func TestChangeRolesInTable(t *testing.T) {
 		b.PressButton(i18n.T("desk.change_role"))
 		b.PickOption(i18n.T("role.delegate"))
 		b.PressButton(i18n.T("common.undo"))
-		b.AssertCalls("participant tuan [] false ", "participant ha [] false ", "participant ha [] true ", "participant tuan [] true ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan"}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "ha"}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "ha", Member: true}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Member: true}})
 	})
 }
 
@@ -94,7 +101,7 @@ func TestRemoveSeveralParticipants(t *testing.T) {
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls("remove participant tuan", "remove participant ha")
+		b.AssertCalls(meeting.RemoveParticipant{Person: "tuan"}, meeting.RemoveParticipant{Person: "ha"})
 	})
 }
 
@@ -109,7 +116,8 @@ func TestAddChairmanOnPhone(t *testing.T) {
 		b.TextFieldAt(0).SetText("hung")
 		b.TextFieldAt(0).OnSubmitted("hung")
 		b.PressButton(i18n.T("role.member"))
-		b.AssertCalls("participant anh [] true ", "participant hung [chair] true ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}})
 		if b.Host.Stack.Depth() != 1 {
 			t.Error("the roster is still open")
 		}
@@ -131,6 +139,6 @@ func TestSavedGroups(t *testing.T) {
 		b.PressButton(i18n.T("groups.save"))
 		b.TextFieldAt(0).SetText("Thường trực")
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls("participant anh [] true ", "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}}, "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")
 	})
 }

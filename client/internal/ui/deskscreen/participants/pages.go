@@ -27,12 +27,6 @@ type AgendaService interface {
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
-	SetParticipant(meetingID string, p meeting.Participant) error
-	RemoveParticipant(meetingID string, person meeting.PersonID) error
-	InviteUnit(meetingID string, c meeting.InviteUnit) error
-	NameAttendees(meetingID string, c meeting.NameAttendees) error
-	RemindUnansweredInvitees(meetingID string) error
 	AddStandIn(meetingID string, principal meeting.PersonID, account roster.Person) error
 }
 

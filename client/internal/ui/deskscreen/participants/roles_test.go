@@ -46,14 +46,14 @@ func TestConcurrentRoleEdits(t *testing.T) {
 		b.Fake.View.People[1].Roles = []meeting.Role{meeting.Chair}
 		b.Host.Refresh()
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("participant tuan [chair secretary] true ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}, Member: true}})
 		b.Fake.RecordedCalls = nil
 		b.TapIconButton(i18n.T("desk.is_member"))
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls("participant tuan [chair secretary] false ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}})
 		b.Fake.RecordedCalls = nil
 		b.UI.meeting.Undo()
-		b.AssertCalls("participant tuan [chair] true ")
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true}})
 	})
 }
 

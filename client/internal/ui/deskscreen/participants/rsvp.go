@@ -73,7 +73,7 @@ func (pp *Pages) OpenInvitationReplies() {
 					h.Refresh()
 				}).WithIcon(icons.Copy),
 				widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonFilled, func() {
-					err := pp.services.MeetingAdmin.RemindUnansweredInvitees(pp.meeting.ID)
+					err := pp.meeting.Submit(meeting.RemindInvited{})
 					if err == nil {
 						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("rsvp.remind_done"))
 					}

@@ -14,7 +14,10 @@ func TestUndo(t *testing.T) {
 		b.UI.editParticipant(b.Fake.View.People[4])
 		b.TapIconButton(i18n.T("role.secretary"))
 		b.PressButton(i18n.T("common.done"))
-	}, []string{"participant bao [guest secretary] false "}, []string{"participant bao [guest] false "}, []string{"participant bao [guest secretary] false "})
+	},
+		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}}}},
+		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest}}}},
+		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}}}})
 	assertUndoable(t, "participant", func(b harness) {
 		b.Fake.View.Items[0].Audience = []meeting.PersonID{"bao"}
 		b.Host.Refresh()
@@ -23,5 +26,7 @@ func TestUndo(t *testing.T) {
 		b.PressButton(i18n.T("common.remove"))
 		b.Fake.View.Items[0].Audience = nil
 		b.Host.Refresh()
-	}, []string{"remove participant bao"}, []string{"participant bao [guest] false ", "audience i1: false [bao]"}, []string{"remove participant bao"})
+	}, []any{meeting.RemoveParticipant{Person: "bao"}},
+		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest}}},
+			meeting.SetAudience{ID: "i1", Audience: []meeting.PersonID{"bao"}}}, []any{meeting.RemoveParticipant{Person: "bao"}})
 }

@@ -32,7 +32,7 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("bodies.members_differ", i18n.Join(", ", names...)), i18n.T("bodies.update_members"), func() {
 		var err error
 		for _, p := range updates {
-			err = cmp.Or(err, pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, p))
+			err = cmp.Or(err, pp.meeting.Submit(meeting.SetParticipant{Participant: p}))
 		}
 		pp.meeting.ShowCommandResult(err)
 	})
@@ -56,7 +56,7 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 	menu := dropdown.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
 		var err error
 		for _, i := range selected {
-			err = cmp.Or(err, pp.services.MeetingAdmin.InviteUnit(pp.meeting.ID, meeting.InviteUnit{Unit: units[i]}))
+			err = cmp.Or(err, pp.meeting.Submit(meeting.InviteUnit{Unit: units[i]}))
 		}
 		pp.meeting.ShowCommandResult(err)
 	}}
@@ -80,7 +80,7 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 			}
 		}
 		withdraw := func() {
-			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.InviteUnit(pp.meeting.ID, meeting.InviteUnit{Unit: id, Withdraw: true}))
+			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.InviteUnit{Unit: id, Withdraw: true}))
 		}
 		rows = append(rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: invited[id].Name, Bold: true, Color: theme.AccentColor}, named,
 			{Text: i18n.T("units.withdraw"), Icon: icons.X, Color: theme.NegativeColor, OnPress: withdraw}}})
@@ -91,7 +91,7 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 		unit, day := org.UnitID(id), meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
 		belongs := func(person meeting.PersonID) bool { return room.Org.BelongsTo(person, unit, day) }
 		deskui.PickPeople(pp.host, i18n.T("units.name_attendees"), room, belongs, invited[unit].Attendees, func(people []meeting.PersonID) {
-			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.NameAttendees(pp.meeting.ID, meeting.NameAttendees{Unit: unit, People: people}))
+			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.NameAttendees{Unit: unit, People: people}))
 		})
 	}
 	return t

@@ -26,7 +26,8 @@ func TestInviteUnits(t *testing.T) {
 		b.TickRows("Vũ Thị Chi")
 		b.PressButton(i18n.T("common.done"))
 		b.PressCell("Phòng Kinh tế", 2)
-		b.AssertCalls("invite office withdraw false", "name for economy at m: [chi]", "invite economy withdraw true")
+		b.AssertCalls(meeting.InviteUnit{Unit: "office"}, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{"chi"}},
+			meeting.InviteUnit{Unit: "economy", Withdraw: true})
 	})
 	suite.TakeScreenshot(t, "invited-units", fakeWithInvitedUnit, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openInvitedUnits() })
 }

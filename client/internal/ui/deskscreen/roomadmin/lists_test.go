@@ -49,7 +49,7 @@ func TestEditSuggestionList(t *testing.T) {
 		b.PressButton(i18n.T("lists.back"))
 		b.PressButton(i18n.T("lists.back"))
 		took()
-		there := []string{"PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+		there := []any{"PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/places {Entries:[Phòng A, Phòng B, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/places {Entries:[Phòng B, Phòng A, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/places {Entries:[Hội trường Thống Nhất, Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
