@@ -21,7 +21,7 @@ new=$(mktemp -d .cache/new.XXXXXX)
 trap 'rm -rf "$new"' EXIT
 work=$new/${folder#.cache/}
 mkdir "$work"
-{ grep '^go ' go.mod && echo 'use ../..'; } >"$work/go.work"
+{ grep -E '^(go|godebug) ' go.mod && echo 'use ../..'; } >"$work/go.work"
 
 # copy MODULE NAME PATH...: copies parts of a module, without its tests, and replaces the module with the copy.
 copy() {
