@@ -22,7 +22,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
 	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")
-	s.press(closeLabel) // everybody has voted, so it does not ask
+	s.must(s.chairWindow.PressAndConfirm(t.Context(), closeLabel))
 	s.waitForText(announceLabel)
 	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
 	s.must(s.chairWindow.PressAndConfirm(t.Context(), announceLabel))
