@@ -179,8 +179,8 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 	want := map[string]any{
 		"Version": protocol.Version, "MaxClientMessage": protocol.MaxClientMessage, "MaxServerMessage": protocol.MaxServerMessage,
-		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloWithin": protocol.HelloTimeout,
-		"PingEvery": protocol.PingInterval, "Queue": protocol.MaxQueuedMessages, "MaxID": text.MaxID,
+		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloTimeout": protocol.HelloTimeout,
+		"PingInterval": protocol.PingInterval, "MaxQueuedMessages": protocol.MaxQueuedMessages, "MaxID": text.MaxID,
 		"MaxTitle": meeting.MaxTitle, "MaxName": roster.MaxName, "MaxPosition": roster.MaxPosition, "MaxUnit": roster.MaxUnit, "MaxMail": roster.MaxMail, "MaxPhone": roster.MaxPhone,
 		"MaxOrder": roster.MaxOrder, "MaxPeople": roster.MaxPeople, "MaxKind": meeting.MaxKind, "MaxPlace": meeting.MaxPlace,
 		"MaxRules": roster.MaxRules, "MaxRuleName": roster.MaxRuleName, "MaxRuleSource": roster.MaxRuleSource, "MaxYears": roster.MaxYears, "MaxDaysOff": roster.MaxDaysOff,
@@ -192,7 +192,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxPages": meeting.MaxPages, "MaxBytes": meeting.MaxBytes, "MaxFileName": meeting.MaxFileName,
 		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge, "WidthXL": protocol.WidthXL,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
-		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSidePixels,
+		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "MaxTiledSidePixels": protocol.MaxTiledSidePixels,
 		"MaxQueryRunes": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxSnippetContext": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxMeetingHits": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
 		"MaxTopic": floor.MaxTopic, "MaxScript": meeting.MaxScript, "MaxEmblemBytes": roster.MaxEmblemBytes, "MaxEmblemSide": roster.MaxEmblemSide,

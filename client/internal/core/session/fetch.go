@@ -321,10 +321,10 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 
 func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p documentPart) {
 	defer f.cancel()
-	edition := s.rendererVersions.current.Load()
-	data, err := s.opt.Server.fetchRange(ctx, p.callFor(edition), p.byteRange)
+	renderVersion := s.rendererVersions.current.Load()
+	data, err := s.opt.Server.fetchRange(ctx, p.callFor(renderVersion), p.byteRange)
 	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.isConnected() {
-		data, err = s.opt.Server.fetchRange(ctx, p.callFor(edition), p.byteRange) // the connection was stale
+		data, err = s.opt.Server.fetchRange(ctx, p.callFor(renderVersion), p.byteRange) // the connection was stale
 	}
 	if err == nil {
 		if bad := p.validate(data); bad != nil {
@@ -332,7 +332,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 		}
 	}
 	if err == nil && !p.rules.mustNotStore {
-		s.storeDocumentPart(p, edition, data)
+		s.storeDocumentPart(p, renderVersion, data)
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()
 	}

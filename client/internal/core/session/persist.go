@@ -392,13 +392,13 @@ func (s *Session) pruneDocuments() {
 
 // cacheDocumentPart caches a document part. If the cache rejects the document as unknown, cacheDocumentPart updates
 // the cache's list of allowed documents and retries.
-func (s *Session) cacheDocumentPart(p documentPart, edition int64, data []byte) error {
-	err := s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(edition), data)
+func (s *Session) cacheDocumentPart(p documentPart, renderVersion int64, data []byte) error {
+	err := s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
 	if errors.Is(err, cache.ErrNotRetained) {
 		s.pruneDocuments()
-		err = s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(edition), data)
+		err = s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
 	}
-	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(edition) {
+	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(renderVersion) {
 		_ = s.opt.UserCache.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before)) // the part from the new renderer version replaces this one
 	}
 	return err

@@ -57,15 +57,15 @@ func (s *Session) resumeRecognitionPolling() {
 }
 
 // storeDocumentPart caches a downloaded part. A final part replaces its provisional copy.
-func (s *Session) storeDocumentPart(p documentPart, edition int64, data []byte) {
+func (s *Session) storeDocumentPart(p documentPart, renderVersion int64, data []byte) {
 	if p.isProvisional(data) {
-		s.onDocumentPartStored(p, s.cacheDocumentPart(p.provisionalCopy(), edition, data))
+		s.onDocumentPartStored(p, s.cacheDocumentPart(p.provisionalCopy(), renderVersion, data))
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.trackProvisionalPart(p)
 		return
 	}
-	err := s.cacheDocumentPart(p, edition, data)
+	err := s.cacheDocumentPart(p, renderVersion, data)
 	s.onDocumentPartStored(p, err)
 	if !p.mayBeProvisional {
 		return

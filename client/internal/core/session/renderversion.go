@@ -26,13 +26,13 @@ func (e *rendererVersions) restore(data []byte) {
 }
 
 // update records the server's renderer version and reports whether it changed.
-func (e *rendererVersions) update(edition int) bool {
+func (e *rendererVersions) update(renderVersion int) bool {
 	before := e.current.Load()
-	if before == int64(edition) {
+	if before == int64(renderVersion) {
 		return false
 	}
 	e.previous.Store(before)
-	e.current.Store(int64(edition))
+	e.current.Store(int64(renderVersion))
 	return true
 }
 
@@ -51,23 +51,23 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 
 // cacheName returns the name under which the part is cached for a renderer version. Version 0 means that no welcome
 // message has arrived yet.
-func (p documentPart) cacheName(edition int64) string {
-	if edition == 0 || p.byteRange != "" {
+func (p documentPart) cacheName(renderVersion int64) string {
+	if renderVersion == 0 || p.byteRange != "" {
 		return p.cacheBaseName
 	}
-	return fmt.Sprintf("%s.%d", p.cacheBaseName, edition)
+	return fmt.Sprintf("%s.%d", p.cacheBaseName, renderVersion)
 }
 
 // callFor returns the request for the part under a renderer version, which keeps a browser's HTTP cache apart.
-func (p documentPart) callFor(edition int64) protocol.Call {
+func (p documentPart) callFor(renderVersion int64) protocol.Call {
 	call := p.call
 	if p.rules.isConfidential {
 		call = withHandlingParam(call)
 	}
-	if edition == 0 || p.byteRange != "" {
+	if renderVersion == 0 || p.byteRange != "" {
 		return call
 	}
-	return call.WithQuery("render_version", strconv.FormatInt(edition, 10))
+	return call.WithQuery("render_version", strconv.FormatInt(renderVersion, 10))
 }
 
 // isDocumentPartCached reports whether the cache has the document part from the current renderer version.
