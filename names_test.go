@@ -229,3 +229,28 @@ func TestCodesMatchTheirConstants(t *testing.T) {
 		t.Error("found no codes")
 	}
 }
+
+// valuesThatAreNotNames lists the exported constants of shared whose values are not meant to repeat their names.
+var valuesThatAreNotNames = regexp.MustCompile(`^(Grade\w+|ALPNProtocol|\w+Prefix|Code[A-Z]\w+|SharedShelfID|ConsultationItem|RouteItem)$`)
+
+func TestEnumeratedValuesMatchTheirConstants(t *testing.T) {
+	for name, file := range parseSources(t) {
+		ast.Inspect(file, func(n ast.Node) bool {
+			spec, ok := n.(*ast.ValueSpec)
+			if !ok || !isUnder(name, "shared") || len(spec.Values) != 1 || !spec.Names[0].IsExported() {
+				return true
+			}
+			constant := spec.Names[0].Name
+			value, _ := stringValue(spec.Values[0])
+			if !snakeCase.MatchString(value) || valuesThatAreNotNames.MatchString(constant) {
+				return true
+			}
+			for word := range strings.SplitSeq(value, "_") {
+				if !strings.Contains(squash(constant), strings.TrimSuffix(word, "s")) {
+					t.Errorf("%s: the value %q has a word that %s lacks", name, value, constant)
+				}
+			}
+			return true
+		})
+	}
+}

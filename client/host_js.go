@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
@@ -21,7 +22,7 @@ const inBrowser = true
 func pageOrigin() string { return js.Global().Get("location").Get("origin").String() }
 
 // loadSettings reads the settings from the URL query. Only these parameters are supported: "lang" and "projector";
-// "here" and "as", which come from a QR code; and "open", "look" and "shared", which roomPageOpener sets.
+// "check_in" and "person", which come from a QR code; and "open", "look" and "shared", which roomPageOpener sets.
 func loadSettings() (settings, error) {
 	query := js.Global().Get("URLSearchParams").New(js.Global().Get("location").Get("search"))
 	s := settings{Projector: query.Call("has", "projector").Bool()}
@@ -34,7 +35,7 @@ func loadSettings() (settings, error) {
 		}
 		return ""
 	}
-	s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: id("here"), Person: meeting.PersonID(id("as"))}
+	s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: id(protocol.CheckInParam), Person: meeting.PersonID(id(protocol.PersonParam))}
 	if chosen := id("open"); chosen != "" {
 		s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
 	}

@@ -50,7 +50,7 @@ func programName() string {
 	}
 	system := runtime.GOOS
 	if system == "darwin" {
-		system = protocol.SystemMac
+		system = protocol.SystemMacOS
 	}
 	return "phonghop " + version + " (" + system + ")"
 }

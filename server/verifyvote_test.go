@@ -27,7 +27,7 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 		t.Fatal(err)
 	}
 	l := protocol.BallotList{Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?\x1b[2J", Taken: 1,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false)},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
 		Roll: poll.VoterRoll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
 	l.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {

@@ -141,7 +141,7 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 	items := make([]meeting.ItemID, itemsPerMeeting)
 	for i := range items {
 		items[i] = meeting.ItemID(fmt.Sprint("i", i))
-		h.send(secretary, id, meeting.AddItem{ID: items[i], Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Báo cáo tình hình thực hiện kế hoạch", Unit: unitName(n + i)}},
+		h.send(secretary, id, meeting.AddItem{ID: items[i], Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Báo cáo tình hình thực hiện kế hoạch", Unit: unitName(n + i)}},
 			meeting.AttachDocument{Item: items[i], Document: "a", Title: "Tờ trình", Name: "a.pdf", Hash: h.files[2*i]},
 			meeting.AttachDocument{Item: items[i], Document: "b", Title: "Dự thảo", Name: "b.pdf", Hash: h.files[2*i+1]},
 			meeting.PrepareVote{Item: items[i], Vote: "v", Plan: plan})

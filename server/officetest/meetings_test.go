@@ -54,8 +54,8 @@ func prepareMeeting(o *office, id string, starts time.Time) {
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua nhiệm vụ trọng tâm tháng tới"
 	o.send(secretary, id,
-		meeting.AddItem{ID: "economy", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Tình hình kinh tế - xã hội", Unit: "Phòng Kinh tế", Reporter: finance}},
-		meeting.AddItem{ID: "staff", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Công tác cán bộ"}, Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
+		meeting.AddItem{ID: "economy", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Tình hình kinh tế - xã hội", Unit: "Phòng Kinh tế", Reporter: finance}},
+		meeting.AddItem{ID: "staff", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Công tác cán bộ"}, Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
 		meeting.AttachDocument{Item: "staff", Document: "list", Title: "Danh sách cán bộ", Name: "tai-lieu.pdf", Hash: o.upload(secretary, "staff "+id, 4)},
 		meeting.PrepareVote{Item: "economy", Vote: "plan", Plan: plan},
 		meeting.Publish{})

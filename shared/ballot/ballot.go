@@ -141,9 +141,6 @@ func NewVerifier(voteName string, key []byte) (*Verifier, error) {
 	return &Verifier{voteName, pub.Size(), v}, nil
 }
 
-// SignatureSize returns the length in bytes of a signature and of a blinded message.
-func (c *Verifier) SignatureSize() int { return c.signatureSize }
-
 // Verify returns an error that wraps ErrForgedSignature if the signature does not match the token.
 func (c *Verifier) Verify(token Token, signature []byte) error {
 	if len(signature) != c.signatureSize {

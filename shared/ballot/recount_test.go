@@ -19,7 +19,7 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &testKey().PublicKey),
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll: poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
 	}
 	var list []poll.ListedBallot
@@ -77,7 +77,7 @@ func TestRecountDetectsTampering(t *testing.T) {
 		"roll":         func(l *protocol.BallotList) { l.Roll.Members = l.Roll.Members[:3] },
 		"participants": func(l *protocol.BallotList) { l.Taken = 2 },
 		"key":          func(l *protocol.BallotList) { l.Key = nil },
-		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.NamesShownWhileVoting },
+		"mode":         func(l *protocol.BallotList) { l.Poll.Mode = poll.NamesShownLive },
 		"form":         func(l *protocol.BallotList) { l.Format = "phonghop ballots 2" },
 	} {
 		l, _ := newBallotList(t)

@@ -26,6 +26,15 @@ func Day[S ~string](day S) string {
 	return Date(t)
 }
 
+// DayAndMonth returns "05/09".
+func DayAndMonth(t time.Time) string { return format(t, "02/01") }
+
+// Month returns "09/2026".
+func Month(t time.Time) string { return format(t, "01/2006") }
+
+// TimeWithSeconds returns "08:05:30", for logs.
+func TimeWithSeconds(t time.Time) string { return format(t, "15:04:05") }
+
 // Time returns "08:05".
 func Time(t time.Time) string { return format(t, "15:04") }
 

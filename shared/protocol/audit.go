@@ -86,14 +86,14 @@ type AuditCategory string
 
 // Categories of audit records.
 const (
-	AuditSignIns    AuditCategory = "" // sign-ins, credentials, devices and API keys
-	AuditGuessing   AuditCategory = "guessing"
-	AuditAlerts     AuditCategory = "alert"
-	AuditDocuments  AuditCategory = "document"
-	AuditDeliveries AuditCategory = "delivery"
-	AuditRights     AuditCategory = "rights"
-	AuditSettings   AuditCategory = "setting"
-	AuditLogAccess  AuditCategory = "log"
+	AuditSignIns   AuditCategory = "" // sign-ins, credentials, devices and API keys
+	AuditGuessing  AuditCategory = "guessing"
+	AuditAlerts    AuditCategory = "alert"
+	AuditDocuments AuditCategory = "document"
+	AuditDelivery  AuditCategory = "delivery"
+	AuditRights    AuditCategory = "rights"
+	AuditSettings  AuditCategory = "setting"
+	AuditLogAccess AuditCategory = "log"
 )
 
 // AuditSignInsFilter selects the category AuditSignIns in a query, where an empty value selects all categories.

@@ -1,7 +1,7 @@
 package protocol
 
 // These refusal codes supplement the codes defined in package meeting. Refusal codes appear in WebSocket messages of
-// the types "refused", "dropped" and "stream", and in the "code" field of every HTTP error.
+// the types "refused", "stream_access_lost" and "stream", and in the "code" field of every HTTP error.
 const (
 	CodeNotAllowed        = "not_allowed"
 	CodeNotFound          = "not_found"
@@ -55,7 +55,7 @@ const (
 // Operating systems that devices report.
 const (
 	SystemWindows = "windows"
-	SystemMac     = "macos"
+	SystemMacOS   = "macos"
 	SystemLinux   = "linux"
 	SystemAndroid = "android"
 	SystemIOS     = "ios"
@@ -64,7 +64,7 @@ const (
 // Wipe modes: what a device must delete after its session was revoked remotely.
 const (
 	WipeModeKeepUnsentCommands = "sent" // data that the server has; unsent commands are kept for the next sign-in
-	WipeModeDeleteEverything   = "all"  // everything: the device is lost
+	WipeModeAll                = "all"  // everything: the device is lost
 )
 
 // RemovedFromRoom is the value of the "what" field in a CodeSignInRequired refusal when the user was removed from this

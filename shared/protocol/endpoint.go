@@ -32,7 +32,7 @@ type Problem struct {
 	// RetryAfter is in seconds. It is set on too_many_attempts and busy responses.
 	RetryAfter int `json:"retry_after,omitempty"`
 	// Wipe tells the device which local data it must delete: WipeModeKeepUnsentCommands or
-	// WipeModeDeleteEverything. It is set only in an error with the code "sign_in_required".
+	// WipeModeAll. It is set only in an error with the code "sign_in_required".
 	Wipe string `json:"wipe,omitempty"`
 }
 

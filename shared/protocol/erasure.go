@@ -58,8 +58,8 @@ type ErasureState string
 // The states of an erasure, in order.
 const (
 	ErasureWaiting ErasureState = "waiting" // for a second person; the file can still be read
-	ErasureRunning ErasureState = "erasing" // the file cannot be read, but the server's disk may still hold parts of it
-	ErasureDone    ErasureState = "erased"
+	ErasureErasing ErasureState = "erasing" // the file cannot be read, but the server's disk may still hold parts of it
+	ErasureErased  ErasureState = "erased"
 )
 
 // Erasures is the response of the routes under /v1/erasures.

@@ -28,8 +28,14 @@ const (
 	MaxDirectory         = 50 // people
 )
 
-// RSVPPending in a MeetingSummary means that the caller has not responded to the invitation.
-const RSVPPending = "none"
+// Query parameters of a join link that checks a participant in to a meeting [J5].
+const (
+	CheckInParam = "check_in" // the meeting's ID
+	PersonParam  = "person"   // whom to preselect if nobody is signed in
+)
+
+// RSVPNone in a MeetingSummary means that the caller has not responded to the invitation.
+const RSVPNone = "none"
 
 // Widths, in pixels, at which the server renders page images. Wider images are fetched as tiles of TileSize pixels.
 const (

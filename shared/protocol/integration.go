@@ -34,8 +34,8 @@ const (
 
 // Event types in the sign-in audit log for service accounts and webhooks. See SPEC.md for the fields of these records.
 const (
-	ServiceAccountSaved   = "api_account_saved"
-	ServiceAccountDeleted = "api_account_deleted"
+	ServiceAccountSaved   = "service_account_saved"
+	ServiceAccountDeleted = "service_account_deleted"
 	APIKeyIssued          = "api_key_issued" //nolint:gosec // the name of an action
 	APIKeyRevoked         = "api_key_revoked"
 	APIReadRequested      = "api_read"

@@ -81,7 +81,7 @@ type (
 		Name        string          `json:"name"`
 		Mail        string          `json:"mail,omitempty"` // address for the next e-mail
 		Phone       string          `json:"phone,omitempty"`
-		State       string          `json:"state,omitempty"`        // state of the last e-mail, such as EmailQueued
+		State       string          `json:"state,omitempty"`        // state of the last e-mail, such as EmailWaiting
 		At          time.Time       `json:"at,omitzero"`            // when State was reached
 		Outdated    bool            `json:"outdated,omitempty"`     // the person holds an old version; see Changes
 		Code        string          `json:"code,omitempty"`         // why it was refused or is still queued, such as MailNoMailbox
@@ -116,7 +116,7 @@ const (
 
 // Delivery states of an e-mail.
 const (
-	EmailQueued    = "waiting"
+	EmailWaiting   = "waiting"
 	EmailSent      = "sent"
 	EmailRefused   = "refused"
 	EmailWithdrawn = "withdrawn" // the last e-mail cancelled the invitation

@@ -113,7 +113,7 @@ type (
 		// end time of the last sitting. It is zero before the first sitting.
 		Since time.Time `json:"since,omitzero"`
 		Roles []string  `json:"roles,omitempty"` // the caller's roles
-		// RSVP is the caller's reply to the invitation, as a meeting.RSVPReply value. It is RSVPPending if the caller
+		// RSVP is the caller's reply to the invitation, as a meeting.RSVPReply value. It is RSVPNone if the caller
 		// has not replied yet, and empty if no reply is expected.
 		RSVP string `json:"rsvp,omitempty"`
 		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to

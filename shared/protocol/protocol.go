@@ -26,18 +26,18 @@ const (
 
 // Message types.
 const (
-	TypeHello            = "hello"       // client: first message
-	TypeSubscribe        = "subscribe"   // client: subscribe to more streams
-	TypeUnsubscribe      = "unsubscribe" // client
-	TypeCommand          = "command"     // client
-	TypePresence         = "presence"    // both
-	TypeWelcome          = "welcome"     // server: response to hello
-	TypeStream           = "stream"      // server: the state of each requested stream
-	TypeEvent            = "event"       // server
-	TypeEvents           = "events"      // server: several events of one stream
-	TypeCommandDone      = "done"        // server: the command is stored durably
-	TypeCommandRefused   = "refused"     // server: the command had no effect
-	TypeStreamAccessLost = "dropped"     // server: the user has lost access to the stream
+	TypeHello            = "hello"              // client: first message
+	TypeSubscribe        = "subscribe"          // client: subscribe to more streams
+	TypeUnsubscribe      = "unsubscribe"        // client
+	TypeCommand          = "command"            // client
+	TypePresence         = "presence"           // both
+	TypeWelcome          = "welcome"            // server: response to hello
+	TypeStream           = "stream"             // server: the state of each requested stream
+	TypeEvent            = "event"              // server
+	TypeEvents           = "events"             // server: several events of one stream
+	TypeCommandDone      = "done"               // server: the command is stored durably
+	TypeCommandRefused   = "refused"            // server: the command had no effect
+	TypeStreamAccessLost = "stream_access_lost" // server: the user has lost access to the stream
 )
 
 // Message is any WebSocket message. Type determines which fields are set.
@@ -73,7 +73,7 @@ type Message struct {
 	// is still unanswered. The server must execute the previous command first.
 	PreviousCommandID string `json:"previous_command_id,omitempty"`
 
-	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "dropped" messages.
+	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "stream_access_lost" messages.
 	Stream string `json:"stream,omitempty"`
 	// These fields are set in "stream" messages.
 	Epoch    string          `json:"epoch,omitempty"`
@@ -81,7 +81,7 @@ type Message struct {
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
 	Events   []Event         `json:"events,omitempty"` // also set in events messages
 	// PreviousEpochEnd is set if the client and the server have different epochs. An epoch identifies one history of
-	// the event log and changes, for example, after a restore from a backup. Before is the last position of the
+	// the event log and changes, for example, after a restore from a backup. It is the last position of the
 	// previous epoch that the server's log still contains.
 	PreviousEpochEnd *Position `json:"previous_epoch_end,omitempty"`
 
@@ -97,7 +97,7 @@ type Message struct {
 	// Body is the payload of command, event and presence messages.
 	Body json.RawMessage `json:"body,omitempty"`
 
-	// Code is the refusal code in "refused" and "dropped" messages. In a "stream" message, it is the reason why the
+	// Code is the refusal code in "refused" and "stream_access_lost" messages. In a "stream" message, it is the reason why the
 	// stream is unavailable.
 	Code string `json:"code,omitempty"`
 	What string `json:"what,omitempty"`

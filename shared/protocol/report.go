@@ -18,17 +18,17 @@ const (
 
 // Kinds of report generated for a meeting. Each is available as PDF and DOCX.
 const (
-	ReportMinutes     = "minutes"
-	ReportConclusions = "notice"     // notice of conclusions
-	ReportResolution  = "resolution" // draft resolution from the votes that passed
-	ReportInvitation  = "invitation"
-	ReportAttendance  = "attendance"
-	ReportOpinions    = "opinions" // summary of a consultation, which has no other report
+	ReportMinutes    = "minutes"
+	ReportNotice     = "notice"     // notice of conclusions
+	ReportResolution = "resolution" // draft resolution from the votes that passed
+	ReportInvitation = "invitation"
+	ReportAttendance = "attendance"
+	ReportOpinions   = "opinions" // summary of a consultation, which has no other report
 )
 
 // ReportKinds returns the report kinds of a meeting in the order in which a secretary needs them after a meeting.
 func ReportKinds() []string {
-	return []string{ReportMinutes, ReportConclusions, ReportResolution, ReportAttendance, ReportInvitation}
+	return []string{ReportMinutes, ReportNotice, ReportResolution, ReportAttendance, ReportInvitation}
 }
 
 // Limits on a custom DOCX template.

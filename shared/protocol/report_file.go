@@ -23,7 +23,7 @@ type ReportFile struct {
 }
 
 var fileStemByReportKind = map[string]string{
-	ReportMinutes: "bien-ban", ReportConclusions: "thong-bao-ket-luan", ReportResolution: "nghi-quyet",
+	ReportMinutes: "bien-ban", ReportNotice: "thong-bao-ket-luan", ReportResolution: "nghi-quyet",
 	ReportInvitation: "giay-moi", ReportAttendance: "danh-sach-diem-danh", ReportOpinions: "bao-cao-tong-hop-y-kien",
 }
 
@@ -63,7 +63,7 @@ func TemplateFields(kind string) []string {
 			slices.Insert(end, 1, "người ký bên trái"))
 	case ReportInvitation:
 		return slices.Concat(head, []string{"tới dự", "thời gian", "địa điểm", "chủ trì", "thành phần", "chương trình"}, end)
-	case ReportConclusions:
+	case ReportNotice:
 		return slices.Concat([]string{"cơ quan chủ quản", "cơ quan ban hành"}, head, end)
 	case ReportAttendance: // it has no number and no recipients
 		return slices.Concat(slices.Delete(head, 1, 2), []string{"nội dung", "danh sách", "người ký bên trái", "quyền hạn, chức vụ", "người ký"})

@@ -45,7 +45,7 @@ const DeviceKeyHeader = "X-Phonghop-Device-Key"
 // Event types in the audit log that concern the security profiles.
 const (
 	DeviceApproved        = "device_approved"
-	DeviceApprovalRemoved = "device_unapproved"
+	DeviceUnapproved      = "device_unapproved"
 	RecoveryCodesIssued   = "recovery_codes"
 	RecoveryCodeUsed      = "recovery_code_used"
 	AccountLockedAsUnused = "locked_unused"

@@ -12,31 +12,17 @@ import (
 // Restricted streams are those with limited readers (meeting.Stream.HasLimitedReaders). The replica subscribes to them
 // when a meeting is opened, after the streams of the agenda items.
 
-// restrictedStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that
-// the user may read. The stream of the agenda item in progress comes before the streams of the other items. In a very
-// large meeting, the list is cut to leave reservedStreams free.
-func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
-	var out []protocol.StreamName
-	add := func(stream meeting.Stream) {
-		if sub.confirmedState.MayRead(r.options.Person, stream) {
-			out = append(out, protocol.NameOf(sub.id, stream))
-		}
-	}
-	add(meeting.InboxStream(r.options.Person))
-	add(meeting.SecretariatStream(""))
-	add(meeting.AbsenceStream())
-	items := r.itemsToSubscribe(sub)
-	limit := len(out) + max(protocol.MaxStreams-reservedStreams-len(items), 0)
+// restrictedStreamsToSubscribe returns the restricted streams that the user may read. Those of the agenda item in progress
+// come before those of the other items. In a very large meeting, the list is cut to leave reservedStreams free.
+func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) (out []protocol.StreamName) {
+	s, me, items := sub.confirmedState, r.options.Person, r.itemsToSubscribe(sub)
 	first, others := sub.splitItemsByPriority(items)
-	for _, group := range [][]meeting.ItemID{first, others} {
-		for _, id := range group {
-			add(meeting.SecretariatStream(id))
-		}
-		for _, id := range group {
-			add(meeting.ScriptStream(id))
-		}
+	ofItems := slices.Concat(s.LimitedStreamsOfItems(me, first), s.LimitedStreamsOfItems(me, others))
+	room := max(protocol.MaxStreams-reservedStreams-len(items), 0)
+	for _, stream := range append(s.LimitedStreamsOfMeeting(me), ofItems[:min(len(ofItems), room)]...) {
+		out = append(out, protocol.NameOf(sub.id, stream))
 	}
-	return out[:min(len(out), limit)]
+	return out
 }
 
 const (

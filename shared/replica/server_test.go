@@ -392,7 +392,7 @@ func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) me
 	return c
 }
 
-// flush sends a batch: first the "dropped" messages, then the events, then the responses.
+// flush sends a batch: first the "stream_access_lost" messages, then the events, then the responses.
 func (s *fakeServer) flush(b *unsentBatch) {
 	done := *b
 	*b = unsentBatch{}

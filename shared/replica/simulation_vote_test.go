@@ -62,8 +62,8 @@ func (sim *simulation) randomVotePlan() meeting.VotePlan {
 	rule.StandIns = sim.rnd.IntN(3) == 0
 	p := meeting.VotePlan{Question: fmt.Sprint("Thông qua ", sim.rnd.IntN(9), "?"), Electors: pick(sim, []meeting.Electors{meeting.Members, meeting.Everybody}),
 		AllowLate: sim.rnd.IntN(4) > 0, AutoClose: sim.rnd.IntN(4) == 0, InAdvance: sim.rnd.IntN(4) == 0,
-		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
-	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownWhileVoting // a changed sealed ballot emits no event that a client could wait for
+		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
+	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownLive // a changed sealed ballot emits no event that a client could wait for
 	if sim.rnd.IntN(3) == 0 {
 		p.Seconds = 1 + sim.rnd.IntN(40)
 	}

@@ -11,6 +11,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/test/harness"
 )
 
 var vietnameseLabels = sync.OnceValue(func() (labels map[string]string) {
@@ -95,6 +96,19 @@ func (b *browserTab) tapControl(c control) {
 	b.t.Helper()
 	at := b.waitForControl(c)
 	b.tap(at.x+at.w/2, at.y+at.h/2)
+}
+
+// tapElement scrolls an HTML element into view and taps it once. element is a JavaScript expression.
+func (b *browserTab) tapElement(element string) {
+	b.t.Helper()
+	b.waitFor(element+" exists", func() bool { return eval[bool](b, `document.readyState === "complete" && !!(`+element+`)`) })
+	at := eval[[]float64](b, `(e => {
+		e.scrollIntoView({block: "center"});
+		const r = e.getClientRects()[0];
+		return [r.x + r.width / 2, r.y + r.height / 2];
+	})(`+element+`)`)
+	// The browser decides what a tap on HTML is, and Chromium allows less drift than the client.
+	b.touchPath(harness.TapDuration/3, linePoints(point{at[0], at[1]}, point{at[0] + 5, at[1] + 4}, 2)...)
 }
 
 // tapAndWait taps a control once. The test fails unless the tap has its effect.

@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
@@ -104,11 +103,11 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.waitFor("the names are listed", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
 	b.saveScreenshot("plain-sign-in")
 	eval[bool](b, `(() => { document.getElementById("person").value = "`+p.ID+`"; document.getElementById("pin").value = "`+p.PIN+`"; return true })()`)
-	b.clickToNavigate(`document.querySelector("form button")`)
+	b.tapElement(`document.querySelector("form button")`)
 	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("li a[href^='/read/']")`) })
 	b.saveScreenshot("plain-meetings")
 	for _, step := range []string{`document.querySelector("li a[href^='/read/']")`, `document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`} {
-		b.clickToNavigate(step)
+		b.tapElement(step)
 		time.Sleep(time.Second)
 		b.saveScreenshot("plain-step")
 	}
@@ -118,15 +117,8 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.saveScreenshot("plain-page")
 	b.assertNoConsoleErrors()
 	b.do("leave", chromedp.Navigate(srv.proxyURL+"/read"))
-	b.clickToNavigate(`document.querySelector("form button")`)
+	b.tapElement(`document.querySelector("form button")`)
 	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("pin")`) })
-}
-
-// clickToNavigate schedules a click that runs after the script has returned. An immediate click would leave the page
-// before the script's result is sent.
-func (b *browserTab) clickToNavigate(element string) {
-	b.t.Helper()
-	eval[bool](b, `(e => { setTimeout(() => e.click(), 0); return true })(`+element+`)`)
 }
 
 func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
@@ -225,16 +217,7 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 	b.addInitScript(`window.asked = []; const focus = HTMLElement.prototype.focus;
 		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
 	b.visit(h.proxyURL + "/")
-	b.waitFor("the name field has the focus", func() bool {
-		at, ok := b.findControl(textBox("signin.search_name"))
-		if !ok {
-			return false
-		}
-		b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
-		time.Sleep(time.Second)
-		b.touch(input.DispatchTouchEventTypeTouchEnd)
-		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
-	})
+	b.tapAndWait(textBox("signin.search_name"), func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) })
 	if asked := eval[string](b, `window.asked.join(" ")`); !strings.Contains(asked, "touchend") {
 		t.Errorf("focus was set during the events %q, want touchend", asked)
 	}

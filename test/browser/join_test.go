@@ -161,7 +161,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b := newTab(t, startFullBrowser(t, h), d)
 			b.typeNamesLetterByLetter = true
 			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
-			b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
+			b.tapElement(`document.querySelector("a.go")`)
 			b.waitForClient()
 			b.signIn(h.personWithRole("delegate"))
 			b.followPresenter(all, 1)

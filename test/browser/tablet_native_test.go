@@ -67,6 +67,7 @@ func startNativeClient(b *testing.B, srv *testServer, binDir string) *nativeClie
 func (c *nativeClient) waitForPage(number int, enter bool) {
 	c.t.Helper()
 	reference := referencePages{number: newIntegralImage(c.srv.renderPage(number, 200))}
+	var clicked point // each screen's button is clicked once
 	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); time.Sleep(time.Second) {
 		var err error
 		c.LastScreenshot, err = c.Screenshot(c.t.Context())
@@ -77,7 +78,8 @@ func (c *nativeClient) waitForPage(number int, enter bool) {
 		if shown, _ := c.pixel.recognisePage(c.LastScreenshot, reference); shown == number {
 			return
 		}
-		if at, ok := c.pixel.findPrimaryButton(c.LastScreenshot); ok && enter {
+		if at, ok := c.pixel.findPrimaryButton(c.LastScreenshot); ok && enter && at != clicked {
+			clicked = at
 			check(c.t, c.Click(c.t.Context(), image.Pt(int(at.x*c.pixel.scale), int(at.y*c.pixel.scale))))
 		}
 	}

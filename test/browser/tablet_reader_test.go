@@ -99,11 +99,13 @@ func (r *readerBench) signInByCookie() {
 // enterReader finds the button by its colour, because with -no-mirror there is no accessibility mirror.
 func (r *readerBench) enterReader() {
 	first := referencePages{1: newIntegralImage(r.srv.renderPage(1, 200))}
+	var tapped point // each screen's button is tapped once
 	r.waitFor("the primary button opens the page", func() bool {
 		if n, _ := r.visiblePage(first); n == 1 {
 			return true
 		}
-		if at, ok := r.findPrimaryButton(r.screenshot()); ok {
+		if at, ok := r.findPrimaryButton(r.screenshot()); ok && at != tapped {
+			tapped = at
 			r.tap(at.x, at.y)
 			r.waitFrames()
 		}

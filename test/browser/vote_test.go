@@ -20,7 +20,7 @@ func (srv *testServer) joinByQRLink(b *browserTab, p person) {
 		b.t.Fatal(err)
 	}
 	b.do("open the link of the QR code", chromedp.Navigate(srv.proxyURL+link.RequestURI()))
-	b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
+	b.tapElement(`document.querySelector("a.go")`)
 	b.waitForClient()
 	b.signIn(p)
 }

@@ -166,7 +166,7 @@ func voteForFirstOptionCommand(item meeting.ItemID, vote meeting.VoteID) meeting
 func newNonSecretVotePlan(inAdvance bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", inAdvance, false
-	p.Poll.Mode = poll.NamesShownWhileVoting
+	p.Poll.Mode = poll.NamesShownLive
 	return p
 }
 

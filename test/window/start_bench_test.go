@@ -90,7 +90,7 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 	return "", meeting.Document{}, false
 }
 
-// waitForFirstPage taps the buttons that a newly started client requires, and waits until the presented page is drawn.
+// waitForFirstPage taps the button that leads to the presented page once, and waits until the presented page is drawn.
 // agendaShownAt is the time when the agenda appeared.
 func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string) (agendaShownAt time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
@@ -104,10 +104,8 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if b, ok := findElement(elements, "widget.Button", buttonLabel); ok {
-			if agendaShownAt.IsZero() {
-				agendaShownAt = time.Now()
-			}
+		if b, ok := findElement(elements, "widget.Button", buttonLabel); ok && agendaShownAt.IsZero() {
+			agendaShownAt = time.Now()
 			if err := w.Click(ctx, b.Centre()); err != nil {
 				return agendaShownAt, err
 			}

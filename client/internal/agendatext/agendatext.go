@@ -155,7 +155,7 @@ var (
 	}{
 		{pattern(`^(trình bày )?báo cáo`), meeting.ItemReport},
 		{pattern(`^(biểu quyết|bầu |bỏ phiếu)`), meeting.ItemVote},
-		{pattern(`^(thông qua|(trình bày )?tờ trình)`), meeting.ItemDecision},
+		{pattern(`^(thông qua|(trình bày )?tờ trình)`), meeting.ItemDecide},
 		{pattern(`^((phát biểu )?(khai mạc|bế mạc|kết luận)|tuyên bố lý do|chào cờ|ổn định tổ chức|đón tiếp)`), meeting.ItemOther},
 	}
 )
@@ -166,7 +166,7 @@ func kindOf(title string) meeting.ItemKind {
 			return k.kind
 		}
 	}
-	return meeting.ItemDiscussion
+	return meeting.ItemDiscuss
 }
 
 // setLevels nests the entries by the style of their markers: a style that is not in use yet starts a deeper level. A

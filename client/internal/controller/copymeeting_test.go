@@ -19,7 +19,7 @@ func TestCopyMeeting(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
-	gone, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
+	gone, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscuss}, "")
 	d.mustSucceed(err)
 	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.mustSucceed(err)

@@ -15,7 +15,7 @@ import (
 )
 
 func TestManualTallyAndCorrection(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	if _, ok := h.member.Votes.ManualTally(h.voteRef); ok {
 		t.Error("a delegate may enter a manual tally")
 	}
@@ -61,7 +61,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	none := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "none"}
 	if _, ok := h.secretary.Votes.ManualTally(none); ok {
 		t.Error("an unknown vote has a form")
@@ -76,7 +76,7 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 
 func TestManualTallyForEveryMethod(t *testing.T) {
 	t.Parallel()
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	options := []string{"Nguyễn Văn A", "Trần Thị B"}
 	for _, c := range []struct {
 		form           votes.VoteForm
@@ -86,7 +86,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			poll.ManualTally{Grades: [][]int{{2, 0, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}, poll.ManualTally{Grades: [][]int{{1, 1, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}},
 		{votes.VoteForm{Template: meeting.TemplateElection, Mode: poll.Secret, Options: options, Seats: 1},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 0}, Cast: 2, Chairman: -1}},
-		{votes.VoteForm{Template: meeting.TemplateChoiceAmongProposals, Mode: poll.NamesShownWhileVoting, Options: options},
+		{votes.VoteForm{Template: meeting.TemplateChoiceAmongProposals, Mode: poll.NamesShownLive, Options: options},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 1}, Cast: 2, Chairman: -1}},
 		{votes.VoteForm{Template: meeting.TemplatePersonnel, Mode: poll.Secret},
 			poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}},

@@ -187,7 +187,7 @@ func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 		})
 	}
 	replace(" budget roads schools", 3, 2)
-	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: b.meeting.doc}
+	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: b.meeting.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
 		d.mustSucceed(d.Votes.PrepareVote(id, b.meeting.item, vote, form))

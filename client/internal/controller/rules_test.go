@@ -13,7 +13,7 @@ import (
 )
 
 func TestCustomRuleAppliesToVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	rule := roster.Rule{ID: "working-rules", Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
 		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
 	answered := make(chan error, 1)

@@ -19,7 +19,7 @@ import (
 // same user signs in again.
 func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 	t.Parallel()
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret} {
 		for _, restarted := range []bool{false, true} {
 			name := string(mode)
 			if restarted {

@@ -58,7 +58,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	f := secretary.MeetingAdmin.MeetingEditorView(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Describe{Description: f.Description()}))
-	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
+	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))

@@ -15,11 +15,11 @@ import (
 )
 
 func TestVoteSettingsRoundTrip(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	for name, c := range map[string]votes.VoteSettings{
 		"opinion": {AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
 		"council": {AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
-		"named":   {AnswerSetName: poll.AnswerSetApproveDisapproveAbstain, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}},
+		"named":   {AnswerSetName: poll.AnswerSetLaw, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
@@ -30,7 +30,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 		}
 	}
 	for _, template := range votes.Templates() {
-		for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret} {
+		for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
 			c := votes.VoteSettings{AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
 			f.Settings = &c
@@ -39,14 +39,14 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			}
 		}
 	}
-	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Settings: &votes.VoteSettings{Electors: meeting.NamedElectors}}
+	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Settings: &votes.VoteSettings{Electors: meeting.NamedElectors}}
 	if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 		t.Error("a vote without voters was accepted")
 	}
 }
 
 func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	e := h.secretary.Votes.EligibleVoters(h.id, h.item)
 	has := func(who meeting.PersonID) bool {
 		return slices.ContainsFunc(e.People, func(p votes.EligibleVoter) bool { return p.ID == who })
@@ -71,7 +71,7 @@ func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 // them has voted, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
 	choices := votes.VoteSettings{AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: "", Settings: &choices})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: "", Settings: &choices})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.currentVoteRow()
@@ -101,8 +101,8 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 // After a vote opens, it keeps referring to the document version that was the latest at that moment, even if a newer
 // version is uploaded.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: h.doc, Page: 1}))
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: h.doc, Page: 1}))
 	h.openVote()
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }

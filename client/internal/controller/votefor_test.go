@@ -14,7 +14,7 @@ import (
 
 // Only a secretary can enter an oral vote, and it cannot replace a ballot already cast.
 func TestCastBallotOnBehalfOfVoter(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	h.openVote()
 	agree := poll.Ballot{Marks: []int{0}}
 	if err := h.member.Votes.CastBallotFor(h.voteRef, servertest.Chair, agree); device.ErrorCode(err) != string(meeting.NotAllowed) {

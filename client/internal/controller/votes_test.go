@@ -137,7 +137,7 @@ func translationKeyOfPhrase(p poll.Phrase) string {
 }
 
 func TestNamedVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Document: "", TimeLimitSeconds: 0})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: "", TimeLimitSeconds: 0})
 	h.openVote()
 	h.castBallot(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
@@ -204,7 +204,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	}
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
-	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownWhileVoting || !all[1].RepeatsEarlierVote || all[1].VoteRef != again {
+	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownLive || !all[1].RepeatsEarlierVote || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
@@ -223,7 +223,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 }
 
 func TestWifiLostWhileVoting(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.openVote()
@@ -242,7 +242,7 @@ func TestWifiLostWhileVoting(t *testing.T) {
 
 // The device is switched off with a pending ballot and restarts after the vote has closed.
 func TestLateBallotIsNotCounted(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.openVote()
@@ -303,7 +303,7 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 }
 
 func TestChairPerformsEachVoteStep(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, TimeLimitSeconds: 300})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, TimeLimitSeconds: 300})
 	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool {
@@ -353,13 +353,13 @@ func TestCancelledVote(t *testing.T) {
 }
 
 func TestInvalidVoteFormsAreRejected(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	for name, f := range map[string]votes.VoteForm{
-		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting},
-		"no template": {Question: "?", Template: "own", Mode: poll.NamesShownWhileVoting},
+		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamesShownLive},
+		"no template": {Question: "?", Template: "own", Mode: poll.NamesShownLive},
 		"no options":  {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret},
 		"seats":       {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B"}, Seats: 3},
-		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting},
+		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamesShownLive},
 		"mode":        {Question: "?", Template: meeting.TemplateResolution},
 	} {
 		if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
@@ -375,7 +375,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 }
 
 func TestVoteReport(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
 		fetch(d, protocol.GetVoteReport.At(h.voteRef.Args()...).Query("format", form), func(f protocol.File, c error) { data, err = string(f.Data), c; close(got) })
@@ -399,7 +399,7 @@ func TestVoteReport(t *testing.T) {
 // A vote command sent while offline is shown as pending. The vote keeps its previous state, and no result appears,
 // until the server confirms the command.
 func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)

@@ -125,14 +125,14 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
 		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}}))
 		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, admin.ItemForm{
-			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
+			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscuss, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
 		d.mustSucceed(err)
 		d.items = append(d.items, item)
 	}
 	d.secretary.MeetingAdmin.AttachFile(d.meetingID, d.items[0], samplePDF("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}))
+		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
 		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)

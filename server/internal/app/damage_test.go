@@ -18,7 +18,7 @@ import (
 
 func mustOpen(t *testing.T, path string) *app.DataDir {
 	t.Helper()
-	f, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
+	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +87,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 		if err := lose(); err != nil {
 			t.Fatal(err)
 		}
-		f, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
+		f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler))
 		if !errors.Is(err, app.ErrNoDatabase) || !strings.Contains(err.Error(), "1 documents") {
 			t.Errorf("a database that is %s: %v, %v", name, f, err)
 		}
@@ -154,7 +154,7 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 		t.Errorf("Run returned %v, want ErrDamaged", err)
 	}
 	mustClose(t, f)
-	if again, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
+	if again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("the next start: %v, %v", again, err)
 	}
 }

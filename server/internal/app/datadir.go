@@ -69,13 +69,8 @@ func (t *DocumentTools) Close() error {
 	return t.pdfPool.Close()
 }
 
-// OpenDataDir opens a data directory, creating it if needed, and locks it until Close. It returns ErrNoDatabase if
-// there are documents but no room.
-func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, error) {
-	return Open(ctx, RoomStorageLocation{Dir: path}, log)
-}
-
-// Open is like OpenDataDir, but the database and documents may be stored elsewhere.
+// Open opens a data directory, creating it if needed, and locks it until Close. The database and documents may be stored
+// elsewhere. It returns ErrNoDatabase if there are documents but no room.
 func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (*DataDir, error) {
 	path := location.Dir
 	db, deps, err := openDatabase(ctx, location)

@@ -18,7 +18,7 @@ import (
 func folderWithDocument(t *testing.T) (folder, hash string) {
 	t.Helper()
 	folder = filepath.Join(t.TempDir(), "data")
-	f, err := app.OpenDataDir(t.Context(), folder, slog.New(slog.DiscardHandler))
+	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,7 @@ import (
 func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := app.OpenDataDir(t.Context(), folder, log)
+	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +43,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	checkIntegrations := addIntegrations(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
-	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
+	if f, err = app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); err != nil {
 		t.Fatal(err)
 	}
 	was := takeRoomSnapshot(t, f, who.ID)
@@ -84,7 +84,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
-	if again, err := app.OpenDataDir(t.Context(), folder, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
+	if again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
 	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {

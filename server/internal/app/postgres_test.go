@@ -119,7 +119,7 @@ const testVoteName = "m/i/v"
 func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	key, err := dataDir.Ballots.PublicKey(t.Context(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
@@ -177,7 +177,7 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := app.OpenDataDir(t.Context(), folder, log)
+	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	if err := app.MoveToPostgres(t.Context(), folder, to, log); !errors.Is(err, ballots.ErrVoteInProgress) {
 		t.Fatalf("during the vote: %v", err)
 	}
-	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
+	if f, err = app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); err != nil {
 		t.Fatal(err)
 	}
 	_, err = f.Ballots.Seal(t.Context(), testVoteName)

@@ -13,7 +13,7 @@ import (
 // Ballots are sent to other devices in batches. A voter receives their own ballot event before the result of their
 // command. Other events are not delayed.
 func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				people := fx.openMeetingWithVoters(100)
@@ -64,7 +64,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(100)
-		fx.openVote(poll.NamesShownWhileVoting, nil)
+		fx.openVote(poll.NamesShownLive, nil)
 		var r *fakeSubscriber
 		for range 1000 {
 			r = &fakeSubscriber{personID: "member"}
@@ -85,7 +85,7 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(3)
-		fx.openVote(poll.NamesShownWhileVoting, nil)
+		fx.openVote(poll.NamesShownLive, nil)
 		first := fx.newSubscriberTo("member", "item/m1/i1")
 		fx.castBallot(people[0], 0)
 		fx.castBallot(people[1], 0)

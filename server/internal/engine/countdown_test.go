@@ -35,7 +35,7 @@ func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+				fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
 				fx.clockOffset.Store(int64(by))
@@ -70,7 +70,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		fx.openSitting()
 		fx.clockOffset.Store(int64(-time.Hour))
 		time.Sleep(time.Minute)
-		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		fx.castBallot("member", 0)
@@ -88,7 +88,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 		time.Sleep(55 * time.Second)
 		cast := func(who string) <-chan engine.CommandResult {
 			return fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
@@ -137,7 +137,7 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 				fx.mustSubmit("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
-					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
+					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()

@@ -257,7 +257,7 @@ func (fx *fixture) createDraft() {
 		participant("clerk", false, meeting.Secretary), participant("head", true, meeting.Chair), participant("deputy", true, meeting.Chair),
 		participant("member", true), participant("guest", false, meeting.Guest), participant("wall", false, meeting.Projector),
 		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
-		meeting.AddItem{ID: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
+		meeting.AddItem{ID: "i2", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
 		meeting.AddItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash("a"), Name: "bao-cao.pdf"},
 		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: fakeHash("b"), Name: "kin.pdf"},

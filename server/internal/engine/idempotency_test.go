@@ -31,7 +31,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 				withFixture(t, func(t *testing.T, fx *fixture) {
 					fx.openSitting()
 					fx.mustSubmit("head", "m1", showPageCommand(1))
-					fx.openVote(poll.NamesShownWhileVoting, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
+					fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					fx.castBallot("head", 0)
 					keys, results := []engine.CommandKey{}, []engine.CommandResult{}
 					for _, w := range cmds {

@@ -211,9 +211,9 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 // namedVotePlan returns the plan of a vote that records each voter's name and lets voters change their ballots.
 func namedVotePlan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule, AllowChanges: true}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule, AllowChanges: true}
 	if live {
-		p.Mode = poll.NamesShownWhileVoting
+		p.Mode = poll.NamesShownLive
 	}
 	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, AllowLate: true, AutoClose: closes}
 }

@@ -176,7 +176,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
 		row := fx.registry.Meetings("head")[0]
-		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: row.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPPending}
+		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: row.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPNone}
 		assertEqual(t, "line", row, want)
 		list := fx.registry.Meetings("desk")
 		fx.reopen()

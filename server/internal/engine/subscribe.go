@@ -61,10 +61,7 @@ func readableStreams(s meeting.State, id string, person meeting.PersonID) []prot
 	for _, item := range s.Agenda {
 		streams = append(streams, meeting.ItemStream(item))
 	}
-	streams = append(streams, meeting.InboxStream(person), meeting.SecretariatStream(""), meeting.AbsenceStream())
-	for _, item := range s.Agenda {
-		streams = append(streams, meeting.SecretariatStream(item), meeting.ScriptStream(item))
-	}
+	streams = slices.Concat(streams, s.LimitedStreamsOfMeeting(person), s.LimitedStreamsOfItems(person, s.Agenda))
 	var names []protocol.StreamName
 	for _, stream := range streams {
 		if s.MayRead(person, stream) {

@@ -77,7 +77,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		if a, ok := s.RSVPs[id]; ok {
 			b.RSVPByPerson[string(id)] = string(a.Reply)
 		} else if s.MayRSVP(id) {
-			b.RSVPByPerson[string(id)] = protocol.RSVPPending
+			b.RSVPByPerson[string(id)] = protocol.RSVPNone
 		}
 	}
 	b.addConsultation(s)

@@ -85,7 +85,7 @@ func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 	if change != nil {
 		change(&plan)
 	}
@@ -150,7 +150,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
-				fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+				fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 				fx.castBallot("head", 0)
 				fx.registry.Close()
 				time.Sleep(away)
@@ -184,7 +184,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 func TestExtendedVoteEndsLater(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
@@ -207,7 +207,7 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		fx.newSubscriberTo("head", "item/m1/i1")
 		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
 		fx.newSubscriberTo("member", "item/m1/i1")
-		fx.openVote(poll.NamesShownWhileVoting, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
+		fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
 		fx.castBallot("head", 0)
 		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
@@ -229,7 +229,7 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 func TestVoteEndIsRetriedAfterFullDisk(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamesShownWhileVoting, withOneMinuteLimit)
+		fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 		for range 3 {
 			fx.log.FailNext(engine.ErrStorageFull)
 		}
@@ -293,12 +293,12 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID
 		}{{"a", "b-c"}, {"a-b", "c"}} {
-			fx.mustSubmit("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
+			fx.mustSubmit("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: string(at.item)}})
 			fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
 			fx.mustSubmit("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
 			fx.mustSubmit("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
@@ -442,7 +442,7 @@ func TestSealedStreamRejectsSubscription(t *testing.T) {
 func TestOnlyAudienceReadsVote(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.openVote(poll.NamesShownWhileVoting, nil)
+		fx.openVote(poll.NamesShownLive, nil)
 		for who, want := range map[string]bool{"head": true, "guest": true, "outsider": false, "nobody": false} {
 			if _, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
 				t.Errorf("%s: %v, %v", who, ok, err)

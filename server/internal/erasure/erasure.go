@@ -225,7 +225,7 @@ func (s *Service) record(ctx context.Context, action string, by roster.Person, r
 	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditDocuments, Account: string(by.ID), Object: r.Hash, Title: r.Name, Detail: r.Reason})
 }
 
-var rankByState = map[protocol.ErasureState]int{protocol.ErasureDone: 1}
+var rankByState = map[protocol.ErasureState]int{protocol.ErasureErased: 1}
 
 // List returns the erasures as a room secretary or an administrator may see them.
 func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.Erasures, err error) {
@@ -239,7 +239,7 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 	slices.SortFunc(all, func(a, b request) int {
 		return cmp.Or(rankByState[a.State]-rankByState[b.State], b.RequestedAt.Compare(a.RequestedAt))
 	})
-	if firstDone := slices.IndexFunc(all, func(r request) bool { return r.State == protocol.ErasureDone }); firstDone >= 0 {
+	if firstDone := slices.IndexFunc(all, func(r request) bool { return r.State == protocol.ErasureErased }); firstDone >= 0 {
 		all = all[:min(len(all), firstDone+protocol.ErasureListLength)]
 	}
 	var backups []backup.Contents
@@ -300,9 +300,9 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 	case !s.room().ErasedFiles[r.Hash]:
 		r.State = protocol.ErasureWaiting
 	case r.FinishedAt.IsZero():
-		r.State = protocol.ErasureRunning
+		r.State = protocol.ErasureErasing
 	default:
-		r.State = protocol.ErasureDone
+		r.State = protocol.ErasureErased
 	}
 	return r, true, nil
 }

@@ -89,7 +89,7 @@ func (s *Service) Finish(ctx context.Context) error {
 	}
 	all, err := s.loadRequests(ctx)
 	purged := slices.DeleteFunc(all, func(r request) bool {
-		return r.State != protocol.ErasureRunning || !s.purgedHashes[r.Hash] || r.Original != "" && !s.purgedHashes[r.Original]
+		return r.State != protocol.ErasureErasing || !s.purgedHashes[r.Hash] || r.Original != "" && !s.purgedHashes[r.Original]
 	})
 	return errors.Join(append(errs, err, s.scrub(ctx, purged))...)
 }

@@ -146,9 +146,9 @@ func (r *room) publish(id string, description meeting.Description) *room {
 		meeting.SetParticipant{Participant: meeting.Participant{Person: an, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: binh, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}},
-		meeting.AddItem{ID: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Phí", Unit: "Phòng an"}},
-		meeting.AddItem{ID: "road", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Đường"}, Audience: []meeting.PersonID{guest}},
-		meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Cán bộ", Unit: "Phòng Nội vụ"}, Restricted: true, Audience: []meeting.PersonID{chair}},
+		meeting.AddItem{ID: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Phí", Unit: "Phòng an"}},
+		meeting.AddItem{ID: "road", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Đường"}, Audience: []meeting.PersonID{guest}},
+		meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Cán bộ", Unit: "Phòng Nội vụ"}, Restricted: true, Audience: []meeting.PersonID{chair}},
 		meeting.Publish{})
 	return r
 }

@@ -220,7 +220,7 @@ func TestFiguresAreRebuiltOnlyAfterAChange(t *testing.T) {
 	r.registry.Close()
 	r.start()
 	check("after a correction and a restart", 3, 1)
-	r.must(r.kv.Put(t.Context(), kvstore.File{Name: kvstore.FiguresKeyPrefix + "m", Title: storedTitle(r), Data: []byte("{")}))
+	r.must(r.kv.Put(t.Context(), kvstore.File{Name: kvstore.StatisticsKeyPrefix + "m", Title: storedTitle(r), Data: []byte("{")}))
 	r.service = New(r.registry, r.kv, "1.0")
 	check("with damaged figures", 3, 1)
 
@@ -238,7 +238,7 @@ func TestFiguresAreRebuiltOnlyAfterAChange(t *testing.T) {
 
 // storedTitle returns the title of the stored figures of the meeting "m", or "" if there are none.
 func storedTitle(r *room) string {
-	f, _, err := r.kv.Open(r.t.Context(), kvstore.FiguresKeyPrefix+"m")
+	f, _, err := r.kv.Open(r.t.Context(), kvstore.StatisticsKeyPrefix+"m")
 	r.must(err)
 	return f.Title
 }

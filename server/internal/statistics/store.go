@@ -21,7 +21,7 @@ func (s *Service) load(ctx context.Context, id string) (f *figures, version stri
 		return nil, "", err
 	}
 	version = fmt.Sprintf("%s, reducer %d, %d events", s.program, meeting.ReducerVersion, count)
-	stored, _, err := s.kv.Open(ctx, kvstore.FiguresKeyPrefix+id)
+	stored, _, err := s.kv.Open(ctx, kvstore.StatisticsKeyPrefix+id)
 	if err != nil || stored.Title != version || json.Unmarshal(stored.Data, &f) != nil {
 		return nil, version, err
 	}
@@ -50,7 +50,7 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 	f = figuresOf(record.Build(events))
 	data, err := json.Marshal(f)
 	if err == nil {
-		err = s.kv.Put(ctx, kvstore.File{Name: kvstore.FiguresKeyPrefix + id, Title: version, At: s.registry.Now(), Data: data})
+		err = s.kv.Put(ctx, kvstore.File{Name: kvstore.StatisticsKeyPrefix + id, Title: version, At: s.registry.Now(), Data: data})
 	}
 	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
 		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)

@@ -60,7 +60,7 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	for _, record := range slices.Backward(log.SignIns) {
 		got = append(got, strings.TrimSpace(record.What+" "+record.Code))
 	}
-	const want = "api_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope_missing, refused api_key_revoked, refused api_key_revoked, api_key_issued, api_read"
+	const want = "service_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope_missing, refused api_key_revoked, refused api_key_revoked, api_key_issued, api_read"
 	if strings.Join(got, ", ") != want || log.SignIns[6].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
 		t.Errorf("log: %+v", log.SignIns)
 	}

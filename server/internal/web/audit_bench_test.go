@@ -43,7 +43,7 @@ func BenchmarkAuditOverhead(b *testing.B) {
 		without := (before + plain()) / 2
 		ratios, totalWith, totalWithout = append(ratios, float64(with)/float64(without)), totalWith+with, totalWithout+without
 	}
-	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditDeliveries}, Limit: 1 << 30})
+	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditDelivery}, Limit: 1 << 30})
 	if want := (len(ratios) + 1) * devices * documents; err != nil || len(found) != want {
 		b.Fatalf("%d deliveries were recorded, want %d; error: %v", len(found), want, err)
 	}

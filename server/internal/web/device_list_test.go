@@ -88,5 +88,5 @@ func TestLostDeviceStaysRevoked(t *testing.T) { // [H28] [H37]
 		t.Fatal(status)
 	}
 	admin.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
-	chair.expectCommandToEraseData(protocol.WipeModeDeleteEverything)
+	chair.expectCommandToEraseData(protocol.WipeModeAll)
 }

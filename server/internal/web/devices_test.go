@@ -46,11 +46,11 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
-	lost.expectCommandToEraseData(protocol.WipeModeDeleteEverything)
+	lost.expectCommandToEraseData(protocol.WipeModeAll)
 	if other.callJSON("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("the person's other device was signed out")
 	}
-	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeModeDeleteEverything {
+	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeModeAll {
 		t.Errorf("%+v", all)
 	}
 	if status := lost.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {

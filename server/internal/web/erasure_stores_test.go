@@ -45,7 +45,7 @@ func (d *testDevice) wantErasures(r *servertest.Room, want protocol.ErasureState
 	var all protocol.Erasures
 	err := r.Services().Erasure.Finish(d.t.Context())
 	d.callJSON("GET", "/v1/erasures", nil, &all)
-	if (err == nil) != (want == protocol.ErasureDone) || len(all.Erasures) == 0 || slices.ContainsFunc(all.Erasures, func(e protocol.Erasure) bool { return e.State != want }) {
+	if (err == nil) != (want == protocol.ErasureErased) || len(all.Erasures) == 0 || slices.ContainsFunc(all.Erasures, func(e protocol.Erasure) bool { return e.State != want }) {
 		d.t.Fatalf("erasures: %+v, %v; want the state %s", all, err, want)
 	}
 }
@@ -59,7 +59,7 @@ func TestRecognizedTextAndOriginalsAreErased(t *testing.T) { // [H62]
 	for _, hash := range hashes {
 		secretary.erase(hash, 1)
 	}
-	secretary.wantErasures(r, protocol.ErasureDone)
+	secretary.wantErasures(r, protocol.ErasureErased)
 	if found := filesWithText(t, r.Dir(), erasedMarkerEnd); len(found) > 0 {
 		t.Errorf("the marker is in %q", found)
 	}
@@ -97,10 +97,10 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 				secretary.erase(hash, 1)
 			}
 			if store == "S3" {
-				secretary.wantErasures(r, protocol.ErasureRunning)
+				secretary.wantErasures(r, protocol.ErasureErasing)
 			}
 			bucket.SetUnavailable(false)
-			secretary.wantErasures(r, protocol.ErasureDone)
+			secretary.wantErasures(r, protocol.ErasureErased)
 			for _, statement := range []string{"ANALYZE", "VACUUM FULL"} { // as docs/admin/erasing.md says
 				server.ExecInDatabaseAtURL(t, url, statement)
 			}

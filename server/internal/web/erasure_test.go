@@ -137,7 +137,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 	secretary.expectError("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 2}, http.StatusUnprocessableEntity, protocol.CodeUsedElsewhere)
 	secretary.erase(hash, 3)
 	secretary.erase(hash, 3)
-	if e := secretary.onlyErasure(r); e.State != protocol.ErasureDone || e.Name == "" {
+	if e := secretary.onlyErasure(r); e.State != protocol.ErasureErased || e.Name == "" {
 		t.Errorf("erasure: %+v", e)
 	}
 	check := func(when string) {
@@ -180,11 +180,11 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 		t.Fatal("the file is gone before the restart")
 	}
 	r.Start()
-	if e := secretary.onlyErasure(r); e.State != protocol.ErasureRunning || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+	if e := secretary.onlyErasure(r); e.State != protocol.ErasureErasing || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("during a sitting, the file must be deleted and the scrub must wait: %+v", e)
 	}
 	chair.runCommand(testMeetingID, meeting.EndSitting{})
-	if e, found := secretary.onlyErasure(r), filesWithText(t, r.Dir(), erasedMarkerEnd); e.State != protocol.ErasureDone || len(found) > 0 {
+	if e, found := secretary.onlyErasure(r), filesWithText(t, r.Dir(), erasedMarkerEnd); e.State != protocol.ErasureErased || len(found) > 0 {
 		t.Errorf("after the sitting: %+v; the marker is in %q", e, found)
 	}
 }
@@ -224,7 +224,7 @@ func TestErasureNeedsASecondPersonInStricterProfiles(t *testing.T) { // [H61] [H
 	first.erase(hash, 2)
 	other.expectStatus("POST", path+"/approval", nil, http.StatusOK)
 	other.expectError("DELETE", path, nil, http.StatusConflict, string(meeting.BadState))
-	if e := first.onlyErasure(r); e.State != protocol.ErasureDone || e.ApprovedBy != "second" {
+	if e := first.onlyErasure(r); e.State != protocol.ErasureErased || e.ApprovedBy != "second" {
 		t.Errorf("after the approval: %+v", e)
 	}
 }

@@ -160,7 +160,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: p})
 	}
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	publicHash = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
 	restrictedHash = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash

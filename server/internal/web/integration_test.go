@@ -310,7 +310,7 @@ const hidden = "BÍ MẬT"
 func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixture, hiddenHashes []string) {
 	h := newVoteFixture(t, r, 1)
 	secretary, chair, socket := h.secretary, h.chair, h.chair.connect()
-	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: hidden}})
+	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: hidden}})
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "closed-part", Parent: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: hidden}})
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "wider", Parent: "closed", Wider: true, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Công khai"}})
 	secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "wider", Text: hidden}) // never approved
@@ -401,7 +401,7 @@ func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
 		h.closeVote(id)
 		h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: id})
 	}
-	h.openVote("first", poll.NamesShownWhileVoting)
+	h.openVote("first", poll.NamesShownLive)
 	finish("first", 0)
 	h.room.AdvanceClock(time.Minute)
 	h.chair.runCommand(testMeetingID, meeting.RepeatVote{Item: "open", Vote: "first", NewID: "again"})

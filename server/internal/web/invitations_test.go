@@ -51,7 +51,7 @@ func sendInvitationsAndWait(t *testing.T, d *testDevice, body protocol.SendInvit
 		t.Fatalf("%+v: %d", body, status)
 	}
 	for deadline := time.Now().Add(emailWaitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
-		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailQueued }) {
+		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailWaiting }) {
 			return out
 		}
 		out = protocol.Invitations{}

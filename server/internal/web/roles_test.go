@@ -74,7 +74,7 @@ func newRoleFixture(t *testing.T) *roleFixture {
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: part})
 	}
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
-	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Nhân sự"},
+	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
 	p.documentHashByItemID = map[string]string{}
 	for _, item := range []string{"open", "closed"} {

@@ -65,7 +65,7 @@ func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }

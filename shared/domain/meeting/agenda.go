@@ -14,11 +14,11 @@ type ItemKind string
 
 // The kinds of agenda item.
 const (
-	ItemReport     ItemKind = "report"
-	ItemDiscussion ItemKind = "discuss"
-	ItemDecision   ItemKind = "decide"
-	ItemVote       ItemKind = "vote"
-	ItemOther      ItemKind = "other"
+	ItemReport  ItemKind = "report"
+	ItemDiscuss ItemKind = "discuss"
+	ItemDecide  ItemKind = "decide"
+	ItemVote    ItemKind = "vote"
+	ItemOther   ItemKind = "other"
 )
 
 // ItemDetails holds an item's title, responsible unit (department) and reporter. For a restricted item it appears only
@@ -225,7 +225,7 @@ func (d *decision) normalizeItemDetails(kind ItemKind, b ItemDetails, minutes in
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, newRefusal(NotFound, "reporter")
 	}
-	if !slices.Contains([]ItemKind{ItemReport, ItemDiscussion, ItemDecision, ItemVote, ItemOther}, kind) {
+	if !slices.Contains([]ItemKind{ItemReport, ItemDiscuss, ItemDecide, ItemVote, ItemOther}, kind) {
 		return b, newRefusal(Invalid, "type")
 	}
 	if minutes < 0 || minutes > MaxMinutes {

@@ -43,7 +43,7 @@ func TestDraftItemNumbersFollowAgendaOrder(t *testing.T) {
 
 func TestReporterIsAddedToAudience(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
+	w.mustDo(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
 	if !w.state.MaySeeItem(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}

@@ -24,7 +24,7 @@ func newMeetingToCorrect(t *testing.T) *meetingFixture {
 	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ"})
 	w.mustDo(t, chair, meeting.EndSpeech{Item: "alpha", Person: delegate})
 	w.now = minute(20)
-	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownLive)})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "v"})
 	w.mustDo(t, member, meeting.CastVote{Item: "alpha", Vote: "v", Ballot: ballotFor(0)})
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "v"})
@@ -145,7 +145,7 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 func TestRepeatedCorrectionIsRefusedOnceThePersonHasVoted(t *testing.T) { // [C37]
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, correction(member, attendance.Absent))
-	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownLive)})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "v"})
 	w.mustDo(t, member, meeting.CastVote{Item: "alpha", Vote: "v", Ballot: ballotFor(0)})
 	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: "v", Reason: "Nhầm"})

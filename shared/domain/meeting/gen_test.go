@@ -104,7 +104,7 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 	}
 	w.mustDo(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
 		Audience: []meeting.PersonID{invitedPerson}})
-	w.mustDo(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
+	w.mustDo(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecide, Restricted: true,
 		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{viceChair}})
 	w.mustDo(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
@@ -235,7 +235,7 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 	case reflect.TypeFor[meeting.DocumentID]():
 		v = rapid.SampledFrom(append([]meeting.DocumentID{""}, append(documentIDs, documentIDs...)...)).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemKind]():
-		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote}).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemState]():
 		v = rapid.SampledFrom([]meeting.ItemState{"", meeting.Waiting, meeting.Running, meeting.Running, meeting.Suspended,
 			meeting.Done, meeting.Postponed, meeting.Withdrawn, "odd"}).Draw(t, field)

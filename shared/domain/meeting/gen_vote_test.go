@@ -21,7 +21,7 @@ const (
 
 func approvalPoll(mode poll.Mode) poll.Poll {
 	r, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: r}
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: r}
 }
 
 func newVotePlan(mode poll.Mode) meeting.VotePlan {
@@ -30,7 +30,7 @@ func newVotePlan(mode poll.Mode) meeting.VotePlan {
 
 // testVotePlans returns the plans of the votes on the test item "alpha", by vote ID.
 func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
-	all := map[meeting.VoteID]meeting.VotePlan{liveResultsVoteID: newVotePlan(poll.NamesShownWhileVoting), hiddenVoteID: newVotePlan(poll.NamesShownAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamesShownWhileVoting)}
+	all := map[meeting.VoteID]meeting.VotePlan{liveResultsVoteID: newVotePlan(poll.NamesShownLive), hiddenVoteID: newVotePlan(poll.NamesShownAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamesShownLive)}
 	p := all[hiddenVoteID]
 	p.Poll.AllowChanges, p.AutoClose, p.Seconds = true, true, 60
 	all[hiddenVoteID] = p
@@ -75,7 +75,7 @@ func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[poll.Method]():
 		v = rapid.SampledFrom([]poll.Method{poll.Approve, poll.ChooseOne, poll.ChooseMany, poll.Grade, "odd"}).Draw(t, field)
 	case reflect.TypeFor[poll.Mode]():
-		v = rapid.SampledFrom([]poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret, "odd"}).Draw(t, field)
 	}
 	return v
 }

@@ -39,7 +39,7 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 		return meeting.SetItemState{Item: item, To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: instead}
 	}
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Delta"}})
+	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Delta"}})
 	w.mustDo(t, secondSecretary, begin("beta", "alpha"))
 	w.mustDo(t, secondSecretary, begin("gamma", "beta"))
 	for name, late := range map[string]meeting.SetItemState{

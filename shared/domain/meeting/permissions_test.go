@@ -106,7 +106,7 @@ func sampleRestrictedItemCommands() []meeting.Command {
 		meeting.WithdrawSubmission{Item: "beta", Submission: "p1"},
 		meeting.AcceptSubmission{Item: "beta", Submission: "p1", Document: "draft"},
 		meeting.ReturnSubmission{Item: "beta", Submission: "p1", Text: "Thiếu phụ lục"},
-		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: newVotePlan(poll.NamesShownWhileVoting)},
+		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: newVotePlan(poll.NamesShownLive)},
 		meeting.OpenVote{Item: "beta", Vote: secretVoteID},
 		meeting.CastVote{Item: "beta", Vote: liveResultsVoteID, Ballot: ballotFor(0)},
 		meeting.CastVote{Item: "beta", Vote: liveResultsVoteID, Ballot: ballotFor(0), Person: member},
@@ -204,7 +204,7 @@ func TestRestrictedItemPermissions(t *testing.T) {
 		w.mustDo(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
 	}
 	states := map[string]meeting.State{"waits": waiting.state, "runs": running.state}
-	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveResultsVoteID, Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveResultsVoteID, Plan: newVotePlan(poll.NamesShownLive)})
 	running.mustDo(t, viceChair, meeting.OpenVote{Item: "beta", Vote: liveResultsVoteID})
 	states["votes"] = running.state
 	var out strings.Builder

@@ -77,9 +77,7 @@ const (
 
 // streamRules describes one kind of stream.
 type streamRules struct {
-	ids streamIDs
-	// limited is true if seeing the meeting or the item is not enough to read the stream.
-	limited bool
+	ids     streamIDs
 	mayRead func(State, PersonID, Stream) bool
 	// apply changes only the stream's own part of the state.
 	apply func(State, Event) State
@@ -107,39 +105,64 @@ var streams = map[StreamKind]streamRules{
 	},
 	StreamSealed: {
 		ids:     itemID,
-		limited: true,
 		mayRead: func(State, PersonID, Stream) bool { return false },
 		apply:   State.applySealedStreamEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[ItemID]UnpublishedVoteData, ItemID) { return &s.Sealed, st.Item }),
 	},
 	StreamSecretariat: {
 		ids:     optionalItemID,
-		limited: true,
 		mayRead: State.mayReadSecretariat,
 		apply:   State.applySecretariatEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[ItemID]secretariat.State, ItemID) { return &s.Secretariat, st.Item }),
 	},
 	StreamAbsence: {
 		ids:     noIDs,
-		limited: true,
 		mayRead: State.mayReadAbsences,
 		apply:   State.applyAbsence,
 		part:    absencePart,
 	},
 	StreamScript: {
 		ids:     itemID,
-		limited: true,
 		mayRead: State.mayReadScript,
 		apply:   State.applyScript,
 		part:    scriptPart,
 	},
 	StreamInbox: {
 		ids:     personID,
-		limited: true,
 		mayRead: State.mayReadInbox,
 		apply:   State.applyInboxEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[PersonID]secretariat.Inbox, PersonID) { return &s.Inboxes, st.Person }),
 	},
+}
+
+// limitedKinds lists the kinds of stream for which seeing the meeting or the item is not enough. A client that cannot
+// subscribe to all streams prefers the earlier kinds.
+var limitedKinds = []StreamKind{StreamInbox, StreamSecretariat, StreamAbsence, StreamScript, StreamSealed}
+
+// LimitedStreamsOfMeeting returns the streams with limited readers that the person may read, except those of items.
+func (s State) LimitedStreamsOfMeeting(who PersonID) (out []Stream) {
+	for _, kind := range limitedKinds {
+		st := Stream{Kind: kind}
+		if streams[kind].ids == personID {
+			st.Person = who
+		}
+		if s.MayRead(who, st) {
+			out = append(out, st)
+		}
+	}
+	return out
+}
+
+// LimitedStreamsOfItems returns the items' streams with limited readers that the person may read, kind by kind.
+func (s State) LimitedStreamsOfItems(who PersonID, items []ItemID) (out []Stream) {
+	for _, kind := range limitedKinds {
+		for _, item := range items {
+			if st := (Stream{Kind: kind, Item: item}); s.MayRead(who, st) {
+				out = append(out, st)
+			}
+		}
+	}
+	return out
 }
 
 // NewStream returns the stream of a kind whose name has the given IDs after the meeting's ID. ok is false if the kind is
@@ -168,7 +191,7 @@ func (st Stream) rules() (r streamRules, ok bool) {
 }
 
 // HasLimitedReaders reports whether seeing the meeting or the item is not enough to read the stream.
-func (st Stream) HasLimitedReaders() bool { return streams[st.Kind].limited }
+func (st Stream) HasLimitedReaders() bool { return slices.Contains(limitedKinds, st.Kind) }
 
 // MayRead reports whether the person may read the stream now. Nobody may read an unknown or malformed stream.
 func (s State) MayRead(who PersonID, st Stream) bool {

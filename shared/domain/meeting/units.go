@@ -192,7 +192,7 @@ func (s State) applyUnitInvitation(b UnitInvited) State {
 		delete(units, b.Unit)
 	}
 	if s.InvitedUnits = units; len(units) == 0 {
-		s.InvitedUnits = nil // as after RestoreMeeting
+		s.InvitedUnits = nil // as after restoring a snapshot
 	}
 	return s
 }

@@ -101,7 +101,7 @@ type Voting struct {
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
 	Voted PersonSet `json:"voted,omitzero"`
-	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownWhileVoting,
+	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownLive,
 	// and after the result is announced in mode poll.NamesShownAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
 	// OfflineVoters lists who was disconnected at the deadline.

@@ -32,7 +32,7 @@ type (
 		Vote   VoteID   `json:"vote"`
 		Person PersonID `json:"person"`
 	}
-	// VoteCast records a voter's ballot in mode poll.NamesShownWhileVoting, where ballots are public immediately.
+	// VoteCast records a voter's ballot in mode poll.NamesShownLive, where ballots are public immediately.
 	VoteCast struct {
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person"`
@@ -114,7 +114,7 @@ func (d *decision) castVote(c CastVote) error {
 	// A ballot that equals the voter's earlier ballot is ignored only if the actor may know that earlier ballot.
 	// Otherwise an actor could guess another person's hidden choice and learn from the response whether the guess was
 	// right.
-	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownWhileVoting || v.State == Announced
+	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownLive || v.State == Announced
 	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {
 		return nil
@@ -126,7 +126,7 @@ func (d *decision) castVote(c CastVote) error {
 		return newRefusal(IDAlreadyUsed, "ballot")
 	}
 	d.admitLateVoter(c.Item, v, who)
-	if v.Plan.Poll.Mode == poll.NamesShownWhileVoting {
+	if v.Plan.Poll.Mode == poll.NamesShownLive {
 		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
 	} else {
 		if !v.Voted.Has(who) {

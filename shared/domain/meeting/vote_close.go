@@ -100,7 +100,7 @@ func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 		return
 	case poll.NamesShownAfterResult:
 		votes.Named = s.Sealed[item].Votes[v.ID].Choices.Map()
-	case poll.NamesShownWhileVoting:
+	case poll.NamesShownLive:
 	}
 	for who := range v.Voted.All() {
 		if _, ok := votes.Named[who]; !ok {

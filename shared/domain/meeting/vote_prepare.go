@@ -180,13 +180,13 @@ func (d *decision) repeatVote(c RepeatVote) error {
 		return newRefusal(NotFound, "vote")
 	}
 	if !text.ValidID(string(c.NewID)) || c.NewID == c.Vote {
-		return newRefusal(Invalid, "as")
+		return newRefusal(Invalid, "new_id")
 	}
 	if again, ok := content.FindVote(c.NewID); ok {
 		if again.RepeatOf == c.Vote {
 			return nil
 		}
-		return newRefusal(IDAlreadyUsed, "as")
+		return newRefusal(IDAlreadyUsed, "new_id")
 	}
 	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
 		return newRefusal(BadState, string(v.State))
@@ -196,7 +196,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	}
 	plan := v.Plan
 	if c.Openly && plan.Poll.Mode == poll.Secret {
-		plan.Poll.Mode = poll.NamesShownWhileVoting
+		plan.Poll.Mode = poll.NamesShownLive
 	}
 	plan.Until = plan.Until.UTC()
 	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})

@@ -28,13 +28,13 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
 		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
 	} {
-		p := newVotePlan(poll.NamesShownWhileVoting)
+		p := newVotePlan(poll.NamesShownLive)
 		change(&p)
 		if _, err := w.do(secretary, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: p}); refusalCode(err) == "" {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	long := newVotePlan(poll.NamesShownWhileVoting)
+	long := newVotePlan(poll.NamesShownLive)
 	long.Question = strings.Repeat("ă", meeting.MaxQuestion)
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
 	w.mustDo(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})

@@ -39,7 +39,7 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 					s = meeting.Apply(s, e)
 				}
 			}
-			plan := newVotePlan(poll.NamesShownWhileVoting)
+			plan := newVotePlan(poll.NamesShownLive)
 			plan.Poll.Rule = c.chosen
 			do(c.whenPrepared, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: plan})
 			do(c.whenOpen, meeting.OpenVote{Item: "alpha", Vote: "new"})

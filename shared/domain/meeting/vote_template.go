@@ -15,7 +15,7 @@ const (
 	TemplateVoteOfConfidence     = "confidence" // secret vote of confidence in several people
 	TemplateElection             = "election"   // secret election from several candidates
 	TemplateChoiceAmongProposals = "choice"     // choice among proposals
-	TemplateNonBindingPoll       = "straw"      // non-binding
+	TemplateStrawPoll            = "straw"      // non-binding
 	TemplateWrittenOpinions      = "opinion"    // written opinions before the meeting
 )
 
@@ -42,16 +42,16 @@ func VoteTemplates() []VotePlan {
 	confidence.Poll.Grades = poll.ConfidenceGrades()
 	opinion := approve(TemplateWrittenOpinions, poll.NamesShownAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
 	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
-	straw := approve(TemplateNonBindingPoll, poll.NamesShownAfterResult, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetStrawPoll))
+	straw := approve(TemplateStrawPoll, poll.NamesShownAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
 	return []VotePlan{
-		approve(TemplateResolution, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetCommittee)),
-		approve(TemplateMajorityOfPresent, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetMajorityOfPresent)),
-		approve(TemplateTwoThirds, poll.NamesShownWhileVoting, poll.AnswerSetApproveDisapproveAbstain, thirds),
-		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetApproveDisapproveAbstain, rule(poll.RuleSetCommittee)),
+		approve(TemplateResolution, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
+		approve(TemplateMajorityOfPresent, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetMajorityOfPresent)),
+		approve(TemplateTwoThirds, poll.NamesShownLive, poll.AnswerSetLaw, thirds),
+		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
 		confidence,
 		handled(TemplateElection, poll.ChooseMany, poll.Secret, elects),
-		handled(TemplateChoiceAmongProposals, poll.ChooseOne, poll.NamesShownWhileVoting, elects),
+		handled(TemplateChoiceAmongProposals, poll.ChooseOne, poll.NamesShownLive, elects),
 		straw,
 		opinion,
 	}

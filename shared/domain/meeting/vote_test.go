@@ -182,7 +182,7 @@ func TestSecretVote(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})
-	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamesShownWhileVoting || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
+	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamesShownLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
 		t.Errorf("%+v", again)
 	}
 }
@@ -259,7 +259,7 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 
 func TestOneVoteAtATime(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveResultsVoteID)
-	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamesShownWhileVoting)})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamesShownLive)})
 	for _, c := range []meeting.Command{
 		meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID}, meeting.PoseVote{Item: "alpha", Vote: hiddenVoteID}, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID},
 		meeting.SetItemState{Item: "gamma", To: meeting.Running}, meeting.SetItemState{Item: "alpha", To: meeting.Done},
@@ -375,7 +375,7 @@ func TestVoterRollIsFrozenAtOpening(t *testing.T) {
 	}
 
 	w = newOpenMeeting(t)
-	p := newVotePlan(poll.NamesShownWhileVoting)
+	p := newVotePlan(poll.NamesShownLive)
 	p.AllowLate = true
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{viceChair, outsider}})

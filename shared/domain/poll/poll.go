@@ -31,7 +31,7 @@ type Mode string
 
 // Disclosure modes.
 const (
-	NamesShownWhileVoting Mode = "live"   // named; visible while voting
+	NamesShownLive        Mode = "live"   // named; visible while voting
 	NamesShownAfterResult Mode = "after"  // named; visible once the result is announced
 	Secret                Mode = "secret" // anonymous
 )
@@ -175,7 +175,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 	if n := len(p.Options); n < minCount || n > limit {
 		return p, "options"
 	}
-	if p.Mode != NamesShownWhileVoting && p.Mode != NamesShownAfterResult && p.Mode != Secret {
+	if p.Mode != NamesShownLive && p.Mode != NamesShownAfterResult && p.Mode != Secret {
 		return p, "mode"
 	}
 	if p.Mode == Secret && (p.AllowRemarks || p.AllowChanges) {

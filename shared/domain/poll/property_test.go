@@ -37,7 +37,7 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	}
 	switch p.Method {
 	case poll.Approve:
-		p.Options = poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false)
+		p.Options = poll.StandardAnswers(poll.AnswerSetLaw, false)
 		p.Rule.Tie = rapid.SampledFrom([]poll.TieRule{poll.TieUndecided, poll.TieChairmanDecides, poll.TieFails}).Draw(t, "tie")
 	case poll.ChooseMany:
 		p.MaxChoices = rapid.IntRange(1, n).Draw(t, "picks")
@@ -102,7 +102,7 @@ func genVoterRoll(t *rapid.T) poll.VoterRoll {
 	return newVoterRoll(n, rapid.IntRange(0, n).Draw(t, "absent"))
 }
 
-var disclosureModes = []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret}
+var disclosureModes = []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret}
 
 func TestEveryBallotCountsOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
@@ -152,7 +152,7 @@ func TestTallyIgnoresBallotOrder(t *testing.T) {
 
 func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := genPoll(rt, poll.NamesShownWhileVoting, poll.NamesShownAfterResult), genVoterRoll(rt)
+		p, roll := genPoll(rt, poll.NamesShownLive, poll.NamesShownAfterResult), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 {
 			return
@@ -191,7 +191,7 @@ func boolToInt(b bool) int {
 // stays fixed. The only exception is the Chairman's tie-break, which the law prescribes.
 func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownWhileVoting), genVoterRoll(rt)
+		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownLive), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
@@ -226,9 +226,9 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		return out
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
-	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
-	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamesShownWhileVoting, Options: option(5), MaxChoices: 2, Rule: own}
-	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamesShownWhileVoting, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
+	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
+	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamesShownLive, Options: option(5), MaxChoices: 2, Rule: own}
+	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamesShownLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -294,7 +294,7 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 		},
 		"date": func(p *poll.Poll) { p.Rule.Date = "hôm qua" },
 	} {
-		p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
+		p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive)
 		change(&p)
 		if _, field := p.Normalize(); field == "" {
 			t.Errorf("%s: accepted %+v", name, p)

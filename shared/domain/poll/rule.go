@@ -202,16 +202,16 @@ func BuiltinRule(name string) (Rule, bool) {
 
 // Names of the standard answer sets.
 const (
-	AnswerSetApproveDisapproveAbstain = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
-	AnswerSetOpinion                  = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
-	AnswerSetCouncil                  = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
+	AnswerSetLaw     = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
+	AnswerSetOpinion = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
+	AnswerSetCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
 // StandardAnswers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false,
 // no option asks the voter for a comment.
 func StandardAnswers(set string, allowRemarks bool) []Option {
 	switch set {
-	case AnswerSetApproveDisapproveAbstain:
+	case AnswerSetLaw:
 		return []Option{{Key: "approve", Side: For}, {Key: "disapprove", Side: Against}, {Key: "no_vote", Side: Neutral}}
 	case AnswerSetOpinion:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: allowRemarks},

@@ -45,7 +45,7 @@ func builtinRule(t testingT, name string) poll.Rule {
 
 func approvalPoll(t testingT, set string, mode poll.Mode) poll.Poll {
 	t.Helper()
-	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: builtinRule(t, set)}.Normalize()
+	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: builtinRule(t, set)}.Normalize()
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
@@ -114,7 +114,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"three members", 3, 1, "++", 2, poll.Passed, poll.Majority},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
+			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
 			if r.Verdict != c.verdict || r.Reason != c.reason || r.Needed != c.needed || r.Base != c.members {
 				t.Errorf("%s because of %s, %d of %d needed: %+v", r.Verdict, r.Reason, r.Needed, r.Base, r)
 			}
@@ -129,7 +129,7 @@ func TestCommitteeRuleExamples(t *testing.T) {
 }
 
 func TestTieWithChairmanAbsent(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive)
 	away := newVoterRoll(5, 0)
 	away.Absent = []poll.PersonID{personIDForIndex(0)}
 	none := newVoterRoll(5, 0)
@@ -186,14 +186,14 @@ func TestMajorityBases(t *testing.T) {
 	}{
 		{poll.OfMembers, 20, poll.Failed}, {poll.OfPresent, 16, poll.Passed}, {poll.OfBallotsCast, 15, poll.Passed},
 	} {
-		p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
+		p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownLive)
 		p.Rule.Base = c.base
 		r := poll.Tally(p, newVoterRoll(20, 4), votes)
 		if r.Base != c.of || r.Verdict != c.verdict || r.NotVoted != 1 || r.Absent != 4 {
 			t.Errorf("%s: %+v", c.base, r)
 		}
 	}
-	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownLive)
 	p.Rule.Base = poll.OfBallotsCast
 	if r := poll.Tally(p, newVoterRoll(3, 0), poll.Votes{}); r.Reason != poll.MajorityBaseIsZero {
 		t.Errorf("more than half of no ballots: %+v", r)
@@ -201,7 +201,7 @@ func TestMajorityBases(t *testing.T) {
 }
 
 func TestPluralityAndStrawPolls(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetStrawPoll, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetStrawPoll, poll.NamesShownLive)
 	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
 		t.Errorf("straw poll: %+v", r)
 	}
@@ -218,7 +218,7 @@ func TestPluralityAndStrawPolls(t *testing.T) {
 }
 
 func TestLateVotersDoNotChangeThreshold(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownLive)
 	roll := newVoterRoll(4, 0)
 	roll.Late = []poll.PersonID{"zlate"}
 	v := parseVotes("++--")
@@ -230,7 +230,7 @@ func TestLateVotersDoNotChangeThreshold(t *testing.T) {
 }
 
 func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(3, 1), parseVotes("+-+"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(3, 1), parseVotes("+-+"))
 	if r.Absent != 0 || r.NotVoted != 0 || r.Cast != 3 || r.Present != 3 {
 		t.Errorf("%+v", r)
 	}
@@ -322,7 +322,7 @@ func TestInvalidBallotsAreNotCounted(t *testing.T) {
 	v.Named["stranger"] = poll.Ballot{Marks: []int{0}}
 	v.Named[personIDForIndex(3)] = poll.Ballot{Marks: []int{3}}
 	v.Named[personIDForIndex(4)] = poll.Ballot{Marks: []int{0, 1}}
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(5, 0), v)
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(5, 0), v)
 	if r.Cast != 3 || r.InvalidBallots != 3 || r.For != 2 || r.NotVoted != 2 {
 		t.Errorf("%+v", r)
 	}
@@ -356,7 +356,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
 	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence)})
-	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownWhileVoting, Options: people, Rule: own})
+	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
 	paper, hands := approvalPoll(t, poll.RuleSetCommittee, poll.Secret), approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownAfterResult)
 	grades := func(cast int, rows ...[]int) poll.ManualTally {
@@ -412,7 +412,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 }
 
 func TestManualTally(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive)
 	roll := newVoterRoll(20, 2)
 	for _, c := range []struct {
 		f       poll.ManualTally
@@ -446,7 +446,7 @@ func TestManualTally(t *testing.T) {
 
 // The test committee has seven members and a quorum of five.
 func TestWhyCannotPassReportsMissingQuorum(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive)
 	for there, want := range map[int]string{7: "", 5: "", 4: "vote.result.no_quorum", 3: "vote.result.no_quorum"} {
 		if got := p.WhyCannotPass(newVoterRoll(7, 7-there)); got.Key != want {
 			t.Errorf("%d of 7 are there: %+v", there, got)
@@ -459,7 +459,7 @@ func TestWhyCannotPassReportsMissingQuorum(t *testing.T) {
 }
 
 func TestNamedVotesNeverExceedMembersPresent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownWhileVoting), newVoterRoll(7, 4), parseVotes("++++"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(7, 4), parseVotes("++++"))
 	if r.Present < r.For || r.Present != 4 && r.Present != 7 {
 		t.Errorf("%d in favour, %d there", r.For, r.Present)
 	}
@@ -471,8 +471,8 @@ func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
 	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
 	for mode, votes := range map[poll.Mode]poll.Votes{
-		poll.Secret:                {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
-		poll.NamesShownWhileVoting: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
+		poll.Secret:         {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
+		poll.NamesShownLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
 	} {
 		r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, mode), roll, votes)
 		if r.Present != 4 || r.Absent != 1 || r.NotVoted != 0 || r.Verdict != poll.Passed {

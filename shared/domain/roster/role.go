@@ -21,11 +21,11 @@ const (
 // AllRoles returns the roles in their stored order.
 func AllRoles() []Role { return []Role{Administrator, Secretary, Auditor} }
 
-// RoleList is a list of roles separated by spaces, or NoRoles. It is a string so that Person stays comparable.
+// RoleList is a list of roles separated by spaces, or RolesNone. It is a string so that Person stays comparable.
 type RoleList string
 
-// NoRoles is the explicit form of an empty RoleList. The empty string means that no list was given.
-const NoRoles RoleList = "none"
+// RolesNone is the explicit form of an empty RoleList. The empty string means that no list was given.
+const RolesNone RoleList = "none"
 
 // HeldRoles returns the person's roles, in the order of AllRoles.
 func (p Person) HeldRoles() []Role {
@@ -70,7 +70,7 @@ func (p Person) WithExplicitRoles() Person {
 
 func listOf(roles []Role) RoleList {
 	if len(roles) == 0 {
-		return NoRoles
+		return RolesNone
 	}
 	names := make([]string, len(roles))
 	for i, r := range roles {
@@ -81,7 +81,7 @@ func listOf(roles []Role) RoleList {
 
 // normalizeRoles validates Roles and returns the person in the stored form.
 func (p Person) normalizeRoles() (Person, error) {
-	if p.Roles != "" && p.Roles != NoRoles && (!p.HasAnyRole() || len(strings.Fields(string(p.Roles))) != len(p.HeldRoles())) {
+	if p.Roles != "" && p.Roles != RolesNone && (!p.HasAnyRole() || len(strings.Fields(string(p.Roles))) != len(p.HeldRoles())) {
 		return p, &Refusal{"invalid", "person.roles"}
 	}
 	if p.Kind == KindProjector {

@@ -34,7 +34,7 @@ func TestSetPersonSetsRoles(t *testing.T) {
 		"setting the flag":            {"auditor", true, "", AllRoles()},
 		"clearing the flag":           {"all", false, "", nil},
 		"all roles":                   {"administrator", true, "auditor secretary administrator", AllRoles()},
-		"no roles":                    {"secretary", false, NoRoles, nil},
+		"no roles":                    {"secretary", false, RolesNone, nil},
 		"the list overrides the flag": {"all", true, "auditor", []Role{Auditor}},
 	} {
 		s := roomWithSeparateRoles()

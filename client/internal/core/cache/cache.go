@@ -318,13 +318,6 @@ func (s *Store) removeFromIndexLocked(name string) {
 	}
 }
 
-// CachedPageBytes returns the total size of the cached pages.
-func (s *Store) CachedPageBytes() int64 {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.totalPageBytes
-}
-
 // evictDownTo evicts pages until at most maxBytes remain, least recently used first. Pages of protected documents are
 // evicted last, but tiles of those documents get no protection. evictDownTo frees a little extra space, so that not
 // every new page causes an eviction.

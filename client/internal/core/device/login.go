@@ -192,7 +192,7 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
-	case lost || wipeScope == protocol.WipeModeDeleteEverything:
+	case lost || wipeScope == protocol.WipeModeAll:
 		_ = errors.Join(d.wipeAllRoomData(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
 		room.ReportedLost = true
 	case thisRoomOnly:

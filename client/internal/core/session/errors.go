@@ -32,7 +32,7 @@ type Error struct {
 	// unspecified.
 	RetryAfter time.Duration
 	// WipeScope says which data the device must delete when Code is sign_in_required: protocol.WipeModeKeepUnsentCommands,
-	// protocol.WipeModeDeleteEverything, or "" for none.
+	// protocol.WipeModeAll, or "" for none.
 	WipeScope string
 	Err       error
 }

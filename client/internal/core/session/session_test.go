@@ -104,7 +104,7 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeModeDeleteEverything, true })
+		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeModeAll, true })
 		f.dropConnections(protocol.CloseSignInRequired)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.ConnState != ConnOffline {
@@ -112,7 +112,7 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		}
 		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignInRequired} })
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeDeleteEverything {
+		if v := s.View(); v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeAll {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
 		}
 	})

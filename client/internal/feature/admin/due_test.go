@@ -53,7 +53,7 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 		People: map[meeting.PersonID]meeting.Participant{"me": {Person: "me", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}, "you": {Person: "you", Member: true, Chairman: true}},
 		Items: map[meeting.ItemID]meeting.AgendaItem{
 			"1": {ID: "1", Kind: meeting.ItemReport, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "a", Reporter: "you"}},
-			"2": {ID: "2", Kind: meeting.ItemDiscussion, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "b"}},
+			"2": {ID: "2", Kind: meeting.ItemDiscuss, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "b"}},
 			"3": {ID: "3", Kind: meeting.ItemOther, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "c"}}},
 		Contents: map[meeting.ItemID]meeting.Content{"1": {Documents: []meeting.Document{doc("a", intime), doc("b", intime, late)}}, "2": {Documents: []meeting.Document{doc("c", late)}}, "3": {Documents: []meeting.Document{doc("d", intime)}}}}
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}

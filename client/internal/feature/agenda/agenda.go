@@ -69,13 +69,6 @@ func (svc *Service) ListedMeeting(id string) MeetingRow {
 	return MeetingRow{}
 }
 
-// RefreshMeetings reloads the meeting list from the server. The list also reloads automatically on changes.
-func (svc *Service) RefreshMeetings() {
-	if login := svc.device.CurrentLogin(); login != nil {
-		login.Session.RefreshMeetingList()
-	}
-}
-
 // DismissRestoreReport clears the report of data lost in a server restore.
 func (svc *Service) DismissRestoreReport() {
 	if login := svc.device.CurrentLogin(); login != nil {

@@ -33,7 +33,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 // invitationFromSummary builds the invitation from the meeting list, for a meeting that is not loaded.
 func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	switch m.RSVP {
-	case "", protocol.RSVPPending:
+	case "", protocol.RSVPNone:
 		return InvitationStatus{}
 	}
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}

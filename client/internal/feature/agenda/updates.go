@@ -191,7 +191,7 @@ func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemRespo
 		return ""
 	case i.Kind == meeting.ItemVote:
 		return ResponsibilityToVote
-	case i.Kind == meeting.ItemDecision:
+	case i.Kind == meeting.ItemDecide:
 		return ResponsibilityToDecide
 	}
 	return ""

@@ -31,7 +31,7 @@ func (svc *Service) Projector() ProjectorView {
 	d := svc.device.JoinInfo()
 	out.RoomName, out.JoinURL, out.QRCodeLink, out.ShortKeyFingerprint = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
-		out.QRCodeLink += "&here=" + out.Meeting
+		out.QRCodeLink += "&" + protocol.CheckInParam + "=" + out.Meeting
 	}
 	return out
 }

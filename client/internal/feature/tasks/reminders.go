@@ -16,8 +16,6 @@ const lastReminderRecordName = "tasks-last-reminder"
 type Reminder struct {
 	TaskRow
 	Reason task.ReminderReason
-	// WorkingDaysFromDeadline is the number of working days until or since the deadline.
-	WorkingDaysFromDeadline int
 }
 
 // Reminders returns the reminders that became due since the last call of MarkRemindersShown on this device, most urgent
@@ -48,7 +46,7 @@ func (svc *Service) Reminders() []Reminder {
 	for _, d := range task.GroupRemindersByPerson(all) {
 		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
-			out = append(out, Reminder{seen.buildRow(x), r.Reason, r.Days})
+			out = append(out, Reminder{seen.buildRow(x), r.Reason})
 		}
 	}
 	return out

@@ -33,7 +33,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b"}
 	list := protocol.BallotList{Format: protocol.BallotFormat, Vote: at.Name(), Question: "Nhân sự?", Taken: 2, Key: key,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll: poll.VoterRoll{Members: members, Voters: members, Chairman: "a"}}
 	var mine ballotRecord
 	var listed []poll.ListedBallot

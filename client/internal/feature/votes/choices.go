@@ -29,7 +29,7 @@ type VoteSettings struct {
 
 // AnswerSetNames lists the available answer sets in display order.
 func AnswerSetNames() []string {
-	return []string{poll.AnswerSetApproveDisapproveAbstain, poll.AnswerSetOpinion, poll.AnswerSetCouncil}
+	return []string{poll.AnswerSetLaw, poll.AnswerSetOpinion, poll.AnswerSetCouncil}
 }
 
 // DefaultSettings returns the template's default settings for a mode.

@@ -10,7 +10,7 @@ import (
 
 func TestChairmanChoiceIsDerivedFromResult(t *testing.T) {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	roll := poll.VoterRoll{Members: []poll.PersonID{"a", "b", "c", "d", "e"}, Voters: []poll.PersonID{"a", "b", "c", "d", "e"}, Chairman: "a"}
 	for _, c := range []struct {
 		counts   []int

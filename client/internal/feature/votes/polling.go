@@ -337,7 +337,7 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	}
 	mode, before := v.Plan.Poll.Mode, 0
 	if nonSecret && mode == poll.Secret {
-		mode = poll.NamesShownWhileVoting
+		mode = poll.NamesShownLive
 	}
 	for _, other := range mc.State.Contents[ref.Item].Votes {
 		switch {

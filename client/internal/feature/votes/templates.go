@@ -20,7 +20,7 @@ type Template string
 // Templates lists the available templates in display order.
 func Templates() []Template {
 	return []Template{meeting.TemplateResolution, meeting.TemplateMajorityOfPresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
-		meeting.TemplateVoteOfConfidence, meeting.TemplateElection, meeting.TemplateChoiceAmongProposals, meeting.TemplateNonBindingPoll, meeting.TemplateWrittenOpinions}
+		meeting.TemplateVoteOfConfidence, meeting.TemplateElection, meeting.TemplateChoiceAmongProposals, meeting.TemplateStrawPoll, meeting.TemplateWrittenOpinions}
 }
 
 // IsAboutPeople reports whether the options on this template's ballot are people, such as the candidates in an
@@ -166,7 +166,7 @@ func (f VoteForm) options() []poll.Option {
 
 // AllowsCustomRule reports whether a committee rule can be chosen. Straw polls and confidence votes have fixed rules.
 func (t Template) AllowsCustomRule() bool {
-	return t != meeting.TemplateNonBindingPoll && t != meeting.TemplateVoteOfConfidence
+	return t != meeting.TemplateStrawPoll && t != meeting.TemplateVoteOfConfidence
 }
 
 // RuleCitation returns the citation of the voting rule that the template uses. The citation is empty if the vote is not

@@ -23,7 +23,7 @@ func committeeRule() roster.Rule {
 }
 
 func TestVoteKeepsCopyOfItsRule(t *testing.T) {
-	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}
+	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}
 	plan, _ := f.buildPlan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})

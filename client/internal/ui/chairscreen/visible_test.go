@@ -56,7 +56,7 @@ type openVote struct{ votescreen.ChairActions }
 
 func (openVote) ListVotes(string) votes.VoteListView {
 	return votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: "Thông qua kế hoạch vốn?",
-		Mode: poll.NamesShownWhileVoting, State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 12, VoterCount: 19, CanClose: true}}}
+		Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 12, VoterCount: 19, CanClose: true}}}
 }
 
 func (openVote) RefreshVoteStatus(agenda.VoteRef) {}

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -258,7 +259,7 @@ func monthLabel(starts time.Time) string {
 	if starts.IsZero() {
 		return i18n.T("search_meetings.undated")
 	}
-	return i18n.T("search_meetings.month", starts.Local().Format("01/2006"))
+	return i18n.T("search_meetings.month", datefmt.Month(starts.Local()))
 }
 
 // buildMeetingCards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered

@@ -83,10 +83,10 @@ func projectorStates() []struct {
 		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
 		out := &votes.VoteOnProjector{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.NamesShownWhileVoting, State: meeting.AcceptingBallots, VotedCount: 14, VoterCount: 19}
+			Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, VotedCount: 14, VoterCount: 19}
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}

@@ -15,11 +15,11 @@ import (
 func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
-	switchToView(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownWhileVoting))(b)
+	switchToView(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive))(b)
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
+	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
 	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}

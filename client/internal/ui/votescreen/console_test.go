@@ -101,7 +101,7 @@ func TestConsoleScreenshots(t *testing.T) {
 	}{
 		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, lightTheme, nil},
 		{"desk-form", tabletSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) {
-			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 		}},
 		{"desk-form-election", portraitSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
 		{"desk-form-phone-en", phoneSize, i18n.English, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
@@ -279,11 +279,11 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast v1 [1] ""`)
-		switchToView(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting))(b)
+		switchToView(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive))(b)
 		if !showsText(canvas, i18n.T("vote.sending")) {
 			t.Error("nothing says that it is on its way")
 		}
-		switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))(b)
+		switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))(b)
 		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}

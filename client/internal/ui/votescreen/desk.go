@@ -106,7 +106,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	if d.view.CanPrepareVote {
 		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonOutlined, func() {
-			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: d.defaultRule()})
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
 	}
 	if d.lastErr != nil {

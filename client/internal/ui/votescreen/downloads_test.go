@@ -121,7 +121,7 @@ func largeResultRow(n int) votes.VoteRow {
 	r := openVoteRow()
 	r.State, r.UserManagesVote, r.ResultIsPublic, r.VotedCount, r.VoterCount, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
-	p, all := committeePoll(poll.NamesShownWhileVoting), map[poll.PersonID]poll.Ballot{}
+	p, all := committeePoll(poll.NamesShownLive), map[poll.PersonID]poll.Ballot{}
 	roll := poll.VoterRoll{}
 	for i := range n {
 		roll.Members = append(roll.Members, poll.PersonID(fmt.Sprintf("p%04d", i)))

@@ -93,7 +93,7 @@ func TestOpinionDraftIsKeptWhenLiveVoteOpens(t *testing.T) {
 	}
 	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
-	d.views[1] = ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting)
+	d.views[1] = ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive)
 	b.Refresh()
 	b.dismiss()
 	tapButton(t, canvas, "vote.ahead.answer")

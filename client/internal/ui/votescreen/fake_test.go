@@ -57,7 +57,7 @@ const sampleQuestion = "Thông qua nội dung trình Hội đồng nhân dân th
 
 func sampleStandardChoices() []votes.Choice {
 	var out []votes.Choice
-	for _, o := range poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false) {
+	for _, o := range poll.StandardAnswers(poll.AnswerSetLaw, false) {
 		out = append(out, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 	}
 	return out
@@ -79,14 +79,14 @@ func sampleVoterRoll(members, absent int) poll.VoterRoll {
 
 func committeePoll(mode poll.Mode) poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 }
 
 // newlyOpenedBallot returns a vote that has just been opened.
 func newlyOpenedBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.ConnLive}, Question: sampleQuestion,
-		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
+		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(),
+		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {

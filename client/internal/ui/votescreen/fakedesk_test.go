@@ -96,8 +96,8 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 }
 
 func preparedVoteRow() votes.VoteRow {
-	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamesShownWhileVoting, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.Prepared,
+		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {

@@ -21,7 +21,7 @@ func committeeRules() admin.RulesView {
 func TestSelectVoteRule(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
@@ -33,7 +33,7 @@ func TestSelectVoteRule(t *testing.T) {
 
 func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
-	d.openForm("", votes.VoteForm{Template: meeting.TemplateNonBindingPoll, Mode: poll.NamesShownAfterResult})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateStrawPoll, Mode: poll.NamesShownAfterResult})
 	if showsText(canvas, i18n.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
@@ -42,7 +42,7 @@ func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().CustomRules[0].Rule)
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: "r-1", SavedRule: frozen})
+	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")
@@ -53,7 +53,7 @@ func TestVoteKeepsRemovedRule(t *testing.T) {
 
 func TestVoteRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	form := votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting, Rule: "r-1"}
+	form := votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, portraitSize)
 		d.openForm("", form)

@@ -38,7 +38,7 @@ func countsOrGrades(tally poll.ManualTally) any {
 
 // showOfHandsTally returns the manual tally form for a vote in which 17 people vote by raising their hands.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownWhileVoting, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
+	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.

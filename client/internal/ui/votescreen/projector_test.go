@@ -66,7 +66,7 @@ func TestProjectorShowsAllContent(t *testing.T) {
 		"15 elected":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
 		"40 options":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
 		"30 choices":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.QuestionDisplayed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {votes.VoteOnProjector{Question: strings.Join(long, " "), Mode: poll.NamesShownWhileVoting, State: meeting.QuestionDisplayed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
+		"a very long motion": {votes.VoteOnProjector{Question: strings.Join(long, " "), Mode: poll.NamesShownLive, State: meeting.QuestionDisplayed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := wordsOnProjector(t, c.view, c.turns)

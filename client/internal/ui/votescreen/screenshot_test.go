@@ -64,12 +64,12 @@ func TestBallotScreenshots(t *testing.T) {
 		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{0}) }},
 		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }},
 		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{2}) }},
-		{"counted", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))},
+		{"counted", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))},
 		{"counted-secret-phone-en", one(ballotViewAfterVoting(votes.BallotSending, poll.Secret)), phoneSize, i18n.English, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.Secret))},
-		{"counted-200", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, largeText, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownWhileVoting))},
-		{"waiting", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"counted-200", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))},
+		{"waiting", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"waiting-phone-200", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), phoneSize, i18n.Vietnamese, largeText, nil},
-		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownWhileVoting)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownWhileVoting), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
+		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
 		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
 		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
@@ -108,7 +108,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.VoteOnProjector)) votes.VoteOnProjector {
-		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamesShownWhileVoting, State: meeting.AcceptingBallots, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamesShownWhileVoting).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
 			HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 14, VoterCount: 19}
 		f(&v)
 		return v

@@ -178,7 +178,7 @@ func (v *voteForm) setTemplate(t votes.Template) {
 }
 
 func (v *voteForm) modeSection() fyne.CanvasObject {
-	all := []poll.Mode{poll.NamesShownWhileVoting, poll.NamesShownAfterResult, poll.Secret}
+	all := []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret}
 	labels := make([]string, len(all))
 	for i, m := range all {
 		labels[i] = i18n.T("vote.mode." + string(m))

@@ -80,11 +80,11 @@ func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent 
 }
 
 func resolutionForm() votes.VoteForm {
-	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownWhileVoting}
+	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}
 }
 
 func TestVoteFormOffersEverySetting(t *testing.T) {
-	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownWhileVoting)
+	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownLive)
 	for _, c := range []struct {
 		name string
 		form votes.VoteForm
@@ -135,7 +135,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[1])
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
-			f.Template, f.Mode = meeting.TemplateNonBindingPoll, poll.NamesShownAfterResult
+			f.Template, f.Mode = meeting.TemplateStrawPoll, poll.NamesShownAfterResult
 			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p1"}
 		}},
 	} {
@@ -233,7 +233,7 @@ func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	about := resolutionForm()
 	about.Document, about.Page, about.TimeLimitSeconds = "d1", 4, 180
-	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownWhileVoting)
+	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownLive)
 	named.Electors, named.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Settings = &named

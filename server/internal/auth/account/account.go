@@ -87,7 +87,7 @@ type Session struct {
 	StartedAt time.Time // UTC, millisecond precision, like ExpiresAt
 	ExpiresAt time.Time // the session is invalid from this instant
 	// PendingWipe is "" for an active session. For a revoked one it says what the device must erase:
-	// protocol.WipeModeKeepUnsentCommands or protocol.WipeModeDeleteEverything.
+	// protocol.WipeModeKeepUnsentCommands or protocol.WipeModeAll.
 	PendingWipe string
 }
 
@@ -146,7 +146,7 @@ type Store interface {
 	Sessions(ctx context.Context, person roster.PersonID) ([]StoredSession, error)
 	// EndSession deletes a session, or returns ErrNoSession.
 	EndSession(ctx context.Context, tokenHash TokenHash) (ended StoredSession, err error)
-	// WipeSession marks a person's session with protocol.WipeModeDeleteEverything, which tells the device to erase all
+	// WipeSession marks a person's session with protocol.WipeModeAll, which tells the device to erase all
 	// its local data. The mark replaces an earlier protocol.WipeModeKeepUnsentCommands mark. WipeSession returns
 	// ErrNoSession if the session does not exist.
 	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended StoredSession, err error)

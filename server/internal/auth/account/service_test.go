@@ -211,18 +211,18 @@ func TestLostDevice(t *testing.T) {
 	if _, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p2", s1.ID); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("a device of somebody else: %v", err)
 	}
-	for _, before := range []string{"", protocol.WipeModeDeleteEverything} {
+	for _, before := range []string{"", protocol.WipeModeAll} {
 		if previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s1.ID); err != nil || previous.PendingWipe != before {
 			t.Errorf("EndSessionAndRequestDeviceWipe() = %+v, %v, want previous Wipe %q", previous, err, before)
 		}
-		fx.checkPendingWipe(t1, protocol.WipeModeDeleteEverything)
+		fx.checkPendingWipe(t1, protocol.WipeModeAll)
 	}
 	fx.wantSignedIn(t2, s2)
 	fx.wantSignedIn(t3, s3)
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
-	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeModeDeleteEverything {
+	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeModeAll {
 		t.Errorf("%+v, %v", records, err)
 	}
 
@@ -231,12 +231,12 @@ func TestLostDevice(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p1", "904417"); err != nil {
 		t.Fatal(err)
 	}
-	fx.checkPendingWipe(t1, protocol.WipeModeDeleteEverything)
+	fx.checkPendingWipe(t1, protocol.WipeModeAll)
 	fx.checkPendingWipe(t2, protocol.WipeModeKeepUnsentCommands)
 	if previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s2.ID); err != nil || previous.PendingWipe != protocol.WipeModeKeepUnsentCommands {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
-	fx.checkPendingWipe(t2, protocol.WipeModeDeleteEverything)
+	fx.checkPendingWipe(t2, protocol.WipeModeAll)
 	if err := fx.SignOut(t.Context(), t2); err != nil { // confirms the wipe
 		t.Error(err)
 	}

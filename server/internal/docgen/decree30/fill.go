@@ -98,7 +98,7 @@ func SampleTemplate(kind string) Document {
 		fallthrough
 	case protocol.ReportMinutes:
 		out.Left, out.FontSize = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}, 13
-	case protocol.ReportConclusions:
+	case protocol.ReportNotice:
 		out.Head.Superior, out.Head.Issuer = []string{"{{cơ quan chủ quản}}"}, []string{"{{cơ quan ban hành}}"}
 	case protocol.ReportResolution:
 		out.Head.Draft = true

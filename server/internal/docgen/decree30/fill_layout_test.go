@@ -146,7 +146,7 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 
 func TestUnknownFieldsDependOnKindAndPlace(t *testing.T) {
 	template := customTemplate(t, `<w:p>`+runXML("{{số}} {{chủ tọa}}")+`<w:r><v:textpath style="" string="Số {{Số}}"/><a:t>{{người ký}}</a:t></w:r></w:p>`)
-	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.ReportConclusions))
+	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.ReportNotice))
 	if want := []string{"{{chủ tọa}}", "{{Số}}", "{{người ký}}"}; err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)
 	}

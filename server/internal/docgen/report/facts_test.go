@@ -237,7 +237,7 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.conclude("road", "Cho khởi công.", true)
 		}, []string{"minutes! Nội dung này chưa", "notice! Nội dung này chưa", "notice: Cho khởi công."}},
 		"debated, but its sub-item was not reached": {func(s *meetingScript) {
-			s.mustExecute(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Mức phí"}})
+			s.mustExecute(secretary, meeting.AddItem{ID: "rate", Parent: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Mức phí"}})
 			s.open(sevenMembers...).speak("m4", "Cần bàn kỹ")
 			s.mustExecute(chairman, meeting.EndSitting{})
 		}, []string{"fee: Cần bàn kỹ", "fee: chưa xem xét xong", "rate: chưa được đưa ra xem xét"}},

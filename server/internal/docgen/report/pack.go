@@ -86,7 +86,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	start(attendanceTitle)
 	s.drawAttendanceSheet(d)
 	var unplanned meeting.VotePlan
-	unplanned.Poll.Method, unplanned.Poll.Options = poll.Approve, poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false)
+	unplanned.Poll.Method, unplanned.Poll.Options = poll.Approve, poll.StandardAnswers(poll.AnswerSetLaw, false)
 	votes = append(slices.Clone(votes), PaperVote{ItemNumber: blank, Plan: unplanned})
 	d.NewPage()
 	start("BẢNG GHI KẾT QUẢ BIỂU QUYẾT")

@@ -151,7 +151,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt}
 		m.translate = func() func(string, ...any) string { return translate }
-		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "restricted-title"},
+		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
 		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}}) // outranks the secretary who takes the notes
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
@@ -264,7 +264,7 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 	s := newCommune(b).open(sevenMembers...)
 	for n := 0; len(s.events) < 20_000; n++ {
 		item := meeting.ItemID(fmt.Sprint("item", n))
-		s.mustExecute(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
+		s.mustExecute(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
 		s.mustExecute(chairman, setItem(item, meeting.Running))
 		for i := range 50 {
 			who := sevenMembers[i%7]

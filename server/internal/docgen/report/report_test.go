@@ -41,7 +41,7 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 // for each option.
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	v := Vote{Issuer: "Ủy ban nhân dân thành phố Hải Lam", Town: "Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
 		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
 		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
@@ -81,7 +81,7 @@ func TestWriteSamplesForReview(t *testing.T) {
 	if folder == "" {
 		t.Skip("PHONGHOP_PAPERS is not set")
 	}
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, sampleVote(t, mode, 12, 3, 2)), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -101,7 +101,7 @@ func docx(t *testing.T, v Vote) []byte {
 }
 
 func TestVoteRecordDOCXIsComplete(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		v := sampleVote(t, mode, 12, 3, 2)
 		file := docx(t, v)
 		if !bytes.Equal(file, docx(t, v)) {
@@ -120,7 +120,7 @@ func TestVoteRecordDOCXIsComplete(t *testing.T) {
 				t.Errorf("%s: %q is not in it", mode, want)
 			}
 		}
-		if named := bytes.Contains(text, []byte("Thành viên 13")); named != (mode == poll.NamesShownWhileVoting) {
+		if named := bytes.Contains(text, []byte("Thành viên 13")); named != (mode == poll.NamesShownLive) {
 			t.Errorf("%s: names are in it: %t", mode, named)
 		}
 	}
@@ -139,7 +139,7 @@ func pdf(t *testing.T, v Vote) []byte {
 }
 
 func TestPDFIsDeterministic(t *testing.T) {
-	for _, mode := range []poll.Mode{poll.NamesShownWhileVoting, poll.Secret} {
+	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		if !bytes.Equal(pdf(t, sampleVote(t, mode, 12, 3, 2)), pdf(t, sampleVote(t, mode, 12, 3, 2))) {
 			t.Errorf("%s: other bytes the second time", mode)
 		}
@@ -154,7 +154,7 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 		"long word": strings.Repeat("a", 10_000), "marks": "**đậm __nghiêng ** __", "long": strings.Repeat("Thông qua nội dung ", 500),
 		"strange": "😀 \u202e đảo \u0301 ‰ 漢字", "one": "x",
 	} {
-		v := sampleVote(t, poll.NamesShownWhileVoting, 9, 9)
+		v := sampleVote(t, poll.NamesShownLive, 9, 9)
 		v.Voting.Plan.Question, v.Meeting, v.Item, v.Issuer, v.Place = text, text, text, text, text
 		v.Presiding.Name = text
 		for id, p := range v.People {
@@ -184,7 +184,7 @@ func TestManyOptionsAndGrades(t *testing.T) {
 }
 
 func TestVoteCSV(t *testing.T) {
-	v := sampleVote(t, poll.NamesShownWhileVoting, 12, 3, 2)
+	v := sampleVote(t, poll.NamesShownLive, 12, 3, 2)
 	id := v.Voting.Roll.Members[0]
 	p := v.People[id]
 	p.Name = "=HYPERLINK(\"x\")"
@@ -217,7 +217,7 @@ func TestVoteCSV(t *testing.T) {
 }
 
 func TestJSONAllowsRecount(t *testing.T) {
-	v := sampleVote(t, poll.NamesShownWhileVoting, 8, 9)
+	v := sampleVote(t, poll.NamesShownLive, 8, 9)
 	var b bytes.Buffer
 	if err := v.JSON(&b); err != nil {
 		t.Fatal(err)
@@ -236,7 +236,7 @@ func TestJSONAllowsRecount(t *testing.T) {
 }
 
 func TestNoDocumentWithoutResult(t *testing.T) {
-	v := sampleVote(t, poll.NamesShownWhileVoting, 1)
+	v := sampleVote(t, poll.NamesShownLive, 1)
 	v.Result = poll.Result{}
 	for name, write := range map[string]func() error{
 		"pdf": func() error { return v.PDF(&bytes.Buffer{}) }, "csv": func() error { return v.CSV(&bytes.Buffer{}) },
@@ -249,7 +249,7 @@ func TestNoDocumentWithoutResult(t *testing.T) {
 }
 
 func TestPercentIsRounded(t *testing.T) {
-	v := sampleVote(t, poll.NamesShownWhileVoting, 1)
+	v := sampleVote(t, poll.NamesShownLive, 1)
 	for _, c := range []struct {
 		n, of int
 		want  string

@@ -63,8 +63,8 @@ func newCommune(t testingT) *meetingScript {
 		s.add(numberedMember(n))
 	}
 	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Position: "Trưởng thôn", Order: 30, Roles: []meeting.Role{meeting.Guest}})
-	s.mustExecute(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
-	s.mustExecute(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscussion, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
+	s.mustExecute(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
+	s.mustExecute(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
 	s.mustExecute(secretary, meeting.Publish{})
 	return s
 }
@@ -244,7 +244,7 @@ func sampleScript(t *testing.T) *meetingScript {
 		s.add(p)
 	}
 	item := func(id meeting.ItemID, title string, audience ...meeting.PersonID) meeting.AddItem {
-		return meeting.AddItem{ID: id, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: title}, Audience: audience, Restricted: id == "c"}
+		return meeting.AddItem{ID: id, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: title}, Audience: audience, Restricted: id == "c"}
 	}
 	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
 	budget.Details.Unit, budget.Details.Reporter = "Sở Tài chính", "binh"

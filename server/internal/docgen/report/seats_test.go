@@ -11,7 +11,7 @@ import (
 	"phonghop/server/internal/docgen/report"
 )
 
-const checkInLink = "https://192.168.1.10:8443/join?as=p-0123456789abcdef&fp=q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQq83vEjRWeJA&here=m-0123456789abcdef&id=room-4tq"
+const checkInLink = "https://192.168.1.10:8443/join?person=p-0123456789abcdef&fp=q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQq83vEjRWeJA&check_in=m-0123456789abcdef&id=room-4tq"
 
 func seatCards(people int) report.SeatCards {
 	s := report.SeatCards{Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp số 1", Address: "192.168.1.10:8443",

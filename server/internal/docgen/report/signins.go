@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/protocol"
 )
 
@@ -89,4 +90,6 @@ func (l SignIns) writeSignInRows(row func(...string)) {
 	}
 }
 
-func (l SignIns) time(t time.Time) string { return t.In(l.Zone).Format("02/01/2006 15:04:05") }
+func (l SignIns) time(t time.Time) string {
+	return datefmt.Date(t.In(l.Zone)) + " " + datefmt.TimeWithSeconds(t.In(l.Zone))
+}

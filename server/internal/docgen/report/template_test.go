@@ -24,7 +24,7 @@ import (
 func documentsByKind(t *testing.T, data MeetingData) map[string]decree30.Document {
 	t.Helper()
 	out := map[string]decree30.Document{}
-	for kind, build := range map[string]func() (decree30.Document, error){protocol.ReportMinutes: data.Minutes, protocol.ReportConclusions: data.ConclusionNotice,
+	for kind, build := range map[string]func() (decree30.Document, error){protocol.ReportMinutes: data.Minutes, protocol.ReportNotice: data.ConclusionNotice,
 		protocol.ReportResolution: data.Resolution, protocol.ReportInvitation: data.Invitation, protocol.ReportAttendance: data.AttendanceList} {
 		doc, err := build()
 		if err != nil {

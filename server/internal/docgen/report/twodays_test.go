@@ -19,7 +19,7 @@ func twoDayScript(t *testing.T) *meetingScript {
 	s := newCommune(t)
 	s.add(numberedMember(8))
 	for _, item := range [][2]string{{"market", "Cải tạo chợ"}, {"staff", "Công tác cán bộ"}, {"school", "Sửa trường mầm non"}, {"water", "Cấp nước sạch"}, {"award", "Khen thưởng"}} {
-		add := meeting.AddItem{ID: meeting.ItemID(item[0]), Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: item[1], Reporter: "m5"}}
+		add := meeting.AddItem{ID: meeting.ItemID(item[0]), Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: item[1], Reporter: "m5"}}
 		if add.ID == "staff" {
 			add.Restricted, add.Audience = true, []meeting.PersonID{chairman, deputy, "m3", "m4", "m5", secretary}
 		}

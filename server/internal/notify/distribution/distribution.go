@@ -78,7 +78,7 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	out.ID = fmt.Sprint(out.MeetingID, "-", issued.Version)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
 	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
-	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Pending })
+	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Waiting })
 	if err != nil || wasQueued && len(unsent) == 0 {
 		return err
 	}

@@ -84,7 +84,7 @@ func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Cont
 // HasValidInvitation reports whether a valid invitation was sent to the person or is queued for sending. If the mail
 // server refused a newer e-mail, the earlier invitation is still treated as valid.
 func (s Status) HasValidInvitation() bool {
-	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Pending || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
+	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Waiting || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
 }
 
 // AddressFor returns the address to which the e-mail about this revision of the invitation goes, or "" if there is
@@ -124,7 +124,7 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 		out.State = protocol.EmailWithdrawn
 	}
 	held := s.LastSent
-	if last.State == mailqueue.Pending {
+	if last.State == mailqueue.Waiting {
 		held = s.LastRevision
 	}
 	if c := copies.heldBy(s.Person); held.Sequence == 0 && (s.OnGuestList || c.Person != "") {

@@ -128,7 +128,7 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, delivery := range all {
-		if delivery.State != Pending {
+		if delivery.State != Waiting {
 			continue
 		}
 		if f := s.lastFailure(emailKey{delivery.MailingID, delivery.Person}); f != nil {

@@ -41,7 +41,7 @@ type State string
 
 // Delivery states.
 const (
-	Pending  State = "waiting"
+	Waiting  State = "waiting"
 	Sent     State = "sent" // accepted by the mail server
 	Refused  State = "refused"
 	Replaced State = "replaced" // superseded by a newer e-mail before it was sent

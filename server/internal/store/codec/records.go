@@ -46,7 +46,7 @@ const (
 	// Only templates, passages and trust entries are selected. The other files in the key-value store are secrets or
 	// statistics, and do not affect any document.
 	chainedFilesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix + `%' OR name LIKE '` + kvstore.TrustKeyPrefix + `%'` +
-		` OR name LIKE '` + kvstore.FiguresKeyPrefix + `%')`
+		` OR name LIKE '` + kvstore.StatisticsKeyPrefix + `%')`
 )
 
 var (

@@ -13,7 +13,7 @@ const (
 	TemplateKeyPrefix      = "template/"   // custom DOCX templates
 	EditedPassageKeyPrefix = "passages/"   // passages edited by hand
 	TrustKeyPrefix         = "trust/"      // certificates and revocation lists for PDF signatures
-	FiguresKeyPrefix       = "statistics/" // the statistics of each closed meeting
+	StatisticsKeyPrefix    = "statistics/" // the statistics of each closed meeting
 )
 
 // File is a stored file with its metadata.

@@ -21,7 +21,7 @@ func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
 	tc.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
 	for phase, want := range map[string]int{"published": 1, "closed": 0} {
-		body := `{"id":"m","title":"Họp","phase":"` + phase + `","items":0,"people":{"lam":[],"dung":["chair"]}}`
+		body := `{"id":"m","title":"Họp","phase":"` + phase + `","roles_by_person":{"lam":[],"dung":["chair"]}}`
 		tc.must(dbB.Log().Append(t.Context(), engine.LogWriteBatch{Owner: "meeting/m", Summary: &engine.StoredMeetingSummary{MeetingID: "m", Body: []byte(body)}}))
 		found, err := a.RemoteMeetings(t.Context())
 		if err != nil || len(found) != want {

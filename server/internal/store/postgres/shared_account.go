@@ -197,7 +197,7 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash)
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND public_id = $3`, protocol.WipeModeDeleteEverything, person, sanitizeText(id))
+		return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND public_id = $3`, protocol.WipeModeAll, person, sanitizeText(id))
 	}))
 }
 

@@ -125,7 +125,7 @@ func (a *Accounts) EndSession(ctx context.Context, token account.TokenHash) (acc
 // WipeSession implements account.Store.
 func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	return FirstSessionOrError(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
-		return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeDeleteEverything+`'`, `person = $1 AND public_id = $2`, person, a.db.SanitizeText(id))
+		return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeAll+`'`, `person = $1 AND public_id = $2`, person, a.db.SanitizeText(id))
 	}))
 }
 

@@ -288,7 +288,7 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
 		wantSameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
-		a.PendingWipe = protocol.WipeModeDeleteEverything
+		a.PendingWipe = protocol.WipeModeAll
 	}
 	s = open()
 	wantNoSessions(t, s, b)

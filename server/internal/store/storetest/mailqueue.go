@@ -72,7 +72,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		t.Fatal(err)
 	}
 	want := []mailqueue.Delivery{sent, refused, {MailingID: "one", Person: "c", State: mailqueue.Replaced, At: second.QueuedAt},
-		{MailingID: "two", Person: "a", State: mailqueue.Pending, At: second.QueuedAt}, {MailingID: "two", Person: "c", State: mailqueue.Pending, At: second.QueuedAt}}
+		{MailingID: "two", Person: "a", State: mailqueue.Waiting, At: second.QueuedAt}, {MailingID: "two", Person: "c", State: mailqueue.Waiting, At: second.QueuedAt}}
 	for i := range want {
 		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}

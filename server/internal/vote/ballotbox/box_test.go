@@ -52,7 +52,7 @@ func (fx *fixture) close(t testing.TB) {
 
 func secretPoll() poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetApproveDisapproveAbstain, false), Rule: rule}
+	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 }
 
 func voteKey(t testing.TB, fx *fixture, name string) []byte {

@@ -73,7 +73,7 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if err == nil {
 		err = h.Auth.Approvals.Remove(r.Context(), session.Device.ID)
 	}
-	if err != nil || session.PendingWipe == protocol.WipeModeDeleteEverything {
+	if err != nil || session.PendingWipe == protocol.WipeModeAll {
 		return err
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: r.Caller.Person.Name}
@@ -82,7 +82,7 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 
 // logWipeConfirmation records in the sign-in log that a lost device has erased its data.
 func (h *PeopleHandler) logWipeConfirmation(r httpx.Request, lost account.Session) error {
-	if lost.PendingWipe != protocol.WipeModeDeleteEverything {
+	if lost.PendingWipe != protocol.WipeModeAll {
 		return nil
 	}
 	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r.Request)}

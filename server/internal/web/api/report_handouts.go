@@ -46,7 +46,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	}
 	printout := report.SeatCards{
 		Room: h.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: h.Code, Date: h.Now(),
-		Link: h.joinLink(address, url.Values{httpx.CheckInMeetingParam: {id}}),
+		Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}}),
 	}
 	if !state.Starts.IsZero() {
 		printout.Starts = state.Starts.In(workday.VietnamTimeZone)
@@ -54,7 +54,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
 		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
-			Link: h.joinLink(address, url.Values{httpx.CheckInMeetingParam: {id}, httpx.CheckInPersonParam: {string(person)}})})
+			Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}})})
 	}
 	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
 }

@@ -51,12 +51,12 @@ var reportKinds = map[string]struct {
 	fileName string
 	build    func(report.MeetingData) (decree30.Document, error)
 }{
-	protocol.ReportMinutes:     {"Biên bản", report.MeetingData.Minutes},
-	protocol.ReportConclusions: {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
-	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.MeetingData.Resolution},
-	protocol.ReportInvitation:  {"Giấy mời", report.MeetingData.Invitation},
-	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
-	protocol.ReportOpinions:    {"Báo cáo tổng hợp ý kiến", report.MeetingData.OpinionSummary},
+	protocol.ReportMinutes:    {"Biên bản", report.MeetingData.Minutes},
+	protocol.ReportNotice:     {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
+	protocol.ReportResolution: {"Dự thảo nghị quyết", report.MeetingData.Resolution},
+	protocol.ReportInvitation: {"Giấy mời", report.MeetingData.Invitation},
+	protocol.ReportAttendance: {"Danh sách điểm danh", report.MeetingData.AttendanceList},
+	protocol.ReportOpinions:   {"Báo cáo tổng hợp ý kiến", report.MeetingData.OpinionSummary},
 }
 
 // Register initializes h and adds its routes.

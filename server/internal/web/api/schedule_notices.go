@@ -117,7 +117,7 @@ func (a *scheduleAnnouncer) queueNotices(ctx context.Context, changeID string, i
 func (a *scheduleAnnouncer) dropOutdatedEmails(ctx context.Context, inv invitationWithDeliveries) error {
 	for _, p := range inv.people {
 		changes := inv.Revision.ChangesSince(p.LastRevision)
-		if p.LastDelivery.State != mailqueue.Pending || p.LastRevision.Cancelled || len(changes) == 0 {
+		if p.LastDelivery.State != mailqueue.Waiting || p.LastRevision.Cancelled || len(changes) == 0 {
 			continue
 		}
 		switch changes[0] {

@@ -123,7 +123,7 @@ func (h *SecurityHandler) decideDevice(r httpx.Request) (out protocol.Security, 
 	record := protocol.SignInRecord{What: protocol.DeviceApproved, Person: d.Person, Name: state.People[roster.PersonID(d.Person)].Name,
 		Device: protocol.Device{ID: d.ID, Name: d.Name}, By: r.Caller.Person.Name}
 	if !approve {
-		record.What = protocol.DeviceApprovalRemoved
+		record.What = protocol.DeviceUnapproved
 	}
 	if state.Profile.Policy().DeviceApproval && !h.Auth.Approvals.HasApprovedID(d.ID) {
 		err = h.disconnectDevice(context.WithoutCancel(r.Context()), d.ID)

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"regexp"
 
+	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
@@ -47,22 +48,16 @@ func HostWithoutPort(address string) string {
 	return host
 }
 
-// Query parameters of a join link that checks a participant in to a meeting [J5].
-const (
-	CheckInMeetingParam = "here" // meeting ID
-	CheckInPersonParam  = "as"   // person to preselect if nobody is signed in
-)
-
 // ExtractCheckInParams returns the check-in parameters of a join link, or "" if it has none. Only valid IDs are passed
 // on.
 func ExtractCheckInParams(query url.Values) string {
 	params := url.Values{}
-	for _, name := range []string{CheckInMeetingParam, CheckInPersonParam} {
+	for _, name := range []string{protocol.CheckInParam, protocol.PersonParam} {
 		if id := query.Get(name); text.ValidID(id) {
 			params.Set(name, id)
 		}
 	}
-	if !params.Has(CheckInMeetingParam) {
+	if !params.Has(protocol.CheckInParam) {
 		return ""
 	}
 	return params.Encode()

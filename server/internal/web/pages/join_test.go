@@ -17,9 +17,9 @@ type fakeWebClient struct{ WebClient }
 func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
 	s := &Handler{WebClient: fakeWebClient{}}
 	for from, want := range map[string]string{
-		"fp=x&id=y&here=m1":         "/?here=m1",
-		"here=m1&as=p-an&pin=48021": "/?as=p-an&here=m1",
-		"here=m1&as=a%20b":          "/?here=m1",
+		"fp=x&id=y&check_in=m1":             "/?check_in=m1",
+		"check_in=m1&person=p-an&pin=48021": "/?check_in=m1&person=p-an",
+		"check_in=m1&person=a%20b":          "/?check_in=m1",
 	} {
 		w := httptest.NewRecorder()
 		s.showJoin(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil))
@@ -27,7 +27,7 @@ func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
 			t.Errorf("%q leads to %q (%d), want %q", from, got, w.Code, want)
 		}
 	}
-	for _, from := range []string{"here=//evil.example", "as=p-an", ""} {
+	for _, from := range []string{"check_in=//evil.example", "person=p-an", ""} {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil)
 		if got := httpx.ExtractCheckInParams(r.URL.Query()); got != "" {
 			t.Errorf("%q leads to %q", from, got)

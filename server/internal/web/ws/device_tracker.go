@@ -138,7 +138,7 @@ func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 // userAgentToOSPairs maps User-Agent substrings to operating systems. The first match wins.
 var userAgentToOSPairs = [][2]string{
 	{"Android", protocol.SystemAndroid}, {"iPad", protocol.SystemIOS}, {"iPhone", protocol.SystemIOS}, {"Windows", protocol.SystemWindows},
-	{"Macintosh", protocol.SystemMac}, {"Linux", protocol.SystemLinux},
+	{"Macintosh", protocol.SystemMacOS}, {"Linux", protocol.SystemLinux},
 }
 
 // operatingSystemOf returns the operating system named in a User-Agent, or "".

@@ -21,7 +21,6 @@ import (
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -201,7 +200,7 @@ func (s *Screen) footer() (out []fyne.CanvasObject) {
 
 var iconByCategory = map[protocol.AuditCategory]icons.Name{
 	protocol.AuditSignIns: icons.LogIn, protocol.AuditGuessing: icons.TriangleAlert, protocol.AuditAlerts: icons.TriangleAlert,
-	protocol.AuditDocuments: icons.FileText, protocol.AuditDeliveries: icons.Download, protocol.AuditRights: icons.KeyRound, protocol.AuditLogAccess: icons.Eye,
+	protocol.AuditDocuments: icons.FileText, protocol.AuditDelivery: icons.Download, protocol.AuditRights: icons.KeyRound, protocol.AuditLogAccess: icons.Eye,
 }
 
 // lateReport is the delay from which a record also shows the time on the device.
@@ -217,12 +216,12 @@ func recordCard(r protocol.AuditRecord) widget.CardData {
 	if r.By != "" {
 		detail = i18n.JoinWithDots(detail, i18n.T("sign_ins.done_by", r.By))
 	}
-	data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(object, detail), i18n.JoinWithDots(formatTime(r.At), r.Device.Name, r.Address))
+	data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(object, detail), i18n.JoinWithDots(i18n.FormatLogTime(r.At), r.Device.Name, r.Address))
 	if r.Times > 1 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNotice))
 	}
 	if !r.DeviceTime.IsZero() && r.At.Sub(r.DeviceTime).Abs() >= lateReport {
-		data.Subtitle += "\n" + i18n.T("audit.column.device_time") + ": " + formatTime(r.DeviceTime)
+		data.Subtitle += "\n" + i18n.T("audit.column.device_time") + ": " + i18n.FormatLogTime(r.DeviceTime)
 	}
 	return data
 }
@@ -232,14 +231,6 @@ func actorName(r protocol.AuditRecord) string {
 		return cmp.Or(r.Name, i18n.T("sign_ins.nobody"))
 	}
 	return cmp.Or(r.Name, r.Person, i18n.T("audit.server"))
-}
-
-func formatTime(t time.Time) string {
-	if t.IsZero() {
-		return ""
-	}
-	t = t.In(workday.VietnamTimeZone)
-	return t.Format("15:04:05") + ", " + i18n.FormatDate(t)
 }
 
 // openRecord shows all fields of a record, and offers the other records about the same object.
@@ -252,7 +243,7 @@ func (s *Screen) openRecord(id string) {
 	action, object, detail := r.Describe(i18n.T)
 	var fields []fyne.CanvasObject
 	for _, f := range [][2]string{
-		{"sign_ins.when", formatTime(r.At)}, {"audit.column.device_time", formatTime(r.DeviceTime)}, {"sign_ins.name", actorName(r)}, {"audit.column.action", action},
+		{"sign_ins.when", i18n.FormatLogTime(r.At)}, {"audit.column.device_time", i18n.FormatLogTime(r.DeviceTime)}, {"sign_ins.name", actorName(r)}, {"audit.column.action", action},
 		{"audit.column.object", object}, {"audit.column.detail", detail}, {"sign_ins.by", r.By}, {"audit.column.address", r.Address},
 		{"sign_ins.device", i18n.JoinWithDots(r.Device.Name, r.Device.ID)}, {"audit.column.object_id", r.Object}, {"sign_ins.head", r.Hash},
 	} {

@@ -48,7 +48,7 @@ var SampleMeetingStartTime = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 // SampleItem returns a planned discussion item.
 func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
 	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, PlannedTime: time.Duration(minutes) * time.Minute, CanReadDocuments: true,
-		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateTranslationKey: "agenda.planned", Documents: docs}
+		Kind: meeting.ItemDiscuss, State: meeting.Waiting, StateTranslationKey: "agenda.planned", Documents: docs}
 }
 
 func sampleDocument(id, title, kind string, pages int, size int64) agenda.DocumentRow {
@@ -267,7 +267,7 @@ func fakeWithLongestTexts() *Fake {
 // SampleQueuedInvitations returns e-mails that are queued because the office's mail server is unreachable.
 func SampleQueuedInvitations() protocol.Invitations {
 	queued := func(id meeting.PersonID, name string) protocol.Invitee {
-		return protocol.Invitee{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.EmailQueued, Code: protocol.MailNoServer, ServerReply: "connection refused"}
+		return protocol.Invitee{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.EmailWaiting, Code: protocol.MailNoServer, ServerReply: "connection refused"}
 	}
 	return protocol.Invitations{Mail: true, People: []protocol.Invitee{queued("minh", "Nguyễn Văn Minh"), queued("ha", "Lê Thu Hà")}}
 }

@@ -33,7 +33,7 @@ func TestEditAgendaInPlace(t *testing.T) {
 		b.PickOption("Lê Thu Hà")
 		b.UI.Undo()
 		changed := func(reporter meeting.PersonID, minutes int) meeting.ChangeItem {
-			return meeting.ChangeItem{ID: "i4", Type: meeting.ItemDiscussion, Minutes: minutes,
+			return meeting.ChangeItem{ID: "i4", Type: meeting.ItemDiscuss, Minutes: minutes,
 				Details: meeting.ItemDetails{Title: "Đề án 06", Unit: "Sở Khoa học và Công nghệ", Reporter: reporter}}
 		}
 		b.AssertCalls(changed("", 25), changed("", 45), changed("ha", 45), changed("", 45))

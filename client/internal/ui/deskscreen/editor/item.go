@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote, meeting.ItemOther}
+var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote, meeting.ItemOther}
 
 func itemKindLabels() []string {
 	return []string{i18n.T("desk.kind_report"), i18n.T("desk.kind_discuss"), i18n.T("desk.kind_decide"), i18n.T("desk.kind_vote"), i18n.T("desk.kind_other")}

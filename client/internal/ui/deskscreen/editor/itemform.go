@@ -168,7 +168,7 @@ func (x *itemFields) pickAudience() {
 }
 
 func (ed *Editor) openNewItem() {
-	ed.openNewItemForm(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
+	ed.openNewItemForm(admin.ItemForm{Kind: meeting.ItemDiscuss}, i18n.T("desk.add_item"))
 }
 
 // addSubItem opens the form for a new sub-item. The list of people who may see the sub-item is prefilled from the

@@ -64,7 +64,7 @@ func (ed *Editor) newQuickAddField() *input.TextField {
 	f.SetText(ed.quickAddText)
 	f.OnChanged = func(typed string) { ed.quickAddText = typed }
 	f.OnSubmitted = func(typed string) {
-		item := admin.ItemForm{Kind: meeting.ItemDiscussion}
+		item := admin.ItemForm{Kind: meeting.ItemDiscuss}
 		if problem := cleanInto(&item.Title, typed, 1, meeting.MaxTitle); problem != "" {
 			f.SetError(problem)
 			ed.content.Refresh()

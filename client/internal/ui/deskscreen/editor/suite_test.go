@@ -30,7 +30,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 
 // itemChange returns the command that edits an item for discussion that has no reporter.
 func itemChange(id meeting.ItemID, title, unit string, minutes int) meeting.ChangeItem {
-	return meeting.ChangeItem{ID: id, Type: meeting.ItemDiscussion, Minutes: minutes, Details: meeting.ItemDetails{Title: title, Unit: unit}}
+	return meeting.ChangeItem{ID: id, Type: meeting.ItemDiscuss, Minutes: minutes, Details: meeting.ItemDetails{Title: title, Unit: unit}}
 }
 
 // description returns the command that changes the title and place of the sample meeting.

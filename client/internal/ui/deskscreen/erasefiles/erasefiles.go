@@ -5,6 +5,7 @@ package erasefiles
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -88,7 +89,7 @@ func stateChip(e protocol.Erasure) *widget.Chip {
 	switch e.State {
 	case protocol.ErasureWaiting:
 		return widget.NewChip(i18n.T("erase.waiting"), widget.ChipAccent)
-	case protocol.ErasureRunning:
+	case protocol.ErasureErasing:
 		return widget.NewChip(i18n.T("erase.running"), widget.ChipNotice)
 	}
 	return widget.NewChip(i18n.T("erase.done"), widget.ChipNeutral).WithIcon(icons.Check)
@@ -115,7 +116,7 @@ func (p *pages) openErasure(hash string) {
 		if e.ApprovedBy != "" {
 			objects = append(objects, secondary(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
 		}
-		if e.State == protocol.ErasureRunning {
+		if e.State == protocol.ErasureErasing {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
 		}
 		return p.layout(i18n.T("erase.title"), nil, append(objects, p.backupSection(e)...)...)
@@ -144,7 +145,7 @@ func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_none"), widget.StyleBody))
 	}
 	for _, b := range e.Backups {
-		objects = append(objects, widget.Column(0, widget.NewText(b.Created.Local().Format("15:04 · ")+i18n.FormatDate(b.Created.Local()), widget.StyleBody), secondary(b.Name)))
+		objects = append(objects, widget.Column(0, widget.NewText(i18n.FormatTimeRange(b.Created, time.Time{}), widget.StyleBody), secondary(b.Name)))
 	}
 	return append(objects, secondary(i18n.T("erase.backups_help")))
 }

@@ -29,7 +29,7 @@ var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 	f.Erasures = protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
 		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
 		{Hash: "mine", Name: "Dự thảo.docx", Reason: "Tải nhầm", Places: 1, State: protocol.ErasureWaiting, RequestedBy: "lan", RequestedAt: at},
-		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureDone, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
+		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureErased, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
 			Backups: []protocol.BackupWithFile{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
 	}}
 	return open(h, f), h
@@ -56,7 +56,7 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 		}
 		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
-		f.Erasures = protocol.Erasures{Erasures: []protocol.Erasure{{Hash: "new", Name: sampleFile.Name, State: protocol.ErasureDone}}}
+		f.Erasures = protocol.Erasures{Erasures: []protocol.Erasure{{Hash: "new", Name: sampleFile.Name, State: protocol.ErasureErased}}}
 		f.PendingCallbacks[1](nil)
 		const erase = "PUT /v1/erasures/new {Reason:Nhầm Places:2}"
 		if !slices.Equal(f.RecordedCalls, []string{erase, erase}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {

@@ -244,7 +244,7 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 		buttons = append(buttons, widget.NewButton(i18n.T("emails.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
 	if !inv.status.Value.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.status.Value.People, func(p protocol.Invitee) bool {
-		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
+		return p.State == protocol.EmailSent || p.State == protocol.EmailWaiting
 	}) {
 		withdraw := widget.NewButton(i18n.T("emails.withdraw"), widget.ButtonDestructive, inv.confirmAndWithdrawInvitations).WithIcon(icons.X)
 		withdraw.SetEnabled(!inv.status.IsPending())
@@ -260,7 +260,7 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 // every queued e-mail the same error code.
 func (inv *Pages) mailServerError() string {
 	for _, p := range inv.status.Value.People {
-		if p.State == protocol.EmailQueued && isMailServerError(p.Code) {
+		if p.State == protocol.EmailWaiting && isMailServerError(p.Code) {
 			return p.Code
 		}
 	}
@@ -271,7 +271,7 @@ func (inv *Pages) mailServerError() string {
 // the mail server's error, because the page already shows that error once.
 func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError string) fyne.CanvasObject {
 	why := deliveryDetails(invitee)
-	if invitee.State == protocol.EmailQueued && invitee.Code == mailError {
+	if invitee.State == protocol.EmailWaiting && invitee.Code == mailError {
 		why = ""
 	}
 	why = i18n.Join("\n", why, describeHeldVersion(invitee))

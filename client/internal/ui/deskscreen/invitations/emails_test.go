@@ -55,8 +55,8 @@ func TestRetryAllFailedEmailsWithOneClick(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{
 			{Person: "a", Name: "A", Mail: "a@x.vn", State: protocol.EmailRefused, Code: protocol.MailRefused},
-			{Person: "b", Name: "B", Mail: "b@x.vn", State: protocol.EmailQueued, Code: protocol.MailGreetingRejected},
-			{Person: "c", Name: "C", Mail: "c@x.vn", State: protocol.EmailQueued},
+			{Person: "b", Name: "B", Mail: "b@x.vn", State: protocol.EmailWaiting, Code: protocol.MailGreetingRejected},
+			{Person: "c", Name: "C", Mail: "c@x.vn", State: protocol.EmailWaiting},
 			{Person: "d", Name: "D", Mail: "d@x.vn", State: protocol.EmailSent},
 		}}
 		b.UI.OpenEmails()

@@ -52,7 +52,7 @@ func newCalendar(p period, today time.Time, meetings []agenda.MeetingRow, onOpen
 	for _, date := range p.days() {
 		style, number, fullDate := widget.StyleSecondary, strconv.Itoa(date.Day()), i18n.FormatDate(date)
 		if style.Bold = p.contains(date); p.isWeek || !p.contains(date) {
-			number = date.Format("02/01")
+			number = datefmt.DayAndMonth(date)
 		}
 		if date.Equal(today) {
 			style.Color = theme.AccentColor

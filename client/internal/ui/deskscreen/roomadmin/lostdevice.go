@@ -64,7 +64,7 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
 		return widget.NewCard(data, nil)
-	case d.Wipe == protocol.WipeModeDeleteEverything:
+	case d.Wipe == protocol.WipeModeAll:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.reported"))
 		return widget.NewCard(data, nil)
 	case d.Wipe != "":

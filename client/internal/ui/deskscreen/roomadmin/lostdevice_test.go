@@ -27,7 +27,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 			t.Error("the confirmation does not explain the consequences")
 		}
 		b.PressButton(i18n.T("lost.report"))
-		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeDeleteEverything
+		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeAll
 		b.Fake.PendingCallbacks[0](nil)
 		if b.AssertCalls("DELETE /v1/people/ha/devices/c"); len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
 			t.Error("the list was not reloaded")
@@ -58,7 +58,7 @@ func showDevices(b harness) {
 		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Current: true},
 		{ID: "c", Device: protocol.Device{Name: "Máy tính bảng 12"}, Since: at.Add(-time.Hour)},
 		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeModeKeepUnsentCommands},
-		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeModeDeleteEverything},
+		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeModeAll},
 	}
 	b.UI.openLostDevice("ha")
 }

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -118,9 +119,9 @@ func formatDays(days []string) string {
 		for i+n < len(days) && days[i+n] == last.AddDate(0, 0, 1).Format(time.DateOnly) {
 			last, n = last.AddDate(0, 0, 1), n+1
 		}
-		span := first.Format("02/01")
+		span := datefmt.DayAndMonth(first)
 		if n > 1 {
-			span += " - " + last.Format("02/01")
+			span += " - " + datefmt.DayAndMonth(last)
 		}
 		spans, i = append(spans, span), i+n
 	}

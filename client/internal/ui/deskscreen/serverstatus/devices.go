@@ -164,7 +164,7 @@ func problemText(key string, d protocol.DeviceState) string {
 // lastSeenText describes when an offline device was last seen. It returns "" for a connected device.
 func lastSeenText(d protocol.DeviceState) string {
 	switch {
-	case d.Wipe == protocol.WipeModeDeleteEverything:
+	case d.Wipe == protocol.WipeModeAll:
 		return i18n.T("lost.reported")
 	case d.Wipe != "":
 		return i18n.T("lost.signed_out")
@@ -233,7 +233,7 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
 	}
-	if d.Wipe == protocol.WipeModeDeleteEverything {
+	if d.Wipe == protocol.WipeModeAll {
 		return nil
 	}
 	h, title := s.host, deviceName(d)

@@ -17,7 +17,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -141,8 +140,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	if r.Name == "" {
 		data.Title = i18n.T("sign_ins.nobody")
 	}
-	at := r.At.In(workday.VietnamTimeZone)
-	when := at.Format("15:04:05") + ", " + i18n.FormatDate(at)
+	when := i18n.FormatLogTime(r.At)
 	where := r.Device.Name
 	if r.From != "" {
 		where = i18n.JoinWithDots(where, i18n.T("sign_ins.from."+r.From))

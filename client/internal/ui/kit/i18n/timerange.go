@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/workday"
 )
 
 // FormatTimeRange formats the time of a meeting, such as "08:00 - 11:30 · Thứ Hai, 23/11/2026". If from and to are on
@@ -21,4 +22,13 @@ func FormatTimeRange(from, to time.Time) string {
 		return datefmt.Time(from) + " - " + datefmt.Time(to) + " · " + FormatDate(from)
 	}
 	return datefmt.Time(from) + " · " + FormatDate(from) + " -\n" + datefmt.Time(to) + " · " + FormatDate(to)
+}
+
+// FormatLogTime formats the time of a log entry in the room's zone, such as "08:05:30, Thứ Hai, 23/11/2026". The zero time gives "".
+func FormatLogTime(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	t = t.In(workday.VietnamTimeZone)
+	return datefmt.TimeWithSeconds(t) + ", " + FormatDate(t)
 }
