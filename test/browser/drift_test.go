@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -96,6 +97,22 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.tapAndWait(field, b.hasKeyboard)
 	b.dragUp(field) // now an HTML input covers it
 	b.assertNoConsoleErrors()
+}
+
+func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	at := b.waitForControl(button("agenda.enter_presented"))
+	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
+	h.presentPage(7)
+	b.waitFor("the agenda names the new page", func() bool { return strings.Contains(b.text("#mirror"), "7/14") })
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
+	b.waitForPage(h.renderReferencePages(), 7)
 }
 
 // slowFramesScript delays each animation frame by window.frameDelay milliseconds.

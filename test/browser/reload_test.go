@@ -79,7 +79,7 @@ func (b *browserTab) countOutboxes() int {
 func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
-		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.stream.startsWith("item/") && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
+		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
 }
 
 // waitForPageTurnInOutbox waits until the command to show the page is stored on the device.
@@ -98,15 +98,15 @@ func (b *browserTab) countInDB(storeName, getMethod, jsPredicate string) int {
 	return eval[int](b, `window.counted`)
 }
 
-// recordCommands starts recording the agenda item commands that the tab sends. The returned function gives a map from
-// each command ID to the number of times that command was sent.
+// recordCommands starts recording the page turns that the tab sends. The returned function gives a map from each command
+// ID to the number of times that command was sent.
 func (b *browserTab) recordCommands() func() map[string]int {
 	b.t.Helper()
 	sent := map[string]int{}
 	err := chromedp.Listen(b.ctx, func(e any) {
 		frame, ok := e.(*network.EventWebSocketFrameSent)
 		var m protocol.Message
-		if !ok || json.Unmarshal(frame.Response.PayloadData, &m) != nil || m.Type != protocol.TypeCommand || !strings.HasPrefix(m.Stream, "item/") {
+		if !ok || json.Unmarshal(frame.Response.PayloadData, &m) != nil || m.Type != protocol.TypeCommand || !strings.Contains(string(m.Body), `"page.show"`) {
 			return
 		}
 		b.mu.Lock()

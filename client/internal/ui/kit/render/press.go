@@ -11,8 +11,8 @@ const maxPressDuration = 700 * time.Millisecond
 
 var pressedAt time.Time // zero after a release
 
-// IsWidgetPressed reports whether a finger or the mouse is down on a widget that embeds PressTracker. Fyne drops a tap if
-// the widget is replaced before the release. Call it on the main goroutine.
+// IsWidgetPressed reports whether a finger or the mouse is down on a widget that embeds PressTracker. The screen should
+// then not change under the finger. Call it on the main goroutine.
 func IsWidgetPressed() bool { return !pressedAt.IsZero() && time.Since(pressedAt) < maxPressDuration }
 
 // PressTracker is embedded in tappable widgets for IsWidgetPressed. Fyne's mobile driver does not use it, and taps
