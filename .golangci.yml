@@ -61,6 +61,7 @@ linters:
             - "**/shared/domain/task/*.go"
             - "**/shared/text/*.go"
             - "!$test"
+          allow: [net/url] # only encodes and parses
           deny:
             - { pkg: os, desc: domain packages must not do I/O }
             - { pkg: io, desc: domain packages must not do I/O }
@@ -228,6 +229,10 @@ linters:
       # production code must not.
       - path: _test\.go
         linters: [funlen, gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
+      # Endpoints are paths, even if their names mention a key or a secret.
+      - path: shared/protocol/
+        linters: [gosec]
+        source: 'Endpoint\['
       # One-line Kind methods need no doc comments.
       - path: shared/domain/(meeting|ink|official|poll|task)/
         linters: [revive]

@@ -13,11 +13,11 @@ if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
 fi
 
 echo "demo: the times below are for the first run on two cores; later runs take seconds"
-echo "demo: 1/4 building the browser client (about 1 minute)"
+echo "demo: building the browser client (about 1 minute)"
 BROTLI=${BROTLI:-5} packaging/while-installing.sh "$groups" packaging/browser.sh "${VERSION:-unknown}"
 
 # Unlike a release, this server is built with cgo if there is a C compiler. It then shares its packages with the tests.
-echo "demo: 2/4 building the server (about 2 minutes)"
+echo "demo: building the server (about 2 minutes)"
 mkdir -p bin
 build="packaging/go.sh build -ldflags=-w -o"
 packaging/while-installing.sh documents sh -c "$build bin/phonghop-server ./server && $build bin/phonghop-demo ./packaging/demo"

@@ -73,7 +73,7 @@ func run(ctx context.Context, o options) (err error) {
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
-	logf("3/4 creating the sample meeting (a few seconds)")
+	logf("creating the sample meeting (a few seconds); its data is deleted when the demo ends, so use make run for a room of your own")
 	if err := h.CreateSampleData(ctx); err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func prepareWindows(ctx context.Context, o options) error {
 	if o.buildClient == "" {
 		return nil
 	}
-	logf("4/4 building the native client (about 1 minute); the address above works already")
+	logf("building the native client (about 1 minute); the address above works already")
 	build := exec.CommandContext(ctx, "sh", "-c", "exec "+o.buildClient) //nolint:gosec // given by whoever runs the demo
 	build.Stdout, build.Stderr = os.Stdout, os.Stderr
 	return build.Run()
@@ -121,7 +121,7 @@ func serveUntilInterrupted(ctx context.Context, testEnv *harness.Env) error {
 	select {
 	case <-testEnv.Server.Done:
 		if ctx.Err() == nil {
-			return fmt.Errorf("the server exited: %w\n%s", testEnv.Server.Err, testEnv.Server.LogTail())
+			return fmt.Errorf("the server exited: %w\n%s\nRun make demo again for a new sample meeting", testEnv.Server.Err, testEnv.Server.LogTail())
 		}
 	case <-ctx.Done():
 	}

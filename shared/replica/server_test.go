@@ -266,10 +266,9 @@ func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	var data []byte
 	var err error
-	switch {
-	case name.Meeting == "":
+	if name.Meeting == "" {
 		data, err = s.roster.Snapshot()
-	default:
+	} else {
 		data, err = s.meetings[name.Meeting].Snapshot(name.Stream)
 	}
 	if err != nil {

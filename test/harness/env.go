@@ -137,14 +137,9 @@ func (h *Env) startServerProcess(extraArgs ...string) (err error) {
 }
 
 func (h *Env) waitUntilHealthy(ctx context.Context) error {
-	err := h.WaitFor(ctx, "the server is healthy", func(ctx context.Context) (bool, error) {
+	return h.WaitFor(ctx, "the server is healthy", func(ctx context.Context) (bool, error) {
 		return h.API.Call(ctx, http.MethodGet, "/healthz", nil, nil) == nil, nil
 	})
-	if err != nil {
-		return err
-	}
-	h.logf("the server is running at %s", h.API.Address.URL())
-	return nil
 }
 
 // freePort returns the host and port of listenAddr if that port is free. Otherwise it returns the host with another

@@ -170,7 +170,7 @@ func (a *MeetingActor) flushPresence() {
 // sendFollowerCounts tells the presenter and the chair how many people follow the presenter's page. A person with
 // several devices is counted once, and is a follower if any of the devices follows the presenter.
 func (a *MeetingActor) sendFollowerCounts(item meeting.ItemID, i *itemPresence, feed *streamFeed) {
-	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
+	presenter := a.state.Contents[item].Presenter
 	people := map[meeting.PersonID]bool{}
 	for sub, following := range i.isFollowingPresenter {
 		who := meeting.PersonID(sub.Person())

@@ -103,7 +103,9 @@ func (t *Tasks) executeOnce(ctx context.Context, c TaskCommand, resolved resolve
 	if c.AfterCommandID != "" {
 		before := c.Key
 		before.CommandID = c.AfterCommandID
-		if _, found, err := t.store.receipt(ctx, tasksLogOwner, before); err != nil || !found {
+		if _, found, err := t.store.receipt(ctx, tasksLogOwner, before); err != nil {
+			return Receipt{}, err
+		} else if !found {
 			return Receipt{Code: protocol.CodeUnavailable, RefusalSubject: "previous_command_id"}, nil
 		}
 	}

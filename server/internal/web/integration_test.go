@@ -164,7 +164,7 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 		t.Error("two accounts share an idempotency key")
 	}
 	d := getAPI[api.DocumentList](other, "/meetings/"+m.ID+"/documents").ok.Documents[0]
-	if file := other.fetchBody(d.File.Path); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || string(file) != string(second) {
+	if file := other.fetchBody(d.File.Path); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || file != string(second) {
 		t.Errorf("document %+v, %d bytes downloaded", d, len(file))
 	}
 	path := "/v1/meetings/" + m.ID + "/items/budget/documents/" + d.File.SHA256

@@ -16,7 +16,7 @@ func (p Position) ShowCommand() meeting.ShowPage {
 }
 
 // IsZero reports whether the position is unset.
-func (s Position) IsZero() bool { return s.Place.Page == 0 }
+func (p Position) IsZero() bool { return p.Place.Page == 0 }
 
 // PresentedPosition returns the page presented in the running item, or zero if it is unknown.
 func PresentedPosition(s meeting.State) Position {

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/letterhead"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // letterheadRetryDelay is how long Letterhead waits before it repeats a failed download.
@@ -41,6 +42,9 @@ func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash strin
 		*load = loaded
 		svc.mu.Unlock()
 		svc.device.MarkChanged()
+		if session.CodeOf(err) == protocol.CodeNotFound { // it was just attached, and the server does not have the command yet
+			time.AfterFunc(letterheadRetryDelay, svc.device.MarkChanged)
+		}
 	})
 	return letterhead.Letterhead{}
 }

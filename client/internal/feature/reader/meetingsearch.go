@@ -293,9 +293,9 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 }
 
 // request returns the request that searches the library and the meetings that match the filter.
-func (f MeetingFilter) request(phrase string) protocol.Request[protocol.MeetingSearchResponse] {
-	request := protocol.SearchAllMeetings.At().Flag("library", true).Query("q", phrase).Query("kind", f.Kind).Query("unit", f.Unit)
-	if after, before := f.timeRange(); !after.IsZero() {
+func (a MeetingFilter) request(phrase string) protocol.Request[protocol.MeetingSearchResponse] {
+	request := protocol.SearchAllMeetings.At().Flag("library", true).Query("q", phrase).Query("kind", a.Kind).Query("unit", a.Unit)
+	if after, before := a.timeRange(); !after.IsZero() {
 		request = request.Query("after", after.UTC().Format(time.RFC3339)).Query("before", before.UTC().Format(time.RFC3339))
 	}
 	return request

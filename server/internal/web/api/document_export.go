@@ -65,7 +65,7 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	defer func() { _ = file.Close() }() // read-only
 	folder, err := h.Documents.MkdirTemp()
 	if err != nil {
-		return fmt.Errorf("create export directory: %r.Writer", err)
+		return fmt.Errorf("create export directory: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	out := filepath.Join(folder, "written.pdf")

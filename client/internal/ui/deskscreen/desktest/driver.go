@@ -138,17 +138,12 @@ func (d Driver) ShowsText(text string) bool {
 	return slices.ContainsFunc(FindAll[*widget.Text](d.Canvas), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-// DragHandleAlongPath drags a handle through the given canvas positions. It sends events as Fyne's drivers do. Each
-// event has a position relative to where the handle started. Except on tablets, each event also has an absolute
-// position.
+// DragHandleAlongPath drags a handle through the given canvas positions. As in Fyne's drivers, the relative position of
+// each event refers to where the handle started.
 func DragHandleAlongPath(handle *widget.DragHandle, path ...fyne.Position) {
 	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(handle)
 	for _, at := range path {
-		e := &fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from)}}
-		if !uitest.OnTablet {
-			e.AbsolutePosition = at
-		}
-		handle.Dragged(e)
+		handle.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from), AbsolutePosition: at}})
 	}
 }
 
