@@ -70,6 +70,7 @@ rpm_in() {
 }
 expect_output() { grep -q "$1" "$work/package.log" || fail "the package output does not contain: $1"; }
 start() { # start TEXT: starts the installed server and waits for TEXT in its output
+    : >"$work/server.log" # the background job truncates it too late for the first grep
     PHONGHOP_DATA=$data PHONGHOP_FIRST_PAGE=true "$root/usr/bin/phonghop-server" serve --listen 127.0.0.1:0 --no-mdns --backups - >"$work/server.log" 2>&1 &
     server_pid=$!
     for _ in {1..3000}; do # startup can take minutes on a busy disk
