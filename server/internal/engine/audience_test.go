@@ -101,7 +101,7 @@ func TestSubscriberWhoLosesAccessIsDroppedBeforeDelivery(t *testing.T) { // [A6]
 				for who, r := range readers {
 					got := withoutPresence(r.takeMessages(t))
 					if slices.Contains(c.dropped, who) {
-						expectMessages(t, who, got, "dropped item/m1/i1 "+protocol.CodeNotFound)
+						expectMessages(t, who, got, "stream_access_lost item/m1/i1 "+protocol.CodeNotFound)
 						continue
 					}
 					if _, last := c.cmd.(meeting.Close); !last {
@@ -130,6 +130,6 @@ func TestExcludedSubscriberGetsNothingFromSameBatch(t *testing.T) { // [A6]
 		<-last
 		got := describeMessages(withoutPresence(r.takeMessages(t)))
 		slices.Sort(got)
-		assertEqual(t, "the member", got, []string{"dropped item/m1/i3 not_found", "dropped meeting/m1 not_found"})
+		assertEqual(t, "the member", got, []string{"stream_access_lost item/m1/i3 not_found", "stream_access_lost meeting/m1 not_found"})
 	})
 }

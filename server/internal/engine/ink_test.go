@@ -117,12 +117,12 @@ func TestOnlyAudienceReadsLayer(t *testing.T) {
 		guest.takeMessages(t)
 		expectMessages(t, "the deputy", deputy.takeMessages(t), "stream ink/m1/i2/d1")
 		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
-		expectMessages(t, "when the item has ended", guest.takeMessages(t), "dropped "+layerStream+" not_found")
+		expectMessages(t, "when the item has ended", guest.takeMessages(t), "stream_access_lost "+layerStream+" not_found")
 		fx.mustSubmit("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: fakeHash("a"), Name: "a.pdf"})
 		open := fx.newSubscriberTo("member", "ink/m1/i3/d9")
 		open.takeMessages(t)
 		fx.mustSubmit("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
-		expectMessages(t, "after the document is removed", open.takeMessages(t), "dropped ink/m1/i3/d9 not_found")
+		expectMessages(t, "after the document is removed", open.takeMessages(t), "stream_access_lost ink/m1/i3/d9 not_found")
 	})
 }
 

@@ -91,7 +91,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
 		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
 		got := withoutPresence(r.takeMessages(t))
-		expectMessages(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
+		expectMessages(t, "the wall", got[:1], "stream_access_lost item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {
 			if strings.Contains(string(m.Body), "Kín") {
 				t.Errorf("message leaks restricted content: %s", m.Body)
