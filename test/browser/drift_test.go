@@ -83,6 +83,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.dragUp(control{"button", h.personWithRole("delegate").Name})
 
 	b.signIn(h.personWithRole("secretary"))
+	b.waitForControl(button("attendance.i_am_here")) // the meeting opens by itself, and replaces the list's button for the desk
 	loads := b.countPageLoads()
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()

@@ -84,18 +84,18 @@ func TestBackClosesADialogFirst(t *testing.T) {
 	}
 }
 
-func TestProgramWithoutDeskLoadsItOnlyWhileConnected(t *testing.T) {
+func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 	f, o := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1)
 	var loaded []string
 	o.Consoles.LoadDesk = func(address string) { loaded = append(loaded, address) }
 	f.MeetingsView.CanCreate = true
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	for _, state := range []session.ConnState{session.ConnOffline, session.ConnLive} {
+	for _, state := range []session.ConnState{session.ConnOffline, session.ConnConnecting, session.ConnLive} {
 		f.MeetingsView.Status.ConnState = state
 		s.Update()
 		s.Tap(i18n.T("desk.title"))
 	}
-	if len(loaded) != 1 || loaded[0] != "/console/desk" {
+	if len(loaded) != 2 || loaded[0] != "/console/desk" {
 		t.Errorf("loaded %q", loaded)
 	}
 }

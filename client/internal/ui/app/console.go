@@ -61,7 +61,8 @@ func (a *App) connectConsoleCallbacks() {
 // connectDeskLoader makes the buttons of the desk's consoles load the program that has them.
 func (a *App) connectDeskLoader(load func(address string)) {
 	open := func(address string) {
-		if a.agenda.Meetings().Status.ConnState != session.ConnLive {
+		// Right after signing in, the room is reachable although the streams are still loading.
+		if state := a.agenda.Meetings().Status.ConnState; state == session.ConnOffline || state == session.ConnEnded {
 			a.Shell.ShowToast(i18n.T("desk.needs_download"))
 			return
 		}
