@@ -42,9 +42,10 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 		b = newTab(t, ctx, portraitTablet)
 		b.addInitScript(watchPDFWorkerScript)
 		_ = chromedp.Do(b.ctx, chromedp.Navigate(h.proxyURL+"/#"+document+"4")) // fails with the certificate warning
-		b.waitFor("the warning is passed", func() bool {
-			return eval[bool](b, `(document.getElementById("proceed-link")?.click(), !!document.getElementById("boot"))`)
+		b.waitFor("the warning or, once it was passed, the page", func() bool {
+			return eval[bool](b, `document.readyState == "complete" && !!document.querySelector("#proceed-link, #boot")`)
 		})
+		eval[int](b, `(document.getElementById("proceed-link")?.click(), 0)`)
 		b.waitForClient()
 		b.signIn(h.personWithRole("delegate"))
 		b.waitForPage(pages, 4)
