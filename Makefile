@@ -64,7 +64,7 @@ demo: ## run a sample meeting for browsers and in three windows; without a displ
 
 .PHONY: run
 run: ## run a server with the browser client, using DATA and LISTEN
-	@echo 'building the browser client and the server (the first time, about 3 minutes on two cores)'
+	@echo 'building the browser client and the server (the first time, about 4 minutes on two cores)'
 	@packaging/while-installing.sh documents $(MAKE) --no-print-directory browser BROTLI=5
 	$(BIN)/phonghop-server serve --data '$(DATA)' --listen '$(LISTEN)'
 
@@ -151,7 +151,7 @@ screenshots: build-packages ## save every tested screen as a PNG file in bin/scr
 	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 
 .PHONY: test-all
-test-all: ## run every check (about an hour on two cores; needs root)
+test-all: ## run every check (over an hour on two cores; needs root)
 	.ci/run all
 
 # These CPU-bound dependencies run up to 50 times slower under the race detector, so they are not instrumented; their callers are.

@@ -13,7 +13,7 @@ if [ -z "${DISPLAY:-}" ] && [ -z "${WAYLAND_DISPLAY:-}" ]; then
 fi
 
 echo "demo: the times below are for the first run on two cores; later runs take seconds"
-echo "demo: building the browser client (about 1 minute)"
+echo "demo: building the browser client (about 2 minutes)"
 BROTLI=${BROTLI:-5} packaging/while-installing.sh "$groups" packaging/browser.sh "${VERSION:-unknown}"
 
 # Unlike a release, this server is built with cgo if there is a C compiler. It then shares its packages with the tests.
