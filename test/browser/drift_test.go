@@ -1,13 +1,14 @@
 package browser
 
 import (
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/test/harness"
 )
 
@@ -83,7 +84,6 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.dragUp(control{"button", h.personWithRole("delegate").Name})
 
 	b.signIn(h.personWithRole("secretary"))
-	b.waitForControl(button("attendance.i_am_here")) // the meeting opens by itself, and replaces the list's button for the desk
 	loads := b.countPageLoads()
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
@@ -111,9 +111,38 @@ func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
 	at := b.waitForControl(button("agenda.enter_presented"))
 	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
 	h.presentPage(7)
-	b.waitFor("the agenda names the new page", func() bool { return strings.Contains(b.text("#mirror"), "7/14") })
+	time.Sleep(800 * time.Millisecond) // the new page number would rebuild the button
 	b.touch(input.DispatchTouchEventTypeTouchEnd)
 	b.waitForPage(h.renderReferencePages(), 7)
+}
+
+func TestFingerThatRestedOnOneBallotDoesNotSendTheNext(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	delegate := h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.visit(h.proxyURL + "/")
+	b.signIn(delegate)
+	h.openVote("first", []person{delegate})
+	b.tapAndExpect(button("vote.option.approve"), button("vote.send"))
+	time.Sleep(harness.ButtonGuardDelay)
+	at := b.waitForControl(button("vote.send"))
+	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
+
+	plan := h.newTestVotePlan([]person{delegate}) // an empty choice is a valid ballot in the next vote
+	plan.Poll.Method, plan.Poll.MaxChoices, plan.Poll.Options = poll.ChooseMany, 1, []poll.Option{{Label: "Phương án 1"}}
+	plan.Poll.Rule = plan.Poll.Rule.AdaptToMethod(poll.ChooseMany, 1)
+	h.sendAsChair(meeting.CancelVote{Item: h.item, Vote: "first", Reason: "Nhầm nội dung"},
+		meeting.PrepareVote{Item: h.item, Vote: "second", Plan: plan}, meeting.OpenVote{Item: h.item, Vote: "second"})
+	b.waitForControl(button("vote.go_on"))
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
+	b.waitStableThreeSeconds()
+	if n := h.ballotCount("second"); n != 0 {
+		t.Errorf("%d ballots were cast", n)
+	}
+	b.assertNoConsoleErrors()
 }
 
 // slowFramesScript delays each animation frame by window.frameDelay milliseconds.

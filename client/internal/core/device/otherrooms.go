@@ -37,7 +37,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 		return &session.Error{Code: session.CodeBadResponse, Err: err}
 	}
 	if d.opt.OpenRoomPage != nil {
-		if d.SessionView().ConnState != session.ConnLive { // the browser would replace the list with its own error page
+		if d.SessionView().ConnState.IsDisconnected() { // the browser would replace the list with its own error page
 			return &session.Error{Code: session.CodeNetwork}
 		}
 		d.opt.OpenRoomPage(base, meetingID, login.room.SharedDevice)

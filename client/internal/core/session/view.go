@@ -17,11 +17,14 @@ type ConnState string
 
 // Connection states.
 const (
-	ConnConnecting ConnState = "connecting" // no response since the session started
+	ConnConnecting ConnState = "connecting" // no response yet, or the streams are still loading
 	ConnLive       ConnState = "live"       // every subscribed stream is up to date
 	ConnOffline    ConnState = "offline"    // unreachable; reconnecting automatically
 	ConnEnded      ConnState = "ended"      // not reconnecting; see View.EndErr
 )
+
+// IsDisconnected reports whether the server is known to be unreachable, or the session has ended.
+func (s ConnState) IsDisconnected() bool { return s == ConnOffline || s == ConnEnded }
 
 // FollowerCounts counts the people who do and do not follow the presenter of an item. It is shown to the presenter and
 // the chair.

@@ -3,7 +3,6 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/readerscreen"
@@ -61,8 +60,7 @@ func (a *App) connectConsoleCallbacks() {
 // connectDeskLoader makes the buttons of the desk's consoles load the program that has them.
 func (a *App) connectDeskLoader(load func(address string)) {
 	open := func(address string) {
-		// Right after signing in, the room is reachable although the streams are still loading.
-		if state := a.agenda.Meetings().Status.ConnState; state == session.ConnOffline || state == session.ConnEnded {
+		if a.agenda.Meetings().Status.ConnState.IsDisconnected() {
 			a.Shell.ShowToast(i18n.T("desk.needs_download"))
 			return
 		}

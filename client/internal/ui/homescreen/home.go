@@ -101,6 +101,14 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if room := v.Shell.RoomName(); room != "" {
 		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
+	page := func(objects ...fyne.CanvasObject) fyne.CanvasObject {
+		column := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
+		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(column, pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+	}
+	// Buttons would move, or give way to the meeting that opens by itself, just as somebody aims at them.
+	if !v.meetingsView.Loaded && v.meetingsView.Status.ConnState == session.ConnConnecting {
+		return page(append(objects, v.emptyState())...)
+	}
 	if v.meetingCount() > 0 {
 		objects = append(objects, v.meetingSearch.draw())
 	}
@@ -146,7 +154,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())
 	}
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+	return page(objects...)
 }
 
 // drawSearchResults draws the search results with a back button to the full list.

@@ -37,3 +37,14 @@ func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
 		}
 	}
 }
+
+func TestNoButtonIsOfferedWhileTheListIsLoading(t *testing.T) {
+	for state, isOffered := range map[session.ConnState]bool{session.ConnConnecting: false, session.ConnOffline: true} {
+		f := screentest.SignedInFake()
+		f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: state}, CanCreate: true}
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		if s.ShowsText(i18n.T("library.title")) != isOffered {
+			t.Errorf("%s: the library is offered: %v", state, !isOffered)
+		}
+	}
+}

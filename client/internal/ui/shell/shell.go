@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -179,12 +178,19 @@ func (s *Shell) ScheduleUpdate() {
 	}
 }
 
-// releasePollInterval is how often a postponed update checks whether the press has ended.
-const releasePollInterval = 30 * time.Millisecond
+const (
+	// releasePollInterval is how often a postponed update checks whether the press has ended.
+	releasePollInterval = 30 * time.Millisecond
+	// maxPressDuration limits how long a press postpones updates, because a thumb may rest on a control.
+	maxPressDuration = 3 * time.Second
+)
 
-// updateAfterPress calls Update when no widget is pressed, because replacing that widget would lose the tap.
+// tapReporter is a window of the patched Fyne. TapStart is zero unless a control is being pressed.
+type tapReporter interface{ TapStart() time.Time }
+
+// updateAfterPress calls Update when no control is pressed, because replacing that control would lose the tap.
 func (s *Shell) updateAfterPress() {
-	if render.IsWidgetPressed() {
+	if w, ok := s.Window.(tapReporter); ok && time.Since(w.TapStart()) < maxPressDuration {
 		time.AfterFunc(releasePollInterval, func() { mainthread.Do(s.updateAfterPress) })
 		return
 	}

@@ -5,11 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/render"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 )
 
@@ -53,25 +51,29 @@ func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	}
 }
 
+// pressedWindow reports a press as the patched Fyne does.
+type pressedWindow struct {
+	fyne.Window
+	start time.Time
+}
+
+func (w *pressedWindow) TapStart() time.Time { return w.start }
+
 func TestScheduledUpdateWaitsForEndOfPress(t *testing.T) {
-	for name, isReleased := range map[string]bool{"released": true, "released outside the button": false} {
+	for name, later := range map[string]time.Time{"released": {}, "a finger rests": time.Now().Add(-time.Minute)} {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-			var button desktop.Mouseable = widget.NewButton("OK", widget.ButtonFilled, func() {})
+			window := &pressedWindow{s.Window, time.Now().Add(time.Hour)}
+			s.Window = window
 			updated := false
 			s.RunAfterNextUpdate(func() { updated = true })
 			s.ScheduleUpdate()
-			button.MouseDown(nil)
-			s.RunOneQueuedFunc(0)
-			if updated && render.IsWidgetPressed() {
-				t.Error("the screen was updated during the press")
-			}
-			if isReleased {
-				if button.MouseUp(nil); render.IsWidgetPressed() {
-					t.Error("the press has not ended")
+			for range 3 {
+				if s.RunOneQueuedFunc(time.Minute); updated {
+					t.Fatal("the screen was updated during the press")
 				}
 			}
-			for !updated {
+			for window.start = later; !updated; {
 				if !s.RunOneQueuedFunc(time.Minute) {
 					t.Fatal("the update was lost")
 				}

@@ -15,7 +15,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -221,7 +220,6 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 // thumbnailCell is a grid cell with the thumbnail and number of a page.
 type thumbnailCell struct {
 	fynewidget.BaseWidget
-	render.PressTracker
 	grid           *Grid
 	page           int
 	frame          *canvas.Rectangle

@@ -8,7 +8,6 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/text"
@@ -21,7 +20,6 @@ const MaxSuggestions = 4
 // field.
 type Suggestion struct {
 	fynewidget.BaseWidget
-	render.PressTracker
 	Chip  *widget.Chip
 	onTap func()
 }

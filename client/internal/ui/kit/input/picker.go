@@ -13,7 +13,6 @@ import (
 // PickerButton is the button at the end of a text field that opens a picker. It is not a Tab stop.
 type PickerButton struct {
 	fynewidget.BaseWidget
-	render.PressTracker
 	icon icons.Name
 	open func()
 }

@@ -17,7 +17,6 @@ const headerRow = -1
 // rowView displays one row or the header. It receives the presses for all its cells.
 type rowView struct {
 	fynewidget.BaseWidget
-	render.PressTracker
 	table    *Table
 	id       string // "" for the header
 	geometry *geometry
@@ -93,10 +92,10 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 }
 
 // MouseDown implements desktop.Mouseable. A tap event does not say which modifier keys are held.
-func (v *rowView) MouseDown(e *desktop.MouseEvent) {
-	v.modifier = e.Modifier
-	v.PressTracker.MouseDown(e)
-}
+func (v *rowView) MouseDown(e *desktop.MouseEvent) { v.modifier = e.Modifier }
+
+// MouseUp implements desktop.Mouseable.
+func (v *rowView) MouseUp(*desktop.MouseEvent) {}
 
 // MouseIn implements desktop.Hoverable.
 func (v *rowView) MouseIn(e *desktop.MouseEvent) { v.MouseMoved(e) }

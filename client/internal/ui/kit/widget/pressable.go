@@ -14,7 +14,6 @@ import (
 // embeds it, sets OnPress and calls ExtendBaseWidget with itself.
 type Pressable struct {
 	fynewidget.BaseWidget
-	render.PressTracker
 	OnPress  func() // if nil, the widget cannot be pressed and has no focus ring
 	HasFocus bool   // set by Pressable; embedding widgets must only read it
 	disabled bool
