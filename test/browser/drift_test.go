@@ -100,6 +100,13 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
+// press puts a finger on a control and leaves it there.
+func (b *browserTab) press(c control) {
+	b.t.Helper()
+	at := b.waitForControl(c)
+	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
+}
+
 func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -108,15 +115,14 @@ func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	at := b.waitForControl(button("agenda.enter_presented"))
-	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
+	b.press(button("agenda.enter_presented"))
 	h.presentPage(7)
 	time.Sleep(800 * time.Millisecond) // the new page number would rebuild the button
 	b.touch(input.DispatchTouchEventTypeTouchEnd)
 	b.waitForPage(h.renderReferencePages(), 7)
 }
 
-func TestFingerThatRestedOnOneBallotDoesNotSendTheNext(t *testing.T) {
+func TestRestingFingerTapsNothingThatTheBallotCoversOrReplaces(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	h.signInChair()
@@ -125,11 +131,13 @@ func TestFingerThatRestedOnOneBallotDoesNotSendTheNext(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(delegate)
+	b.press(button("floor.ask"))
 	h.openVote("first", []person{delegate})
+	b.waitForControl(button("vote.option.approve"))
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
 	b.tapAndExpect(button("vote.option.approve"), button("vote.send"))
 	time.Sleep(harness.ButtonGuardDelay)
-	at := b.waitForControl(button("vote.send"))
-	b.touch(input.DispatchTouchEventTypeTouchStart, point{at.x + at.w/2, at.y + at.h/2})
+	b.press(button("vote.send"))
 
 	plan := h.newTestVotePlan([]person{delegate}) // an empty choice is a valid ballot in the next vote
 	plan.Poll.Method, plan.Poll.MaxChoices, plan.Poll.Options = poll.ChooseMany, 1, []poll.Option{{Label: "Phương án 1"}}
@@ -141,6 +149,9 @@ func TestFingerThatRestedOnOneBallotDoesNotSendTheNext(t *testing.T) {
 	b.waitStableThreeSeconds()
 	if n := h.ballotCount("second"); n != 0 {
 		t.Errorf("%d ballots were cast", n)
+	}
+	if h.meetingState().Contents[h.item].Floor.QueuePosition(meeting.PersonID(delegate.ID)) > 0 {
+		t.Error("the covered button asked for the floor")
 	}
 	b.assertNoConsoleErrors()
 }

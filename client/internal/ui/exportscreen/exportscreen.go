@@ -220,7 +220,7 @@ func (v *page) start(kind protocol.ExportKind) {
 	}
 	v.request.Kind, v.isCreating = kind, true
 	v.Exports.CreateExport(v.request, func(export protocol.ExportStatus, err error) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			v.isCreating = false
 			if v.Shell.ShowErrorToast(err); err == nil {
 				v.save(export)
@@ -234,7 +234,7 @@ func (v *page) start(kind protocol.ExportKind) {
 // save streams the file to where the user chooses. A browser downloads it by itself.
 func (v *page) save(export protocol.ExportStatus) {
 	if download := v.Shell.Options.DownloadURL; download != nil {
-		v.Exports.WatchExport(export, func(url string) { mainthread.Do(func() { download(export.Name, url) }) })
+		v.Exports.WatchExport(export, func(url string) { mainthread.DoAfterTap(func() { download(export.Name, url) }) })
 		return
 	}
 	v.Shell.Options.SaveStream(export.Name, func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) }, func(err error) {

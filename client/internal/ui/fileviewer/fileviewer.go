@@ -74,7 +74,7 @@ func (v *Pages) describePage() []a11y.Description {
 	v.textPage, v.text, v.cancelFetch = page, nil, cancel
 	go func() {
 		t, err := display.FetchPageText(ctx, doc, page)
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			if err == nil && ctx.Err() == nil {
 				width, height := doc.PageSize(page)
 				v.text = display.DescribePageText(t, width, height)

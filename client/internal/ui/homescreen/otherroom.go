@@ -16,7 +16,7 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 	a.openingMeetingID, a.Shell.Options.QRCodeTarget = m.ID, shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
 	a.Shell.Redraw()
 	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			a.openingMeetingID = ""
 			if err != nil {
 				a.Shell.Options.QRCodeTarget = before

@@ -55,7 +55,7 @@ func (v *notesPage) load(offset int) {
 	}
 	v.data.IsLoading, v.data.ErrorCode = true, ""
 	v.Library.Notes(offset, func(list library.NoteList, err error) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			v.data.IsLoading, v.data.ErrorCode = false, device.ErrorCode(err)
 			if err == nil {
 				if offset > 0 {

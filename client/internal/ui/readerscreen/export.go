@@ -49,7 +49,7 @@ func (p *annotator) exportAll(folder exportFolder) {
 	p.exportProgress = &annotations.DownloadProgress{}
 	a.Shell.Redraw()
 	a.Ink.DownloadAll(p.reader.meetingID, folder, func(t annotations.DownloadProgress) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			p.exportProgress = &t
 			if t.Finished {
 				p.exportProgress = nil

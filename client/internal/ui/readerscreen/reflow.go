@@ -138,7 +138,7 @@ func (v *reflowView) load() {
 	go func() {
 		defer cancel()
 		got := loadReflowedPage(ctx, doc, want.page, colorMode)
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			if got != nil && v.loadedPage == want && v.colorMode == colorMode {
 				v.page = got
 				r.Shell.Refresh()

@@ -96,7 +96,7 @@ func (v *officialPage) startRequest(busyKey string) func(error) {
 	v.busyKey, v.failure = busyKey, ""
 	v.Shell.Update()
 	return func(err error) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			if v.busyKey = ""; err != nil {
 				v.failure = i18n.ErrorMessage(err)
 				v.scroll.ScrollToTop()

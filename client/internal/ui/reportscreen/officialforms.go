@@ -76,7 +76,7 @@ func (v *stepForm) submit() {
 		f.SetError("")
 	}
 	v.failure = ""
-	v.busy = v.send(func(err error) { mainthread.Do(func() { v.showResult(err) }) })
+	v.busy = v.send(func(err error) { mainthread.DoAfterTap(func() { v.showResult(err) }) })
 	v.shell.Redraw()
 }
 

@@ -98,7 +98,7 @@ func (v *changePINPage) submit() {
 	default:
 		v.busy, v.err = true, nil
 		v.Accounts.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
-			mainthread.Do(func() { v.showPINChangeResult(err) })
+			mainthread.DoAfterTap(func() { v.showPINChangeResult(err) })
 		})
 	}
 	v.Shell.Update()

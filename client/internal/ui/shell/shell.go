@@ -10,7 +10,6 @@ package shell
 import (
 	"context"
 	"sync/atomic"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -121,7 +120,7 @@ func (s *Shell) IsClosed() bool { return s.ctx.Err() != nil }
 
 // ShowErrorToast shows the message for an error as a toast, unless it is nil. It is safe to call from any goroutine.
 func (s *Shell) ShowErrorToast(err error) {
-	mainthread.Do(func() {
+	mainthread.DoAfterTap(func() {
 		if !s.IsClosed() {
 			s.ShowCommandResult(err)
 		}
@@ -174,27 +173,8 @@ func (s *Shell) Download(request protocol.Request[protocol.File], name string) {
 // ScheduleUpdate schedules an Update because the models may have changed. It is safe to call from any goroutine.
 func (s *Shell) ScheduleUpdate() {
 	if s.updateScheduled.CompareAndSwap(false, true) {
-		mainthread.Do(s.updateAfterPress)
+		mainthread.DoAfterTap(s.Update)
 	}
-}
-
-const (
-	// releasePollInterval is how often a postponed update checks whether the press has ended.
-	releasePollInterval = 30 * time.Millisecond
-	// maxPressDuration limits how long a press postpones updates, because a thumb may rest on a control.
-	maxPressDuration = 3 * time.Second
-)
-
-// tapReporter is a window of the patched Fyne. TapStart is zero unless a control is being pressed.
-type tapReporter interface{ TapStart() time.Time }
-
-// updateAfterPress calls Update when no control is pressed, because replacing that control would lose the tap.
-func (s *Shell) updateAfterPress() {
-	if w, ok := s.Window.(tapReporter); ok && time.Since(w.TapStart()) < maxPressDuration {
-		time.AfterFunc(releasePollInterval, func() { mainthread.Do(s.updateAfterPress) })
-		return
-	}
-	s.Update()
 }
 
 // RunAfterNextUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is

@@ -1,14 +1,14 @@
 package shell_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 )
 
 func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {
@@ -51,31 +51,23 @@ func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	}
 }
 
-// pressedWindow reports a press as the patched Fyne does.
-type pressedWindow struct {
-	fyne.Window
-	start time.Time
-}
-
-func (w *pressedWindow) TapStart() time.Time { return w.start }
-
-func TestScheduledUpdateWaitsForEndOfPress(t *testing.T) {
+func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 	for name, later := range map[string]time.Time{"released": {}, "a finger rests": time.Now().Add(-time.Minute)} {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-			window := &pressedWindow{s.Window, time.Now().Add(time.Hour)}
-			s.Window = window
-			updated := false
-			s.RunAfterNextUpdate(func() { updated = true })
+			press := uitest.ReportPress(t, s.Window, time.Now().Add(time.Hour))
+			var order []string
+			s.RunAfterNextUpdate(func() { order = append(order, "update") })
 			s.ScheduleUpdate()
+			s.Host.Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
 			for range 3 {
-				if s.RunOneQueuedFunc(time.Minute); updated {
-					t.Fatal("the screen was updated during the press")
+				if s.RunOneQueuedFunc(time.Minute); len(order) > 0 {
+					t.Fatalf("%s during the press", order)
 				}
 			}
-			for window.start = later; !updated; {
+			for press.Start = later; !slices.Equal(order, []string{"update", "reply"}); {
 				if !s.RunOneQueuedFunc(time.Minute) {
-					t.Fatal("the update was lost")
+					t.Fatalf("after the press: %s", order)
 				}
 			}
 		})

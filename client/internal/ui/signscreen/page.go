@@ -201,7 +201,7 @@ func (v *signPage) selectMethod(m signing.Method) {
 func (v *signPage) findCertificates() {
 	v.change(func() { v.state.searching = true })
 	v.Signing.FindCertificates(func(found []signing.Certificate) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			v.change(func() {
 				v.state.searching, v.state.certificates = false, found
 				if v.state.choice.Certificate.Fingerprint == "" {
@@ -223,7 +223,7 @@ func (v *signPage) chooseImage() {
 			return
 		}
 		v.Signing.LoadImage(files[0].Open, func(data []byte, err error) {
-			mainthread.Do(func() {
+			mainthread.DoAfterTap(func() {
 				if err != nil {
 					v.showProblem(err)
 					return
@@ -261,7 +261,7 @@ func (v *signPage) sign() {
 	v.Shell.Window.Canvas().Unfocus()
 	v.change(func() { v.state.signing, v.state.problem = true, "" })
 	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			if err != nil {
 				v.showProblem(err)
 				return

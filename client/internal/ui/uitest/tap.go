@@ -1,6 +1,9 @@
 package uitest
 
 import (
+	"testing"
+	"time"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
@@ -75,4 +78,35 @@ func CountWholeTableRows(c fyne.Canvas) int {
 		}
 	}
 	return n
+}
+
+// Press stands in for the patched Fyne's report of a press on a control. Start is zero while nothing is pressed.
+type Press struct {
+	fyne.Window
+	Start time.Time
+}
+
+// TapStart returns p.Start.
+func (p *Press) TapStart() time.Time { return p.Start }
+
+type pressApp struct {
+	fyne.App
+	driver pressDriver
+}
+
+func (a pressApp) Driver() fyne.Driver { return a.driver }
+
+type pressDriver struct {
+	fyne.Driver
+	press *Press
+}
+
+func (d pressDriver) AllWindows() []fyne.Window { return append(d.Driver.AllWindows(), d.press) }
+
+// ReportPress makes the current application report a press on a control in w, until the test ends.
+func ReportPress(t testing.TB, w fyne.Window, start time.Time) *Press {
+	app, press := fyne.CurrentApp(), &Press{w, start}
+	fyne.SetCurrentApp(pressApp{app, pressDriver{app.Driver(), press}})
+	t.Cleanup(func() { fyne.SetCurrentApp(app) })
+	return press
 }

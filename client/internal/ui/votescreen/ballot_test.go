@@ -33,6 +33,10 @@ func TestChoiceIsKeptWhenDeviceRefusesBallot(t *testing.T) {
 	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
 		t.Error("the choice is gone, or nothing says why")
 	}
+	switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))(b)
+	if b.view.Vote != "next" || b.lastErr != nil {
+		t.Errorf("the ballot of vote %s shows the error %v", b.view.Vote, b.lastErr)
+	}
 }
 
 func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {

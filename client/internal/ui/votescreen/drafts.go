@@ -30,6 +30,7 @@ func (b *Ballot) keepDraftInMemory() {
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
 	b.step, b.selection, b.remarkField, b.storedOpinionDraft = d.step, d.selection, d.remarkField, ""
+	b.lastErr = nil // it was about another vote
 	if !here && canStoreDraft(v) {
 		b.restoreDraft(v)
 	}

@@ -37,7 +37,7 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 			}
 			o.isBusy = true
 			o.Service.AddToAgenda(meetingID, offer, func(err error) {
-				mainthread.Do(func() { o.isBusy = false; showResult(err) })
+				mainthread.DoAfterTap(func() { o.isBusy = false; showResult(err) })
 			})
 		}))
 	}

@@ -17,7 +17,7 @@ func NewLifecycle() *Lifecycle { return &Lifecycle{} }
 // RunOnMainThread calls f on the main goroutine unless the lifecycle has ended by then. It may be called from any
 // goroutine.
 func (l *Lifecycle) RunOnMainThread(f func()) {
-	mainthread.Do(func() {
+	mainthread.DoAfterTap(func() {
 		if !l.HasEnded() {
 			f()
 		}

@@ -1,11 +1,13 @@
 package widget
 
 import (
+	"cmp"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
@@ -82,9 +84,9 @@ func (b *Button) SetLabel(label string) {
 	if b.label == label {
 		return
 	}
-	b.label = label
+	b.label, b.ignorePressesUntil = label, time.Now() // a finger that is already down meant the old label
 	if b.hasDoubleTapGuard {
-		b.ignorePressesUntil = time.Now().Add(DoubleTapGuardDelay)
+		b.ignorePressesUntil = b.ignorePressesUntil.Add(DoubleTapGuardDelay)
 	}
 	b.Refresh()
 }
@@ -115,7 +117,7 @@ func (b *Button) Label() string { return b.label }
 func (b *Button) Icon() icons.Name { return b.icon }
 
 func (b *Button) tapped() {
-	if b.OnTapped == nil || time.Now().Before(b.ignorePressesUntil) {
+	if b.OnTapped == nil || cmp.Or(mainthread.TapStart(), time.Now()).Before(b.ignorePressesUntil) {
 		return
 	}
 	b.OnTapped()
