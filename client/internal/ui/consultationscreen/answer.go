@@ -110,7 +110,7 @@ func (f *answerForm) upload(files []admin.File) {
 		return
 	}
 	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile) {
-		mainthread.Do(func() { f.change(func() { f.file = file }) })
+		mainthread.DoAfterTap(func() { f.change(func() { f.file = file }) })
 	})
 	f.page.Shell.Update()
 }

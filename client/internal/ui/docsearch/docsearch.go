@@ -93,7 +93,7 @@ func (f *SearchPanel) Close() {
 // debounceSearch runs the search once typing has paused.
 func (f *SearchPanel) debounceSearch() {
 	f.Close()
-	f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.Do(f.Search) })
+	f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.DoAfterTap(f.Search) })
 }
 
 func (f *SearchPanel) scope() reader.SearchScope {

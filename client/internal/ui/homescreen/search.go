@@ -59,7 +59,7 @@ func (f *meetingSearch) buildQueryField(text string) {
 	f.queryField.SetText(text)
 	f.queryField.OnChanged = func(string) {
 		f.stopDebounceTimer()
-		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.Do(f.search) })
+		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.DoAfterTap(f.search) })
 	}
 	f.queryField.OnSubmitted = func(string) { f.search() }
 	f.queryField.OnCancelled = f.reset

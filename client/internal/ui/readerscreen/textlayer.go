@@ -88,7 +88,7 @@ func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 		}
 		defer cancel()
 		t, err := display.FetchPageText(ctx, doc, want.page)
-		mainthread.Do(func() {
+		mainthread.DoAfterTap(func() {
 			if err == nil && w.loadedPage == want {
 				w.setText(t)
 				r.Shell.Refresh()

@@ -286,7 +286,7 @@ func (f *taskForm) sendWithFiles() (queued bool, err error) {
 		err := f.action.sendWithFiles(text, files)
 		if err == nil {
 			a.Shell.Drafts.SaveDraft(name, "")
-			mainthread.Do(f.closeAfterAutomaticSend)
+			mainthread.DoAfterTap(f.closeAfterAutomaticSend)
 		}
 		return err
 	})
