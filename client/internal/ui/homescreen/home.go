@@ -101,13 +101,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if room := v.Shell.RoomName(); room != "" {
 		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
-	page := func(objects ...fyne.CanvasObject) fyne.CanvasObject {
-		column := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
-		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(column, pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
-	}
 	// Buttons would move, or give way to the meeting that opens by itself, just as somebody aims at them.
 	if !v.meetingsView.Loaded && v.meetingsView.Status.ConnState == session.ConnConnecting {
-		return page(append(objects, v.emptyState())...)
+		return v.frame(top, append(objects, v.emptyState()))
 	}
 	if v.meetingCount() > 0 {
 		objects = append(objects, v.meetingSearch.draw())
@@ -154,14 +150,20 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())
 	}
-	return page(objects...)
+	return v.frame(top, objects)
+}
+
+// frame lays out the top bar, the scrolling column of objects and the status banners.
+func (v *Page) frame(top fyne.CanvasObject, objects []fyne.CanvasObject) fyne.CanvasObject {
+	column := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(column, pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
 }
 
 // drawSearchResults draws the search results with a back button to the full list.
 func (v *Page) drawSearchResults() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.reset, "", v.UserButton())
 	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.meetingsView.Past)...)
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.buildResultList()...)...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+	return v.frame(top, append(objects, v.meetingSearch.buildResultList()...))
 }
 
 func (v *Page) emptyState() fyne.CanvasObject {
