@@ -56,7 +56,8 @@ const (
 
 // VotePlan is the configuration of a vote.
 type VotePlan struct {
-	Question string `json:"question"`
+	Question string   `json:"question"`
+	Kind     VoteKind `json:"kind,omitempty"`
 	// About is the document page that the vote is about. About.Document is empty if there is no such page. If
 	// About.Version is 0, the vote uses the version that is the latest when the vote opens.
 	About PageRef `json:"about,omitzero"`

@@ -204,7 +204,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 }
 
 func (p VotePlan) equal(q VotePlan) bool {
-	same := p.Question == q.Question && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
+	same := p.Question == q.Question && p.Kind == q.Kind && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
 		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
 		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline && p.KeepDefaultRule == q.KeepDefaultRule
 	return same && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)

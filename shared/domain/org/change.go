@@ -77,13 +77,16 @@ func Decide(s State, by Scope, c Change) (Change, error) {
 	if !s.permits(by, c, next) {
 		return Change{}, &Refusal{"not_allowed", "unit"}
 	}
-	return c, cmp.Or(next.checkUnits(c), next.checkPositions(c), next.checkBodies(c))
+	return c, cmp.Or(next.checkUnits(c), next.checkPositions(c), next.checkBodies(c), next.checkDefaults())
 }
 
 func (s State) normalize(c Change) (out Change, err error) {
 	for _, u := range c.Units {
 		u.Admins = sortedSet(u.Admins)
 		if u.Name, err = cleanLine("unit.name", u.Name, 1); err != nil {
+			return out, err
+		}
+		if u.Letterhead, err = u.Letterhead.normalize(); err != nil {
 			return out, err
 		}
 		if !reflect.DeepEqual(u, s.Units[u.ID]) {
@@ -102,6 +105,9 @@ func (s State) normalize(c Change) (out Change, err error) {
 		old, given := s.Bodies[b.ID], b.Version
 		b.Version, b.Rules, b.Members = old.Version, sortedSet(b.Rules), append([]Membership(nil), b.Members...)
 		if b.Name, err = cleanLine("body.name", b.Name, 1); err != nil {
+			return out, err
+		}
+		if b.Documents, err = normalizeDefaults(b.Documents); err != nil {
 			return out, err
 		}
 		if reflect.DeepEqual(b, old) {
@@ -139,7 +145,7 @@ func (s State) permits(by Scope, c Change, next State) bool {
 	}
 	for _, u := range c.Units {
 		old, exists := s.Units[u.ID]
-		ok = ok && manages(u.Parent) && (!exists || s.MayManage(by, old.Parent))
+		ok = ok && manages(u.Parent) && (!exists || s.MayManage(by, old.Parent)) && reflect.DeepEqual(u.Letterhead, old.Letterhead)
 	}
 	for _, id := range c.RemovedUnits {
 		ok = ok && s.MayManage(by, s.Units[id].Parent)

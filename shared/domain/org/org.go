@@ -76,6 +76,8 @@ type Unit struct {
 	Name string `json:"name"`
 	// Admins administer the unit and all units below it. Sorted.
 	Admins []PersonID `json:"admins,omitempty"`
+	// Letterhead is set if the unit issues documents. Only an administrator of the room changes it.
+	Letterhead Letterhead `json:"letterhead,omitzero"`
 	// Dissolved marks a unit that is kept only for past meetings and positions.
 	Dissolved bool `json:"dissolved,omitempty"`
 }
@@ -121,6 +123,10 @@ type Body struct {
 	// Rules are the sorted IDs of the roster's voting rules that belong to this body.
 	Rules   []string     `json:"rules,omitempty"`
 	Members []Membership `json:"members,omitempty"`
+	// Documents holds the saved default for each kind of document. If IssuesForOtherMeetings is true, they also serve
+	// the meetings without a body; at most one body has it.
+	Documents              map[DocumentKind]Issuing `json:"documents,omitempty"`
+	IssuesForOtherMeetings bool                     `json:"issues_for_other_meetings,omitempty"`
 	// Dissolved marks a body that is kept only for its past meetings.
 	Dissolved bool `json:"dissolved,omitempty"`
 }

@@ -167,6 +167,9 @@ func (s State) checkReferences(c org.Change) error {
 		for _, m := range b.Members {
 			people = append(people, m.Person)
 		}
+		for _, issuing := range b.Documents {
+			people = append(people, issuing.People()...)
+		}
 		if slices.ContainsFunc(b.Rules, func(id string) bool { return s.VotingRules[RuleID(id)].ID == "" }) {
 			return &Refusal{"not_found", "body.rules"}
 		}

@@ -1,0 +1,202 @@
+package org
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"phonghop/shared/text"
+)
+
+// Limits on how documents are issued.
+const (
+	MaxDocumentKinds   = 20 // defaults of one body
+	MaxLetterheadLines = 4
+	MaxCapacityLines   = 3
+	MaxRecipients      = 100
+	MaxSymbol          = 40 // runes
+)
+
+// Letterhead is what a unit prints at the top of the documents that it issues (Decree 30/2020, annex I). A unit with a
+// letterhead is an issuer, and has its own number series.
+type Letterhead struct {
+	// Superior has the lines of the superior body, or none. Name has those of the issuer, such as "ỦY BAN NHÂN DÂN" and
+	// "XÃ TÂN MINH".
+	Superior []string `json:"superior,omitempty"`
+	Name     []string `json:"name"`
+	// Place stands before the date, such as "Tân Minh".
+	Place string `json:"place"`
+}
+
+// IsIssuer reports whether the unit can issue documents.
+func (u Unit) IsIssuer() bool { return len(u.Letterhead.Name) > 0 && !u.Dissolved }
+
+// Authority is the ground on which a person signs for somebody else (Decree 30/2020, article 13).
+type Authority string
+
+// Values of Authority.
+const (
+	OwnOffice       Authority = ""
+	OnBehalfOf      Authority = "on_behalf_of"     // TM., for a collective body
+	AsDeputy        Authority = "as_deputy"        // KT., for the head
+	ByOrder         Authority = "by_order"         // TL.
+	ByAuthorization Authority = "by_authorization" // TUQ.
+	Acting          Authority = "acting"           // Q., the acting head
+)
+
+var authorityPrefixes = map[Authority]string{OwnOffice: "", OnBehalfOf: "TM. ", AsDeputy: "KT. ", ByOrder: "TL. ", ByAuthorization: "TUQ. ", Acting: "Q. "}
+
+// CapacityLine is one line above a signature, such as "TL. CHỦ TỊCH".
+type CapacityLine struct {
+	Authority Authority `json:"authority,omitempty"`
+	Title     string    `json:"title"`
+}
+
+// String returns the line as it is printed.
+func (l CapacityLine) String() string {
+	return authorityPrefixes[l.Authority] + strings.ToUpper(l.Title)
+}
+
+// Recipient is one entry of "Nơi nhận". Exactly one of Person, Unit, Body and Participants is set.
+type Recipient struct {
+	Person PersonID `json:"person,omitempty"`
+	Unit   UnitID   `json:"unit,omitempty"`
+	// Body stands for the body's members, and Participants for everybody who was invited to the meeting.
+	Body         BodyID `json:"body,omitempty"`
+	Participants bool   `json:"participants,omitempty"`
+	// Note is printed in brackets after the name, such as "để báo cáo".
+	Note string `json:"note,omitempty"`
+}
+
+// DocumentKind is a value of official.Kind.
+type DocumentKind string
+
+// Issuing says who issues, signs and receives a document.
+type Issuing struct {
+	// Issuer is a unit with a letterhead. Symbol follows the number, such as "TB-UBND"; it is empty for a kind without numbers.
+	Issuer UnitID `json:"issuer"`
+	Symbol string `json:"symbol,omitempty"`
+	// Signer signs in the Capacity, whose last line is the signer's own title. Both are empty for a kind that is signed
+	// by whoever presided, such as the minutes.
+	Signer     PersonID       `json:"signer,omitempty"`
+	Capacity   []CapacityLine `json:"capacity,omitempty"`
+	Recipients []Recipient    `json:"recipients,omitempty"`
+}
+
+// DefaultIssuing returns the saved default for a kind of document of a body's meetings. The empty ID stands for the
+// meetings without a body. ok is false if nobody has saved one.
+func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok bool) {
+	for _, b := range s.Bodies {
+		if b.ID == body || body == "" && b.IssuesForOtherMeetings {
+			out, ok = b.Documents[kind]
+		}
+	}
+	return out, ok
+}
+
+// Normalize returns the value in its stored form, or a *Refusal. See also State.CheckIssuing.
+func (i Issuing) Normalize() (Issuing, error) {
+	var ok bool
+	if i.Symbol, ok = text.CleanLine(i.Symbol, 0, MaxSymbol); !ok {
+		return i, &Refusal{"invalid", "issuing.symbol"}
+	}
+	if len(i.Capacity) > MaxCapacityLines || (i.Signer == "") != (len(i.Capacity) == 0) {
+		return i, &Refusal{"invalid", "issuing.capacity"}
+	}
+	if len(i.Recipients) > MaxRecipients {
+		return i, &Refusal{"too_many", "issuing.recipients"}
+	}
+	i.Capacity, i.Recipients = append([]CapacityLine(nil), i.Capacity...), append([]Recipient(nil), i.Recipients...)
+	for n, line := range i.Capacity {
+		_, known := authorityPrefixes[line.Authority]
+		isOwnTitle := line.Authority == OwnOffice || line.Authority == Acting
+		if i.Capacity[n].Title, ok = text.CleanLine(line.Title, 1, MaxText); !ok || !known || isOwnTitle != (n == len(i.Capacity)-1) {
+			return i, &Refusal{"invalid", "issuing.capacity"}
+		}
+	}
+	for n, r := range i.Recipients {
+		targets := filter([]bool{r.Person != "", r.Unit != "", r.Body != "", r.Participants}, func(isSet bool) bool { return isSet })
+		if i.Recipients[n].Note, ok = text.CleanLine(r.Note, 0, MaxText); !ok || len(targets) != 1 {
+			return i, &Refusal{"invalid", "issuing.recipients"}
+		}
+	}
+	return i, nil
+}
+
+// People returns the people whom the value names. The roster checks that they exist.
+func (i Issuing) People() []PersonID {
+	all := []PersonID{i.Signer}
+	for _, r := range i.Recipients {
+		all = append(all, r.Person)
+	}
+	return filter(all, func(id PersonID) bool { return id != "" })
+}
+
+// CheckIssuing returns a *Refusal unless the issuer has a letterhead, and the receiving units and bodies exist.
+func (s State) CheckIssuing(i Issuing) error {
+	if len(s.Units[i.Issuer].Letterhead.Name) == 0 {
+		return &Refusal{"not_found", "issuing.issuer"}
+	}
+	if slices.ContainsFunc(i.Recipients, func(r Recipient) bool { return s.Units[r.Unit].ID != r.Unit || s.Bodies[r.Body].ID != r.Body }) {
+		return &Refusal{"not_found", "issuing.recipients"}
+	}
+	return nil
+}
+
+// checkDefaults checks all bodies' defaults, because a change to a unit or to another body can break them.
+func (s State) checkDefaults() error {
+	forOthers := 0
+	for _, b := range s.Bodies {
+		if b.IssuesForOtherMeetings {
+			forOthers++
+		}
+	}
+	if forOthers > 1 {
+		return &Refusal{"id_already_used", "body.issues_for_other_meetings"}
+	}
+	for _, b := range s.SortedBodies() {
+		for _, kind := range slices.Sorted(maps.Keys(b.Documents)) {
+			if err := s.CheckIssuing(b.Documents[kind]); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func normalizeDefaults(all map[DocumentKind]Issuing) (out map[DocumentKind]Issuing, err error) {
+	if len(all) > MaxDocumentKinds {
+		return nil, &Refusal{"too_many", "body.documents"}
+	}
+	if len(all) > 0 {
+		out = map[DocumentKind]Issuing{}
+	}
+	for _, kind := range slices.Sorted(maps.Keys(all)) {
+		if !text.ValidID(string(kind)) {
+			return nil, &Refusal{"invalid", "body.documents"}
+		}
+		if out[kind], err = all[kind].Normalize(); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
+func (l Letterhead) normalize() (out Letterhead, err error) {
+	if len(l.Name)+len(l.Superior)+len(l.Place) == 0 {
+		return out, nil
+	}
+	if len(l.Name) == 0 || max(len(l.Name), len(l.Superior)) > MaxLetterheadLines {
+		return out, &Refusal{"invalid", "unit.letterhead"}
+	}
+	out.Superior, out.Name = append(out.Superior, l.Superior...), append(out.Name, l.Name...)
+	for _, lines := range [][]string{out.Superior, out.Name} {
+		for n := range lines {
+			if lines[n], err = cleanLine("unit.letterhead", strings.ToUpper(lines[n]), 1); err != nil {
+				return out, err
+			}
+		}
+	}
+	out.Place, err = cleanLine("unit.letterhead", l.Place, 1)
+	return out, err
+}
