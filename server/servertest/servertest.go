@@ -33,6 +33,7 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/web"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
@@ -100,6 +101,19 @@ func People() []roster.Person {
 		{ID: Secretary, Kind: roster.KindPerson, Name: "Trần Thu Vân", Position: "Chuyên viên", Order: 3, Admin: true},
 		{ID: Guest, Kind: roster.KindPerson, Name: "Châu Bảo Toàn", Position: "Phó Giám đốc Sở", Order: 4},
 		{ID: Screen, Kind: roster.KindProjector, Name: "Màn hình chung", Order: 5},
+	}
+}
+
+// Office holds the answers for the office that AddOffice sets up.
+var Office = official.Office{Level: official.City, Place: "Hải Lam", Chairman: Chair, CouncilChairman: Delegate, HeadOfOffice: Secretary}
+
+// AddOffice confirms the proposal for Office, so that the room can issue documents. The units and bodies have the IDs
+// that package official declares. Each body has only its chairman as a member.
+func (r *Room) AddOffice() {
+	r.t.Helper()
+	room := r.services.Registry.Roster()
+	if err := room.Do(context.Background(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: Office.Propose(room.State().Org)}); err != nil {
+		r.t.Fatal(err)
 	}
 }
 

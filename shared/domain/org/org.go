@@ -237,9 +237,3 @@ func (s State) AdministersAny(person PersonID) bool {
 	}
 	return false
 }
-
-// NameKey returns the form in which the names of units and people are compared. It ignores case and extra spaces.
-func NameKey(name string) string {
-	clean, _ := text.CleanLine(name, 0, MaxText)
-	return text.LowerWithAccents(clean)
-}

@@ -260,7 +260,8 @@ func withEntry[V comparable](m map[PersonID]V, key PersonID, value V) map[Person
 }
 
 // RulesFor returns the voting rules that apply to the meetings of a body. A body without rules of its own gets the
-// rules that belong to no body. So does a meeting without a body, unless that would leave it without any rule.
+// rules that belong to no body. So does a meeting without a body; if there are none, it gets those of the body that
+// serves such meetings, or else all rules.
 func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	if len(s.Org.Bodies) == 0 {
 		return s.VotingRules
@@ -271,10 +272,15 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 			out[id] = r
 		}
 	}
-	if body == "" && len(out) == 0 {
-		return s.VotingRules
+	if body != "" || len(out) > 0 {
+		return out
 	}
-	return out
+	for id, b := range s.Org.Bodies {
+		if b.IssuesForOtherMeetings {
+			return s.RulesFor(id)
+		}
+	}
+	return s.VotingRules
 }
 
 // SortedRulesFor is like RulesFor, but returns the rules ordered by name, then ID.

@@ -7,6 +7,8 @@ package demodata
 
 import (
 	"time"
+
+	"phonghop/shared/domain/org"
 )
 
 // RoomName is the name of the meeting room.
@@ -108,8 +110,8 @@ type Meeting struct {
 	Key, Title, Place string
 	Start             time.Time
 	Status            MeetingStatus
-	// Unit is the agency that organises the meeting.
-	Unit string
+	// Body is empty for a meeting that is not a session of a standing body.
+	Body org.BodyID
 	// Participants are in order of precedence. Exactly one is the chair.
 	Participants []Participant
 	Items        []Item

@@ -50,7 +50,7 @@ func TestPeople(t *testing.T) {
 			t.Errorf("%s lacks position or unit", p.Name)
 		}
 	}
-	want := map[demodata.Role]int{demodata.RoleChair: 1, demodata.RoleDelegate: 18, demodata.RoleSecretary: 2, demodata.RoleGuest: 9, demodata.RoleProjector: 1}
+	want := map[demodata.Role]int{demodata.RoleChair: 1, demodata.RoleDelegate: 18, demodata.RoleSecretary: 2, demodata.RoleGuest: 10, demodata.RoleProjector: 1}
 	if diff := cmp.Diff(want, counts); diff != "" {
 		t.Errorf("roles (-want +got):\n%s", diff)
 	}

@@ -1,9 +1,10 @@
 package demodata
 
-import "time"
+import (
+	"time"
 
-// The agencies that prepare the meetings.
-const ()
+	"phonghop/shared/domain/official"
+)
 
 // Meetings returns two sample meetings. The regular session starts at 08:00 (UTC+7) on the given day and is ready to be
 // opened. A small draft meeting follows a week later. Only the calendar date of the day argument is used, read in that
@@ -25,7 +26,7 @@ func regularMeeting(start time.Time) Meeting {
 		Place:        "Phòng họp số 1, Trụ sở UBND thành phố Hải Lam",
 		Start:        start,
 		Status:       StatusPublished,
-		Unit:         committeeAgencyName,
+		Body:         official.CommitteeBody,
 		Participants: participants,
 		Items:        []Item{reportAgendaItem(), budgetAgendaItem(), projectsAgendaItem(), planningAgendaItem(), personnelAgendaItem(), programmeAgendaItem()},
 	}
@@ -48,7 +49,7 @@ func budgetAgendaItem() Item {
 		Title: "Dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027, " +
 			"trình Hội đồng nhân dân thành phố",
 		Kind: KindVote, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 60,
-		GuestKeys:    []string{"lanh", "chi", "thao"},
+		GuestKeys:    []string{"huan", "lanh", "chi", "thao"},
 		DocumentKeys: []string{BudgetProposalDocumentID, DraftResolutionDocumentID, BudgetAnnexDocumentID},
 		PreparedVote: &PreparedVote{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
 			"và phương án phân bổ ngân sách cấp thành phố năm 2027"},
@@ -119,7 +120,6 @@ func lunarNewYearMeeting(start time.Time) Meeting {
 		Place:        "Phòng họp số 2, Trụ sở UBND thành phố Hải Lam",
 		Start:        start,
 		Status:       StatusDraft,
-		Unit:         committeeAgencyName,
 		Participants: participants,
 		Items: []Item{
 			{

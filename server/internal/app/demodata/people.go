@@ -1,5 +1,22 @@
 package demodata
 
+import (
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
+)
+
+// Office holds the answers from which the sample's units, bodies and issuing data are proposed.
+var Office = official.Office{Level: official.City, Place: "Hải Lam", Chairman: "tuong", CouncilChairman: "huan", HeadOfOffice: "dinh"}
+
+// Deputies has the keys of the members of the People's Council, other than its chairman.
+var Deputies = []string{"tuong", "ngan", "quyen", "tan", "hien", "lanh", "thoa", "an"}
+
+// CouncilRule is the voting rule of the People's Council.
+var CouncilRule = roster.Rule{
+	ID: "council", Name: "Quy chế làm việc của Hội đồng nhân dân thành phố", Source: "Nghị quyết số 08/NQ-HĐND", Date: "2026-04-15",
+	Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieFails, Quorum: roster.Fraction{Num: 2, Den: 3},
+}
+
 // Agency names as of 2026, after the departments were merged.
 const (
 	committeeAgencyName    = "UBND thành phố Hải Lam"
@@ -10,7 +27,7 @@ const (
 )
 
 var members = []Person{
-	{Key: "tuong", Name: "Đỗ Khắc Tường", Position: "Chủ tịch UBND thành phố", Unit: committeeAgencyName, Role: RoleChair, PIN: "482917"},
+	{Key: "tuong", Name: "Đỗ Khắc Tường", Position: "Phó Bí thư Thành ủy, Chủ tịch UBND thành phố", Unit: committeeAgencyName, Role: RoleChair, PIN: "482917"},
 	{Key: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch Thường trực UBND thành phố", Unit: committeeAgencyName, PIN: "615038"},
 	{Key: "trong", Name: "Phùng Đình Trọng", Position: "Phó Chủ tịch UBND thành phố", Unit: committeeAgencyName, PIN: "730652"},
 	{Key: "thang", Name: "Vũ Nhật Thăng", Position: "Phó Chủ tịch UBND thành phố", Unit: committeeAgencyName, PIN: "294806"},
@@ -37,6 +54,7 @@ var staff = []Person{
 }
 
 var guests = []Person{
+	{Key: "huan", Name: "Trần Đình Huấn", Position: "Bí thư Thành ủy, Chủ tịch HĐND thành phố", Unit: "HĐND thành phố Hải Lam", PIN: "629471"},
 	{Key: "lanh", Name: "Tống Phước Lành", Position: "Trưởng Ban Kinh tế - Ngân sách HĐND thành phố", Unit: "HĐND thành phố Hải Lam", PIN: "853604"},
 	{Key: "chi", Name: "Trương Thị Lan Chi", Position: "Phó Giám đốc Sở Tài chính", Unit: financeAgencyName, PIN: "179436"},
 	{Key: "toan", Name: "Châu Bảo Toàn", Position: "Phó Giám đốc Sở Xây dựng", Unit: constructionAgencyName, PIN: "632809"},

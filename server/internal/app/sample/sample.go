@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -31,6 +32,9 @@ func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error)
 	people, err := addPeople(ctx, s)
 	if err != nil {
 		return nil, err
+	}
+	if err := addOffice(ctx, s); err != nil {
+		return nil, fmt.Errorf("sample office: %w", err)
 	}
 	files, err := uploadDocuments(ctx, s)
 	if err != nil {
@@ -64,6 +68,27 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 		out = append(out, Person{p.Key, p.Name, p.Position, string(p.Role), p.PIN})
 	}
 	return out, nil
+}
+
+// addOffice adds the proposed units and bodies, with the bodies' members and the council's voting rule.
+func addOffice(ctx context.Context, s *app.Services) error {
+	room, owner := s.Registry.Roster(), roster.Actor{IsOwner: true}
+	if err := room.Do(ctx, owner, roster.SetRule{Rule: demodata.CouncilRule}); err != nil {
+		return err
+	}
+	change := demodata.Office.Propose(org.State{})
+	committee, council := &change.Bodies[0], &change.Bodies[1]
+	council.Rules = []string{string(demodata.CouncilRule.ID)}
+	for _, p := range demodata.People() {
+		member := org.Membership{Person: roster.PersonID(p.Key)}
+		if p.IsCommitteeMember && member.Person != demodata.Office.Chairman {
+			committee.Members = append(committee.Members, member)
+		}
+		if slices.Contains(demodata.Deputies, p.Key) {
+			council.Members = append(council.Members, member)
+		}
+	}
+	return room.Do(ctx, owner, roster.ChangeOrg{Change: change})
 }
 
 // uploadedFile is a demo document with its stored hash.
@@ -132,7 +157,7 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 		minutes += i.DurationMinutes
 	}
 	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
-		Title: m.Title, Place: m.Place, Starts: m.Start.UTC(),
+		Title: m.Title, Body: m.Body, Place: m.Place, Starts: m.Start.UTC(),
 		Ends: m.Start.Add(time.Duration(minutes) * time.Minute).UTC(), Address: meeting.Comrade,
 	}})
 	if err != nil {

@@ -1,0 +1,66 @@
+package official
+
+import (
+	"fmt"
+	"testing"
+
+	"phonghop/shared/domain/org"
+)
+
+func confirm(t *testing.T, s org.State, o Office) org.State {
+	t.Helper()
+	change, err := org.Decide(s, org.Scope{Everything: true}, o.Propose(s))
+	if err != nil {
+		t.Fatalf("%+v: %v", o, err)
+	}
+	return org.Apply(s, change)
+}
+
+func TestProposedOfficeHasADefaultForEveryKind(t *testing.T) {
+	for _, level := range Levels() {
+		for _, o := range []Office{{level, "Tân Minh", "a", "b", "c"}, {Level: level, Place: "Tân Minh"}} {
+			s := confirm(t, org.State{}, o)
+			for _, body := range []org.BodyID{"", CommitteeBody, CouncilBody} {
+				for _, kind := range AllKinds() {
+					if i, ok := s.DefaultIssuing(body, org.DocumentKind(kind)); !ok || (i.Symbol != "") != kind.IsNumbered() {
+						t.Errorf("%s, body %q, %s: %+v", level, body, kind, i)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestProposedIssuersAndSigners(t *testing.T) {
+	for _, c := range []struct {
+		level Level
+		body  org.BodyID
+		kind  Kind
+		want  string
+	}{
+		{Ward, "", Notice, "{[] [ỦY BAN NHÂN DÂN PHƯỜNG TÂN MINH] Tân Minh} TB-UBND head [TL. CHỦ TỊCH CHÁNH VĂN PHÒNG]"},
+		{Commune, CouncilBody, Resolution, "{[] [HỘI ĐỒNG NHÂN DÂN XÃ TÂN MINH] Tân Minh} NQ-HĐND council [CHỦ TỊCH]"},
+		{Commune, CouncilBody, Minutes, "{[] [HỘI ĐỒNG NHÂN DÂN XÃ TÂN MINH] Tân Minh} BB-HĐND  []"},
+		{City, CommitteeBody, Resolution, "{[] [ỦY BAN NHÂN DÂN THÀNH PHỐ TÂN MINH] Tân Minh} NQ-UBND chairman [TM. ỦY BAN NHÂN DÂN CHỦ TỊCH]"},
+		{Province, CommitteeBody, OpinionSummary, "{[UBND TỈNH TÂN MINH] [VĂN PHÒNG] Tân Minh} BC-VP head [CHÁNH VĂN PHÒNG]"},
+	} {
+		s := confirm(t, org.State{}, Office{c.level, "Tân Minh", "chairman", "council", "head"})
+		i, _ := s.DefaultIssuing(c.body, org.DocumentKind(c.kind))
+		if got := fmt.Sprintf("%v %s %s %v", s.Units[i.Issuer].Letterhead, i.Symbol, i.Signer, i.Capacity); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+}
+
+func TestProposalReusesExistingUnitsAndBodies(t *testing.T) {
+	members := []org.Membership{{Person: "x", Role: org.Chairman}}
+	s := org.State{
+		Units:  map[org.UnitID]org.Unit{"u": {ID: "u", Name: "Uỷ ban nhân dân xã Tân Minh"}},
+		Bodies: map[org.BodyID]org.Body{"b": {ID: "b", Version: 3, Name: "UBND xã Tân Minh", Members: members}},
+	}
+	o := Office{Commune, "Tân Minh", "a", "b", "c"}
+	s = confirm(t, confirm(t, s, o), o)
+	if b := s.Bodies["b"]; len(s.Units) != 3 || len(s.Bodies) != 2 || !s.Units["u"].IsIssuer() || b.Unit != "u" || b.Members[0] != members[0] {
+		t.Errorf("got %+v", s)
+	}
+}
