@@ -2,7 +2,6 @@ package official
 
 import (
 	"cmp"
-	"slices"
 
 	"phonghop/shared/domain/org"
 )
@@ -78,7 +77,7 @@ func (o Office) Propose(s org.State) org.Change {
 	councilBody := proposeBody(s, CouncilBody, "Hội đồng nhân dân "+area, council, o.CouncilChairman)
 	committeeBody.Documents = o.committeeDefaults(committeeBody, office, council)
 	councilBody.Documents = o.councilDefaults(councilBody, councilOffice, committee)
-	if !slices.ContainsFunc(s.SortedBodies(), func(b org.Body) bool { return b.IssuesForOtherMeetings }) {
+	if s.IssuingBody("").ID == "" {
 		committeeBody.IssuesForOtherMeetings = true
 	}
 	c.Bodies = []org.Body{committeeBody, councilBody}

@@ -83,14 +83,21 @@ type Issuing struct {
 	Recipients []Recipient    `json:"recipients,omitempty"`
 }
 
-// DefaultIssuing returns the saved default for a kind of document of a body's meetings. The empty ID stands for the
-// meetings without a body. ok is false if nobody has saved one.
-func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok bool) {
+// IssuingBody returns the body whose defaults serve the meetings of a body. The empty ID stands for the meetings without
+// a body. The result is the zero Body if there is none.
+func (s State) IssuingBody(body BodyID) Body {
 	for _, b := range s.Bodies {
-		if b.ID == body || body == "" && b.IssuesForOtherMeetings {
-			out, ok = b.Documents[kind]
+		if body == "" && b.IssuesForOtherMeetings {
+			return b
 		}
 	}
+	return s.Bodies[body]
+}
+
+// DefaultIssuing returns the saved default for a kind of document of a body's meetings; see IssuingBody. ok is false if
+// nobody has saved one.
+func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok bool) {
+	out, ok = s.IssuingBody(body).Documents[kind]
 	return out, ok
 }
 

@@ -275,10 +275,8 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	if body != "" || len(out) > 0 {
 		return out
 	}
-	for id, b := range s.Org.Bodies {
-		if b.IssuesForOtherMeetings {
-			return s.RulesFor(id)
-		}
+	if b := s.Org.IssuingBody(""); b.ID != "" {
+		return s.RulesFor(b.ID)
 	}
 	return s.VotingRules
 }

@@ -19,12 +19,12 @@ func TestDraftPublishChecks(t *testing.T) {
 		}
 		return all
 	}
-	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
+	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}; !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
 	m.AddItem("1", 0)
-	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
+	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
 	}
 	if v := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime); !v.CanPublish {

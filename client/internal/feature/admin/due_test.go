@@ -62,7 +62,8 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 	if !got.DocumentDeadlinePassed || got.WorkingDaysFromDeadlineToMeeting != 3 || !got.CanPublish {
 		t.Errorf("overdue %t, %d days, can be sent %t", got.DocumentDeadlinePassed, got.WorkingDaysFromDeadlineToMeeting, got.CanPublish)
 	}
-	want := []PublishProblem{{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}}}
+	want := []PublishProblem{{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}},
+		{MessageKey: "desk.lacking_issuing"}}
 	if !slices.EqualFunc(got.PublishProblems, want, func(a, b PublishProblem) bool {
 		return a.MessageKey == b.MessageKey && a.Count == b.Count && a.BlocksPublishing == b.BlocksPublishing && slices.Equal(a.Items, b.Items)
 	}) {

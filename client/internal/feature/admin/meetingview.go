@@ -112,6 +112,9 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.IsSecretary() {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
 	}
+	if len(c.View.Roster.Org.IssuingBody(c.State.Body).Documents) == 0 {
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_issuing"})
+	}
 	if !c.hasDelegates() {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_people"})
 	}

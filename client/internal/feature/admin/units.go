@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -30,6 +31,16 @@ func (v OrgView) Scope() org.Scope { return v.Room.ScopeOf(v.Me) }
 // MayManage reports whether the user administers a unit. For the empty ID, it reports whether they administer the room.
 func (v OrgView) MayManage(unit org.UnitID) bool { return v.Room.Org.MayManage(v.Scope(), unit) }
 
+// People returns the people by precedence, without the projectors.
+func (v OrgView) People() (out []device.PersonRow) {
+	for _, p := range v.Room.SortedPeople() {
+		if p.Kind == roster.KindPerson {
+			out = append(out, device.NewPersonRow(p))
+		}
+	}
+	return out
+}
+
 // Org returns the view model of the units and standing bodies.
 func (svc *RoomService) Org() OrgView {
 	v := svc.device.SessionView()
@@ -42,13 +53,18 @@ var orgErrorCodes = map[[2]string]string{
 	{"in_use", "unit"}: "org_in_use", {"in_use", "body"}: "org_in_use", {"in_use", "rule"}: "rule_of_body",
 	{"id_already_used", "position"}: "period_overlap", {"id_already_used", "member"}: "period_overlap", {"id_already_used", "member.chairman"}: "two_chairmen",
 	{"invalid", "period"}: "period_order", {"invalid", "workbook"}: "workbook", {"invalid", "workbook.header"}: "workbook_header",
-	{"too_many", "workbook.rows"}: "workbook_too_large",
+	{"too_many", "workbook.rows"}: "workbook_too_large", {"invalid", "unit.letterhead"}: "letterhead",
+	{"not_found", "issuing"}: "used_for_issuing",
 }
 
 func explainOrgError(err error) error {
 	var refusal *session.Error
 	if errors.As(err, &refusal) {
-		if code, ok := orgErrorCodes[[2]string{refusal.Code, refusal.Detail}]; ok {
+		field := refusal.Detail
+		if whole, _, _ := strings.Cut(field, "."); whole == "issuing" {
+			field = whole
+		}
+		if code, ok := orgErrorCodes[[2]string{refusal.Code, field}]; ok {
 			return &session.Error{Code: code, Err: err}
 		}
 	}

@@ -181,7 +181,8 @@ func (s *Screen) leave() {
 
 func (s *Screen) newEditor(id string, depth int, onLeave func()) *editor.Editor {
 	return editor.New(s.host, id, s.services.Editor, editor.Options{MeetingForms: s.meetingForms, FilePicker: s.filePicker, Votes: s.callbacks.Votes, PageStackDepth: depth,
-		OnLeave: onLeave, OnOpenRules: s.rulesPages.Open, OnImportPeople: s.roomAdminPages.OpenPeopleImportPage, OnOpenDocument: s.callbacks.OnOpenDocument})
+		OnLeave: onLeave, OnOpenRules: s.rulesPages.Open, OnOpenIssuing: s.unitPages.OpenIssuing,
+		OnImportPeople: s.roomAdminPages.OpenPeopleImportPage, OnOpenDocument: s.callbacks.OnOpenDocument})
 }
 
 // openEditor opens the editor of a meeting on top of the current page.

@@ -33,6 +33,8 @@ func (ed *Editor) openPageToFixPublishProblem(c admin.PublishProblem) {
 		ed.openNewItem()
 	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
+	case c.MessageKey == "desk.lacking_issuing":
+		ed.options.OnOpenIssuing(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_time":
 		ed.detailsForms.Open()
 	default:

@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // Options connects an Editor to the screen around it.
@@ -36,6 +37,8 @@ type Options struct {
 	PageStackDepth int
 	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
 	OnLeave, OnOpenRules func()
+	// OnOpenIssuing shows the issuing data of a body's meetings.
+	OnOpenIssuing func(org.BodyID)
 	// OnImportPeople opens the page that adds pasted people to the room's roster. It may be nil.
 	OnImportPeople func()
 	// OnOpenDocument opens a document in the reader. It may be nil.

@@ -69,7 +69,8 @@ func (up *Pages) openBody(id org.BodyID) {
 			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
 		}
 		return p.layout(b.Name, up.host.Back, nil, widget.NewText(bodySummary(v, b), widget.StyleSecondary),
-			widget.NewWrappingRow(theme.Gap, button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }), button("common.edit", icons.Pencil, func() { up.editBody(b) })),
+			widget.NewWrappingRow(theme.Gap, button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }),
+				button("issuer.title", icons.FileText, func() { up.openDefaults(id) }), button("common.edit", icons.Pencil, func() { up.editBody(b) })),
 			personTable(rows, func(i int) { up.editMembership(v, id, members[i]) }))
 	})
 }

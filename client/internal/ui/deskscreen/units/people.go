@@ -35,6 +35,9 @@ func (up *Pages) openUnit(id org.UnitID) {
 		if v.MayManage(u.Parent) {
 			buttons = append(buttons, button("units.admins", icons.ShieldCheck, func() { p.chooseAdmins(v, u) }), button("common.edit", icons.Pencil, func() { up.editUnit(u) }))
 		}
+		if v.MayManage("") {
+			buttons = append(buttons, button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
+		}
 		summary := deskui.UnitPath(v.Room.Org, id)
 		if names := deskui.PersonNames(v.Room, u.Admins); names != "" {
 			summary += "\n" + i18n.T("units.admins") + ": " + names

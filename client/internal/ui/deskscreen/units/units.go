@@ -1,5 +1,5 @@
 // Package units has the pages for the office's structure: the tree of units, the positions and accounts of their
-// people, the standing bodies, each unit's calendar with its invitations, and the import and export as XLSX. A unit's
+// people, the standing bodies, issuing data, each unit's calendar with its invitations, and the import and export as XLSX. A unit's
 // administrator sees only their own units. Pages is the main type.
 package units
 
@@ -121,6 +121,9 @@ func (up *Pages) Open(onBack func()) {
 		buttons = append(buttons, button("units.import", icons.Upload, p.importWorkbook))
 		if up.host.Save != nil {
 			buttons = append(buttons, button("units.export", icons.Download, p.exportWorkbook))
+		}
+		if v.MayManage("") && len(v.Room.Org.IssuingBody("").Documents) == 0 {
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.lacking_issuing"), i18n.T("setup.title"), up.openSetup))
 		}
 		if v.UnitInvitations > 0 {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))

@@ -160,6 +160,10 @@ var pages = map[string]func(harness){
 	"bodyform": func(b harness) {
 		b.UI.editBody(org.Body{ID: "committee", Name: "Ủy ban", Unit: "office", Rules: []string{"r"}})
 	},
+	"setup": func(b harness) { b.UI.openSetup() },
+	"default": func(b harness) {
+		b.UI.editDefault(b.Fake.Units.Room, org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}}, "notice")
+	},
 	"calendar": func(b harness) { b.UI.openCalendar("economy") },
 	"preview":  func(b harness) { b.UI.openPreview(fakeWithPreview(2).ImportPreview) },
 }

@@ -247,7 +247,7 @@ func (f *Form) Submit() {
 		f.saveAndClose()
 		return
 	}
-	if !f.SubmitButton.Enabled() || !f.validate() {
+	if !f.SubmitButton.Enabled() || !f.validate() || !f.isValid() {
 		return
 	}
 	f.ShowSaveError(nil)

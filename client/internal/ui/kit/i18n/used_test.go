@@ -18,6 +18,7 @@ var dynamicKeyPrefixes = []string{
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
 	"audit.role.",
 	"units.error.",
+	"setup.level.",
 	"account_list.column.", "account_list.kind.",
 	"vote.template.", "vote.unit.", "vote.within.",
 	"integrations.event.", "integrations.scope.",

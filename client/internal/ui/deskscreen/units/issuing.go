@@ -1,0 +1,162 @@
+package units
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/issuingform"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+// OpenIssuing opens the defaults that serve the meetings of a body, or the first setup if it is still to be done.
+func (up *Pages) OpenIssuing(body org.BodyID) {
+	if structure := up.service.Org().Room.Org; len(structure.IssuingBody("").Documents) > 0 {
+		up.openDefaults(structure.IssuingBody(body).ID)
+	} else {
+		up.openSetup()
+	}
+}
+
+// openSetup asks for the answers from which the office is proposed.
+func (up *Pages) openSetup() {
+	v, f := up.service.Org(), form.New(up.host, "office")
+	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), official.Commune,
+		func(l official.Level) dropdown.Option {
+			return dropdown.Option{Label: i18n.T("setup.level." + string(l))}
+		})
+	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.help"), widget.StyleSecondary), level.Field, place.Field}
+	var signers []*deskui.PersonDropDown
+	for _, key := range []string{"setup.chairman", "setup.council_chairman", "setup.head_of_office"} {
+		d := deskui.NewPersonDropDown(i18n.T(key), i18n.T("units.not_chosen"), v.People(), "")
+		signers, objects = append(signers, d), append(objects, d.Field)
+	}
+	f.Save = func() error {
+		up.openProposal(f, official.Office{Level: level.Selected(), Place: place.Value(),
+			Chairman: signers[0].Selected(), CouncilChairman: signers[1].Selected(), HeadOfOffice: signers[2].Selected()})
+		return nil
+	}
+	f.Open(i18n.T("setup.title"), i18n.T("setup.propose"), objects...)
+}
+
+// openProposal shows everything that the setup would save. Confirming it closes this page and the form.
+func (up *Pages) openProposal(f *form.Form, office official.Office) {
+	depth := up.host.Stack.Depth() + 1
+	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
+		change, room := office.Propose(v.Room.Org), v.Room
+		room.Org = org.Apply(room.Org, change)
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), form.NewControlLabel(i18n.T("letterhead.title"))}
+		for _, u := range change.Units {
+			objects = append(objects, widget.NewText(u.Name, widget.StyleStrong), widget.NewText(letterheadText(u.Letterhead), widget.StyleSecondary))
+		}
+		for _, b := range change.Bodies {
+			objects = append(objects, widget.NewText(b.Name, widget.StyleHeading))
+			for _, kind := range official.AllKinds() {
+				objects = append(objects, widget.NewText(kind.Title(), widget.StyleStrong),
+					widget.NewText(issuingform.Summary(room, b.Documents[org.DocumentKind(kind)]), widget.StyleSecondary))
+			}
+		}
+		confirm := widget.NewButton(i18n.T("setup.confirm"), widget.ButtonFilled, func() {
+			up.service.ChangeOrg(change, p.onResult(func() {
+				if up.host.Stack.Depth() == depth { // the user may have left the page
+					up.host.Back()
+					f.Close()
+				}
+			}))
+		})
+		return p.layout(i18n.T("setup.title"), up.host.Back, widget.NewWrappingRow(theme.Gap, confirm), objects...)
+	})
+}
+
+func letterheadText(l org.Letterhead) string {
+	return i18n.Join("\n", strings.ToUpper(strings.Join(slices.Concat(l.Superior, l.Name), "\n")), i18n.T("letterhead.date", l.Place))
+}
+
+// editLetterhead opens the form for a unit's letterhead. Saving it empty removes the letterhead.
+func (up *Pages) editLetterhead(u org.Unit) {
+	f := form.New(up.host, "letterhead", string(u.ID))
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("letterhead.help"), widget.StyleSecondary)}
+	addLines := func(labelKey string, lines []string) (read func() []string) {
+		padded := make([]string, min(max(len(lines)+1, 2), org.MaxLetterheadLines))
+		copy(padded, lines)
+		var inputs []*form.Input
+		for n, line := range padded {
+			inputs = append(inputs, f.AddInput(i18n.T(labelKey, n+1), "", line, false, org.MaxText))
+			objects = append(objects, inputs[n].Field)
+		}
+		return func() (out []string) {
+			for _, in := range inputs {
+				if in.Value() != "" {
+					out = append(out, in.Value())
+				}
+			}
+			return out
+		}
+	}
+	superior, name := addLines("letterhead.superior", u.Letterhead.Superior), addLines("letterhead.name", u.Letterhead.Name)
+	place := f.AddInput(i18n.T("letterhead.place"), i18n.T("setup.place_hint"), u.Letterhead.Place, false, org.MaxText)
+	f.Save = func() error {
+		current := up.service.Org().Room.Org.Units[u.ID]
+		current.Letterhead = org.Letterhead{Superior: superior(), Name: name(), Place: place.Value()}
+		up.service.ChangeOrg(org.Change{Units: []org.Unit{current}}, f.BeginRequest(nil))
+		return nil
+	}
+	f.Open(u.Name, i18n.T("common.save"), append(objects, place.Field)...)
+}
+
+// openDefaults lists a body's default for each kind of document.
+func (up *Pages) openDefaults(id org.BodyID) {
+	up.push(func(s org.State) bool { return s.Bodies[id].ID != "" }, func(p *page, v admin.OrgView) fyne.CanvasObject {
+		b := v.Room.Org.Bodies[id]
+		other := fyne.CanvasObject(widget.NewText(i18n.T("issuer.serves_others"), widget.StyleSecondary))
+		if !b.IssuesForOtherMeetings {
+			other = widget.NewWrappingRow(theme.Gap, button("issuer.serve_others", icons.Check, func() { p.useForOtherMeetings(id) }))
+		}
+		objects := []fyne.CanvasObject{widget.NewText(b.Name, widget.StyleHeading), other}
+		for _, kind := range official.AllKinds() {
+			summary := i18n.T("issuer.not_set")
+			if value, ok := b.Documents[org.DocumentKind(kind)]; ok {
+				summary = issuingform.Summary(v.Room, value)
+			}
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: kind.Title(), Subtitle: summary, ShowChevron: true},
+				func() { up.editDefault(v.Room, b, kind) }))
+		}
+		return p.layout(i18n.T("issuer.title"), up.host.Back, nil, objects...)
+	})
+}
+
+func (p *page) useForOtherMeetings(id org.BodyID) {
+	change := p.changeBody(id, func(b *org.Body) { b.IssuesForOtherMeetings = true })
+	if old := p.service.Org().Room.Org.IssuingBody(""); old.ID != "" && old.ID != id {
+		old.IssuesForOtherMeetings = false
+		change.Bodies = append(change.Bodies, old)
+	}
+	p.service.ChangeOrg(change, p.onResult(nil))
+}
+
+func (up *Pages) editDefault(room roster.State, b org.Body, kind official.Kind) {
+	f := form.New(up.host, "issuing", string(b.ID), string(kind))
+	editor := issuingform.New(f, room, b.Documents[org.DocumentKind(kind)])
+	f.Save = func() error {
+		up.service.ChangeOrg(up.changeBody(b.ID, func(b *org.Body) {
+			documents := map[org.DocumentKind]org.Issuing{}
+			maps.Copy(documents, b.Documents)
+			b.Documents, documents[org.DocumentKind(kind)] = documents, editor.Value()
+		}), f.BeginRequest(nil))
+		return nil
+	}
+	f.Open(kind.Title(), i18n.T("common.save"), editor.Objects()...)
+}

@@ -1,0 +1,72 @@
+package units
+
+import (
+	"maps"
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+)
+
+var office = official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: "an"}
+
+func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
+	run(t, desktest.FakeWithUnits(), func(b harness) {
+		b.PressButton(i18n.T("setup.title"))
+		b.TextFieldAt(0).SetText("Tân Minh")
+		b.OpenDropDown(i18n.T("setup.chairman"))
+		b.PickOption("Nguyễn Văn An")
+		b.PressButton(i18n.T("setup.propose"))
+		if len(b.Fake.OrgChanges) > 0 || !b.ShowsText("TM. ỦY BAN NHÂN DÂN · CHỦ TỊCH · Nguyễn Văn An") {
+			t.Errorf("the proposal is not shown, or is saved already: %+v", b.Fake.OrgChanges)
+		}
+		b.PressButton(i18n.T("setup.confirm"))
+		answer(b, office.Propose(b.Fake.Units.Room.Org), nil)
+		b.PressButton(i18n.T("bodies.title")) // both pages have closed
+	})
+}
+
+func TestEditingADefault(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	structure := &f.Units.Room.Org
+	*structure = org.Apply(*structure, office.Propose(*structure))
+	run(t, f, func(b harness) {
+		b.UI.OpenIssuing("")
+		b.TapCard(official.Notice.Title())
+		b.OpenDropDown(i18n.T("issuer.signer"))
+		b.PickOption("Ngô Thị Hạnh")
+		b.PressButton(i18n.T("common.save"))
+		if len(f.OrgChanges) > 0 {
+			t.Fatal("a signer was saved without a title")
+		}
+		b.TextFieldAt(1).SetText("Ủy ban nhân dân")
+		b.TextFieldAt(3).SetText("Phó Chủ tịch")
+		b.PressButton(i18n.T("issuer.remove_recipient"))
+		b.PressButton(i18n.T("issuer.remove_recipient"))
+		b.OpenDropDown(i18n.T("issuer.add_recipient"))
+		b.PickOption("Phòng Kinh tế")
+		b.TextFieldAt(4).SetText("để thực hiện")
+		b.PressButton(i18n.T("common.save"))
+		want := structure.Bodies["committee"]
+		want.Documents = maps.Clone(want.Documents)
+		want.Documents["notice"] = org.Issuing{Issuer: "commune", Symbol: "TB-UBND", Signer: "hanh", Recipients: []org.Recipient{{Unit: "economy", Note: "để thực hiện"}},
+			Capacity: []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}}}
+		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
+	})
+}
+
+func TestEditingALetterhead(t *testing.T) {
+	run(t, desktest.FakeWithUnits(), func(b harness) {
+		b.UI.openUnit("economy")
+		b.PressButton(i18n.T("letterhead.title"))
+		b.TextFieldAt(0).SetText("UBND xã Tân Minh")
+		b.TextFieldAt(2).SetText("Phòng Kinh tế")
+		b.TextFieldAt(4).SetText("Tân Minh")
+		b.PressButton(i18n.T("common.save"))
+		want := b.Fake.Units.Room.Org.Units["economy"]
+		want.Letterhead = org.Letterhead{Superior: []string{"UBND xã Tân Minh"}, Name: []string{"Phòng Kinh tế"}, Place: "Tân Minh"}
+		answer(b, org.Change{Units: []org.Unit{want}}, nil)
+	})
+}

@@ -1,0 +1,244 @@
+// Package issuingform edits and describes one org.Issuing value: who issues, signs and receives a document. Use it only
+// on the main goroutine.
+package issuingform
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+// Editor holds the fields of an org.Issuing value in a form.
+type Editor struct {
+	form   *form.Form
+	room   roster.State
+	issuer choice[org.UnitID]
+	symbol *form.Input
+	signer choice[org.PersonID]
+	// lines has org.MaxCapacityLines entries. The last is the signer's own title.
+	lines         []capacityFields
+	recipients    []recipientFields
+	recipientList *pane.Component
+}
+
+type capacityFields struct {
+	authority choice[org.Authority]
+	title     *form.Input
+}
+
+type recipientFields struct {
+	target org.Recipient // without its note
+	note   *form.Input
+}
+
+// choice is a drop-down over a list of values.
+type choice[T comparable] struct {
+	field  *dropdown.DropDown
+	values []T
+}
+
+func newChoice[T comparable](labelKey string, values []T, selected T, option func(T) dropdown.Option) choice[T] {
+	options := make([]dropdown.Option, len(values))
+	for i, v := range values {
+		options[i] = option(v)
+	}
+	return choice[T]{dropdown.New(i18n.T(labelKey), options, slices.Index(values, selected), nil), values}
+}
+
+func (c choice[T]) value() (v T) {
+	if i := c.field.Selected(); i >= 0 {
+		return c.values[i]
+	}
+	return v
+}
+
+// New adds the fields for a value to f, and sets its NonTextControlValues and ValidateAcrossFields. The caller opens
+// the form with Objects, and reads Value in its Save.
+func New(f *form.Form, room roster.State, value org.Issuing) *Editor {
+	e := &Editor{form: f, room: room, recipientList: pane.NewComponent()}
+	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool { return !room.Org.Units[id].IsIssuer() && id != value.Issuer })
+	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) dropdown.Option { return e.option(org.Recipient{Unit: id}) })
+	e.symbol = f.AddInput(i18n.T("issuer.symbol"), i18n.T("issuer.symbol_hint"), value.Symbol, false, org.MaxSymbol)
+	e.signer = newChoice("issuer.signer", append([]org.PersonID{""}, e.people()...), value.Signer, func(id org.PersonID) dropdown.Option {
+		if id == "" {
+			return dropdown.Option{Label: i18n.T("issuer.no_signer")}
+		}
+		return e.option(org.Recipient{Person: id})
+	})
+	e.addCapacityFields(value.Capacity)
+	for _, r := range value.Recipients {
+		e.addRecipient(r)
+	}
+	e.showRecipients()
+	f.NonTextControlValues = func() any { return e.Value() }
+	f.ValidateAcrossFields = e.validate
+	return e
+}
+
+func (e *Editor) people() (out []org.PersonID) {
+	for _, p := range e.room.SortedPeople() {
+		if p.Kind == roster.KindPerson {
+			out = append(out, p.ID)
+		}
+	}
+	return out
+}
+
+func (e *Editor) option(r org.Recipient) dropdown.Option {
+	return dropdown.Option{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).Position}
+}
+
+func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
+	lines := make([]org.CapacityLine, org.MaxCapacityLines)
+	if n := len(capacity); n > 0 {
+		copy(lines, capacity[:n-1])
+		lines[len(lines)-1] = capacity[n-1]
+	}
+	for i, line := range lines {
+		authorities, titleKey := []org.Authority{org.OnBehalfOf, org.AsDeputy, org.ByOrder, org.ByAuthorization}, "issuer.ground_title"
+		if i == len(lines)-1 {
+			authorities, titleKey = []org.Authority{org.OwnOffice, org.Acting}, "issuer.own_title"
+		}
+		if !slices.Contains(authorities, line.Authority) {
+			line.Authority = authorities[0]
+		}
+		e.lines = append(e.lines, capacityFields{
+			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) dropdown.Option { return dropdown.Option{Label: i18n.T(authorityKeys[a])} }),
+			e.form.AddInput(i18n.T(titleKey), "", line.Title, false, org.MaxText),
+		})
+	}
+}
+
+var authorityKeys = map[org.Authority]string{org.OwnOffice: "issuer.own_office", org.Acting: "issuer.acting", org.OnBehalfOf: "issuer.on_behalf_of",
+	org.AsDeputy: "issuer.as_deputy", org.ByOrder: "issuer.by_order", org.ByAuthorization: "issuer.by_authorization"}
+
+func (e *Editor) addRecipient(r org.Recipient) {
+	note := e.form.AddInput(recipientName(e.room, r), i18n.T("issuer.note_hint"), r.Note, false, org.MaxText)
+	r.Note = ""
+	e.recipients = append(e.recipients, recipientFields{r, note})
+}
+
+// showRecipients lists the recipients, followed by a drop-down that adds one.
+func (e *Editor) showRecipients() {
+	var rows []fyne.CanvasObject
+	var chosen []org.Recipient
+	for i, r := range e.recipients {
+		chosen = append(chosen, r.target)
+		remove := widget.NewButton(i18n.T("issuer.remove_recipient"), widget.ButtonOutlined, func() {
+			e.recipients = slices.Delete(e.recipients, i, i+1)
+			e.showRecipients()
+		}).WithIcon(icons.Trash2)
+		rows = append(rows, r.note.Field, widget.NewWrappingRow(0, remove))
+	}
+	offered := slices.DeleteFunc(e.possibleRecipients(), func(r org.Recipient) bool { return slices.Contains(chosen, r) })
+	add := newChoice("issuer.add_recipient", offered, org.Recipient{}, e.option)
+	add.field.OnSelected = func(int) {
+		e.addRecipient(add.value())
+		e.showRecipients()
+	}
+	if len(chosen) < org.MaxRecipients {
+		rows = append(rows, add.field)
+	}
+	e.recipientList.RebuildIfChanged(chosen, func() fyne.CanvasObject { return widget.Column(theme.Gap, rows...) })
+	e.form.Refresh()
+}
+
+func (e *Editor) possibleRecipients() []org.Recipient {
+	all := []org.Recipient{{Participants: true}}
+	for _, b := range e.room.Org.SortedBodies() {
+		if !b.Dissolved {
+			all = append(all, org.Recipient{Body: b.ID})
+		}
+	}
+	for _, id := range e.room.Org.Descendants("") {
+		if !e.room.Org.Units[id].Dissolved {
+			all = append(all, org.Recipient{Unit: id})
+		}
+	}
+	for _, id := range e.people() {
+		all = append(all, org.Recipient{Person: id})
+	}
+	return all
+}
+
+func (e *Editor) validate() bool {
+	switch own := e.lines[len(e.lines)-1].title; {
+	case e.issuer.value() == "":
+		e.form.ShowFieldError(e.symbol, i18n.T("issuer.needs_issuer"))
+	case e.signer.value() != "" && own.Value() == "":
+		e.form.ShowFieldError(own, i18n.T("issuer.needs_title"))
+	default:
+		return true
+	}
+	return false
+}
+
+// Objects returns the fields in display order.
+func (e *Editor) Objects() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{e.issuer.field, e.symbol.Field, e.signer.field, widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary)}
+	for _, line := range e.lines {
+		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
+	}
+	return append(out, form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
+}
+
+// Value returns what the fields hold. It leaves out capacity lines without a title, and all of them without a signer.
+func (e *Editor) Value() org.Issuing {
+	out := org.Issuing{Issuer: e.issuer.value(), Symbol: e.symbol.Value(), Signer: e.signer.value()}
+	for _, line := range e.lines {
+		if out.Signer != "" && line.title.Value() != "" {
+			out.Capacity = append(out.Capacity, org.CapacityLine{Authority: line.authority.value(), Title: line.title.Value()})
+		}
+	}
+	for _, r := range e.recipients {
+		r.target.Note = r.note.Value()
+		out.Recipients = append(out.Recipients, r.target)
+	}
+	return out
+}
+
+// Summary describes a value in up to three lines: the issuer and symbol, the signer, and the recipients.
+func Summary(room roster.State, value org.Issuing) string {
+	var signature, recipients []string
+	for _, line := range value.Capacity {
+		signature = append(signature, line.String())
+	}
+	if value.Signer != "" {
+		signature = append(signature, recipientName(room, org.Recipient{Person: value.Signer}))
+	}
+	for _, r := range value.Recipients {
+		name := recipientName(room, r)
+		if r.Note != "" {
+			name += " (" + r.Note + ")"
+		}
+		recipients = append(recipients, name)
+	}
+	if len(recipients) > 0 {
+		recipients[0] = i18n.T("issuer.recipients") + ": " + recipients[0]
+	}
+	return i18n.Join("\n", i18n.JoinWithDots(room.Org.Units[value.Issuer].Name, value.Symbol), i18n.JoinWithDots(signature...), i18n.Join("; ", recipients...))
+}
+
+func recipientName(room roster.State, r org.Recipient) string {
+	switch {
+	case r.Participants:
+		return i18n.T("issuer.participants")
+	case r.Body != "":
+		return i18n.T("issuer.members_of", room.Org.Bodies[r.Body].Name)
+	case r.Unit != "":
+		return room.Org.Units[r.Unit].Name
+	case room.People[r.Person].ID == "":
+		return i18n.T("desk.not_in_roster")
+	}
+	return room.People[r.Person].Name
+}
