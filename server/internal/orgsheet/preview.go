@@ -147,12 +147,19 @@ func (p *planner) splitPath(path string) (names []string) {
 	parts := strings.SplitN(path, pathSeparator, 2*org.MaxUnitDepth)
 	for len(parts) > 0 {
 		n := len(parts)
-		for n > 1 && p.unitsByName[org.NameKey(strings.Join(parts[:n], pathSeparator))] == nil {
+		for n > 1 && !p.isOneName(parts[:n]) {
 			n--
 		}
 		names, parts = append(names, strings.Join(parts[:n], pathSeparator)), parts[n:]
 	}
 	return names
+}
+
+// isOneName reports whether parts of a path together name a unit. Keys ignore punctuation, so the separators are counted.
+func (p *planner) isOneName(parts []string) bool {
+	return slices.ContainsFunc(p.unitsByName[org.NameKey(strings.Join(parts, pathSeparator))], func(u org.Unit) bool {
+		return strings.Count(u.Name, pathSeparator) == len(parts)-1
+	})
 }
 
 // findUnits returns the parent's units with a name. If there are none and anywhere is set, it returns all units with
