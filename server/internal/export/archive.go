@@ -155,7 +155,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 		if v.State != meeting.Announced {
 			continue
 		}
-		record, err := data.VoteDocuments(id, v, v.Result, v.Digest).Record()
+		record, err := data.VoteProtocol(id, v.ID)
 		if err != nil {
 			return nil, err
 		}

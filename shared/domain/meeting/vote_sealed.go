@@ -64,3 +64,16 @@ func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)
 	s.Sealed = withEntry(s.Sealed, item, UnpublishedVoteData{withEntry(s.Sealed[item].Votes, vote, v)})
 	return s
 }
+
+// Preview adds to a tallied vote what the person who runs it sees before the announcement: the result and, for the summary
+// of written opinions, their ballots. It returns any other vote unchanged.
+func (s SealedVote) Preview(v Voting) Voting {
+	if v.State != Tallied {
+		return v
+	}
+	v.Result, v.Digest = s.Result, s.Digest
+	if v.Plan.InAdvance && v.Plan.Poll.Mode == poll.NamesShownAfterResult {
+		v.Choices = s.Choices
+	}
+	return v
+}

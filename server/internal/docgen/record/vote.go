@@ -6,8 +6,10 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// VoteSetting holds the circumstances of a vote that was opened. It has no ballots and no result.
+// VoteSetting holds the circumstances of a vote that was opened.
 type VoteSetting struct {
+	// Voting is the vote. Once it is counted, it has what the person who runs it may see, even before the announcement.
+	Voting meeting.Voting
 	// Place is where the sitting was held. It is empty for a vote outside any sitting.
 	Place string
 	// Chair presided when the vote was counted. Before the first sitting, it is the chair named in the invitation.
@@ -28,11 +30,12 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		if v.Opened.IsZero() {
 			continue
 		}
-		stored := b.state.Sealed[item].Votes[v.ID].Record
+		sealed := b.state.Sealed[item].Votes[v.ID]
+		stored := sealed.Record
 		if stored.Title == "" || !v.HasResult() {
 			stored = b.state.BuildVoteRecord(item, v)
 		}
-		setting, n := VoteSetting{Document: stored.About}, sittingAt(sittings, v.Closed)
+		setting, n := VoteSetting{Voting: sealed.Preview(v), Document: stored.About}, sittingAt(sittings, v.Closed)
 		if n > 0 && !v.Plan.InAdvance {
 			setting.People = b.sittings[n-1].people
 		} else {

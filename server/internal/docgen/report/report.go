@@ -44,9 +44,8 @@ type Vote struct {
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
 
-	documentNumber string
-	presentLabel   string // see MeetingData.presentLabel; empty until the result is announced
-	remarks        []string
+	presentLabel string // see MeetingData.presentLabel; empty until the result is announced
+	remarks      []string
 }
 
 // VoteDocuments returns the data for the documents of a vote on an item. voting, result and digest are the vote as the
@@ -63,7 +62,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	}
 	out := Vote{Issuer: s.resolveIssuer(), Town: townName(s.resolveIssuer(), s.Meeting.Place), Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
-		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate, documentNumber: s.documentNumber("BB")}
+		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate}
 	for _, v := range item.Votes() {
 		if v.ID == voting.ID {
 			out.presentLabel, out.remarks = s.presentLabel(v), s.voteRemarks(v)

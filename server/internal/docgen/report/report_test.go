@@ -94,7 +94,7 @@ func TestWriteSamplesForReview(t *testing.T) {
 func docx(t *testing.T, v Vote) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := v.DOCX(&b); err != nil {
+	if err := v.protocol().DOCX(&b); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
@@ -129,7 +129,7 @@ func TestVoteRecordDOCXIsComplete(t *testing.T) {
 func pdf(t *testing.T, v Vote) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := v.PDF(&b); err != nil {
+	if err := v.protocol().PDF(&b); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.HasPrefix(b.Bytes(), []byte("%PDF-")) {
@@ -239,7 +239,11 @@ func TestNoDocumentWithoutResult(t *testing.T) {
 	v := sampleVote(t, poll.NamesShownLive, 1)
 	v.Result = poll.Result{}
 	for name, write := range map[string]func() error{
-		"pdf": func() error { return v.PDF(&bytes.Buffer{}) }, "csv": func() error { return v.CSV(&bytes.Buffer{}) },
+		"protocol": func() error {
+			_, err := newCommune(t).data().VoteProtocol("fee", "v")
+			return err
+		},
+		"csv":  func() error { return v.CSV(&bytes.Buffer{}) },
 		"json": func() error { return v.JSON(&bytes.Buffer{}) },
 	} {
 		if err := write(); !errors.Is(err, ErrNoResult) {

@@ -214,7 +214,7 @@ func (s *meetingScript) documentTextsByKind() map[string]string {
 	}
 	for _, item := range data.Meeting.Items {
 		for _, v := range item.Votes() {
-			doc, err := data.VoteDocuments(item.ID, v.Voting, v.Result, v.Digest).Record()
+			doc, err := data.VoteProtocol(item.ID, v.ID)
 			if err != nil {
 				s.t.Fatal(err)
 			}

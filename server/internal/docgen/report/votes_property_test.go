@@ -17,7 +17,7 @@ func (s *meetingScript) protocolText(data MeetingData, item meeting.ItemID, v *r
 	if v == nil || v.State != meeting.Announced {
 		return ""
 	}
-	doc, err := data.VoteDocuments(item, v.Voting, v.Result, v.Digest).Record()
+	doc, err := data.VoteProtocol(item, v.ID)
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -37,12 +37,18 @@ func (h *ReportHandler) serveVoteReport(r httpx.Request) error {
 	if voteReport.Result == nil {
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
-	vote, err := h.voteDocuments(r, voteReport)
+	data, err := h.loadMeetingReportData(r)
 	if err != nil {
 		return err
 	}
+	item := meeting.ItemID(r.PathValue("item"))
+	doc, err := data.VoteProtocol(item, voteReport.Voting.ID)
+	if err != nil { // the vote was cancelled meanwhile
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Cancelled))
+	}
+	vote := data.VoteDocuments(item, voteReport.Voting, *voteReport.Result, voteReport.Digest)
 	format := cmp.Or(r.Query("format"), "pdf")
-	write, ok := map[string]func(io.Writer) error{"pdf": vote.PDF, "docx": vote.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
+	write, ok := map[string]func(io.Writer) error{"pdf": doc.PDF, "docx": doc.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
 	if !ok {
 		return httpx.NewBadRequestError("format")
 	}

@@ -3,7 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,72 +15,46 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// Maximum word lengths in runes. Longer words are broken to fit a line or a table cell.
-const (
-	maxWordRunes     = 30
-	maxCellWordRunes = 10
-)
-
-// sanitize makes a text safe for typesetting.
-func sanitize(text string) string { return typeset.Sanitize(text, maxWordRunes) }
-
-// sanitizeCell is sanitize for narrow table columns.
-func sanitizeCell(text string) string { return typeset.Sanitize(text, maxCellWordRunes) }
-
-// Record returns the official record of the vote: the counting record of a secret vote, or the result record of an
-// open one.
-func (v Vote) Record() (decree30.Document, error) {
-	if v.Result.Verdict == "" {
+// VoteProtocol returns the protocol of a vote: the counting record of a secret vote, or the result record of an open one.
+// It returns ErrNoResult unless the vote has been counted. The result may be unannounced, so the caller decides who may
+// read it.
+func (s MeetingData) VoteProtocol(item meeting.ItemID, vote meeting.VoteID) (decree30.Document, error) {
+	recorded, _ := s.Meeting.Item(item)
+	voting := recorded.VoteSettings[vote].Voting
+	if !voting.HasResult() {
 		return decree30.Document{}, ErrNoResult
 	}
-	secret := v.Voting.Plan.Poll.Mode == poll.Secret
-	kind := "BIÊN BẢN KẾT QUẢ BIỂU QUYẾT"
-	if secret {
-		kind = "BIÊN BẢN KIỂM PHIẾU"
-	}
-	day := v.Voting.Closed.In(v.Zone)
-	out := decree30.Document{Title: kind, Author: v.Issuer, Created: day, FontSize: 13, Kind: kind, Subject: []string{v.Voting.Plan.Question},
-		Head: decree30.Head{Issuer: issuerLines(v.Issuer), Number: v.documentNumber, PlaceAndDate: v.Town + ", " + datefmt.LongDate(day)},
-		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
-	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
-	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
-	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.resultSentence(v.Result) + ".", Bold: true}}})
-	if v.Result.NeedsConfirmation && v.Voting.State != meeting.Announced {
-		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
-	}
-	for _, text := range append(v.correctionTexts(), v.remarks...) {
-		out.Body = append(out.Body, decree30.Paragraph(text))
-	}
-	if secret {
-		out.Body = append(out.Body, v.verificationBlocks()...)
-	} else {
-		out.Body = append(out.Body, v.namedBallotBlocks()...)
-	}
+	out := s.VoteDocuments(item, voting, voting.Result, voting.Digest).protocol()
+	out.Author = s.Room
+	out.Head = decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(voting.Closed)}
 	return out, nil
 }
 
-// PDF writes the record for signing.
-func (v Vote) PDF(w io.Writer) error { return v.write(w, decree30.Document.PDF) }
-
-// DOCX writes the record for editing.
-func (v Vote) DOCX(w io.Writer) error { return v.write(w, decree30.Document.DOCX) }
-
-func (v Vote) write(w io.Writer, as func(decree30.Document, io.Writer) error) error {
-	p, err := v.Record()
-	if err == nil {
-		err = as(p, w)
+// protocol returns the protocol without its letterhead.
+func (v Vote) protocol() decree30.Document {
+	title, evidence := "Biên bản kết quả biểu quyết", v.namedBallotBlocks()
+	if v.Voting.Plan.Poll.Mode == poll.Secret {
+		title, evidence = "Biên bản kiểm phiếu", v.verificationBlocks()
 	}
-	if err != nil {
-		return fmt.Errorf("vote record: %w", err)
-	}
-	return nil
+	heading := func(text string) []decree30.Block { return []decree30.Block{decree30.Heading{Text: text, Level: 1}} }
+	return decree30.Document{Title: title, Created: v.Voting.Closed.In(v.Zone), FontSize: 13,
+		Kind: strings.ToUpper(title), Subject: []string{v.Voting.Plan.Question},
+		Body: slices.Concat(v.contextBlocks(), heading("I. THÀNH PHẦN"), v.attendanceBlocks(),
+			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence),
+		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name},
+		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
 }
 
-func truncate(s string) string {
-	if r := []rune(s); len(r) > 200 {
-		return string(r[:199]) + "…"
+// verdictBlocks states the result, and what has affected it since.
+func (v Vote) verdictBlocks() []decree30.Block {
+	out := []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: v.resultSentence(v.Result) + ".", Bold: true}}}}
+	if v.Result.NeedsConfirmation && v.Voting.State == meeting.Tallied {
+		out = append(out, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
-	return s
+	for _, text := range append(v.correctionTexts(), v.remarks...) {
+		out = append(out, decree30.Paragraph(text))
+	}
+	return out
 }
 
 // contextBlocks states the time, venue, meeting, mode and rule of the vote.
