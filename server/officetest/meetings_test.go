@@ -75,7 +75,7 @@ func runMeeting(o *office, id string, starts time.Time, present []meeting.Person
 	o.setTime(starts.Add(10 * time.Minute))
 	o.send(chair, id, meeting.GiveFloor{Item: "economy", To: finance})
 	o.setTime(starts.Add(25 * time.Minute))
-	o.send(chair, id, meeting.EndSpeech{Item: "economy", Person: finance}, meeting.OpenVote{Item: "economy", Vote: "plan", Absent: absent})
+	o.send(chair, id, meeting.EndSpeech{Item: "economy", Person: finance}, meeting.OpenVote{Item: "economy", Vote: "plan"})
 	for _, person := range present {
 		ballot := poll.Ballot{Marks: []int{0}}
 		if person == police {

@@ -19,7 +19,7 @@ type (
 	// sent in the agenda item's event stream.
 	VoteView struct {
 		State string `json:"state"`
-		// MayVote is true if the caller may vote now, either as a listed voter or as a late arrival.
+		// MayVote is true if the caller may vote now.
 		MayVote bool `json:"may_vote"`
 		// Mine is the caller's own ballot in a non-secret vote.
 		Mine *poll.Ballot `json:"mine,omitempty"`

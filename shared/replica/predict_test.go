@@ -18,7 +18,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"followers.held", "guest.presence_set", "ink.closed", "layer.cleared", "layer.hidden", "layer.locked", "ink.opened", "service.requested", "conclusion.recorded", "conclusion.approved", "service.state_set", "announcement.made", "note.edited", "note.removed", "note.taken", "submission.requested", "submission.submitted", "submission.resolved", "item.added", "item.audience_set", "item.details_set",
 		"item.changed", "item.moved", "item.reason_set", "item.removed", "item.state_set", "meeting.cancelled", "meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published", "meeting.taken_over",
 		"page.shown", "seat.assigned", "seats.arranged", "participant.removed", "participant.set", "presence.recorded", "presenter.requested", "presenter.request_cancelled", "presenter.set", "sitting.ended", "sitting.paused",
-		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.voter_admitted", "vote.cancelled", "vote.cast", "vote.extended",
+		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.seat_changed", "recusal.set", "vote.cancelled", "vote.cast", "vote.extended",
 		"vote.prepared", "vote.removed", "vote.ballot_sealed", "vote.voter_participated", "projector.view_set", "unit.invited",
 		"official.comments_requested", "official.commented", "official.version_returned", "official.correction_started", "official.remark_added",
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported", "consultation.answer_recorded",

@@ -3,10 +3,12 @@ package replica_test
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -82,7 +84,7 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	case 0, 1, 2:
 		return meeting.PrepareVote{Item: item, Vote: vote, Plan: sim.randomVotePlan()}
 	case 3, 4, 5:
-		return meeting.OpenVote{Item: item, Vote: vote, Absent: []meeting.PersonID{pick(sim, simulatedPeople)}}
+		return meeting.OpenVote{Item: item, Vote: vote}
 	case 6:
 		return pick(sim, []meeting.Command{meeting.PoseVote{Item: item, Vote: vote}, meeting.RemoveVote{Item: item, Vote: vote}})
 	case 7:
@@ -116,8 +118,11 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 		for _, v := range s.Contents[item].Votes {
 			switch v.State {
 			case meeting.AcceptingBallots:
-				if d.person == "desk" && sim.rnd.IntN(2) == 0 { // somebody comes late
+				if d.person == "desk" && sim.rnd.IntN(2) == 0 { // refused if it changes the base
 					return meeting.SetParticipant{Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true}}
+				}
+				if slices.Contains(v.Roll.Absent, meeting.PersonID(d.person)) {
+					return meeting.RecordPresence{As: attendance.Present}
 				}
 				if sim.rnd.IntN(6) == 0 {
 					return meeting.CloseVote{Item: item, Vote: v.ID}

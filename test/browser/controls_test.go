@@ -171,6 +171,7 @@ func (srv *testServer) openSecretVote(vote meeting.VoteID, elector person) (ques
 	plan, _ := meeting.VoteTemplate(meeting.TemplatePersonnel)
 	plan.Question, plan.Electors = "Bổ nhiệm Chánh Văn phòng", meeting.NamedElectors
 	plan.Named = []meeting.PersonID{meeting.PersonID(elector.ID), meeting.PersonID(srv.personWithRole("chair").ID)}
+	srv.markAllPresent()
 	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: plan}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
 	return plan.Question
 }

@@ -1,12 +1,15 @@
 package browser
 
 import (
+	"maps"
 	"net/url"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/chromedp/chromedp"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/test/harness"
@@ -39,9 +42,19 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 	return plan
 }
 
+// markAllPresent lets the secretary record every participant as present, so that they can vote.
+func (srv *testServer) markAllPresent() {
+	srv.t.Helper()
+	people, token := slices.Collect(maps.Keys(srv.meetingState().People)), srv.sessionToken
+	srv.sessionToken = srv.signInOverAPI(srv.personWithRole("secretary"))
+	srv.sendAsChair(meeting.RecordPresence{People: people, As: attendance.Present})
+	srv.sessionToken = token
+}
+
 // openVote prepares a vote from newTestVotePlan, shows its question, and opens it.
 func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 	srv.t.Helper()
+	srv.markAllPresent()
 	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
 	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
@@ -134,8 +135,10 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	if err := c.api.SendCommand(ctx, id, meeting.Create{Description: meeting.Description{Title: "Phiên họp đông người"}}); err != nil {
 		return "", err
 	}
+	members := make([]meeting.PersonID, count)
 	err := forEachParallel(count, func(i int) error {
-		p := meeting.Participant{Person: meeting.PersonID(c.people[i].id), Member: true}
+		members[i] = meeting.PersonID(c.people[i].id)
+		p := meeting.Participant{Person: members[i], Member: true}
 		if i == 0 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
@@ -153,6 +156,7 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 		meeting.AttachDocument{Item: itemID, Document: documentID, Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
 		meeting.AttachDocument{Item: itemID, Document: otherDocumentID, Title: "Dự thảo", Hash: hash, Name: "b.pdf"},
 		meeting.Publish{},
+		meeting.RecordPresence{People: members, As: attendance.Present},
 	)
 	if err != nil {
 		return "", err

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/test/harness"
@@ -165,8 +167,14 @@ func (s *tabletScenario) openVote() (err error) {
 	s.itemID = state.Agenda[0]
 	plan, _ := meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
 	plan.Question = tabletVoteQuestion
+	send := func(c meeting.Command) func() error {
+		return func() error { return s.API.SendCommand(s.ctx, s.meetingID, c) }
+	}
+	rollCall := meeting.RecordPresence{People: slices.Collect(maps.Keys(state.People)), As: attendance.Present}
+	if err := runAll(send(meeting.OpenSitting{}), s.signInAs("secretary"), send(rollCall), s.signInAs("chair")); err != nil {
+		return err
+	}
 	return s.API.SendCommands(s.ctx, s.meetingID,
-		meeting.OpenSitting{},
 		meeting.SetItemState{Item: s.itemID, To: meeting.Running},
 		meeting.PrepareVote{Item: s.itemID, Vote: tabletVoteID, Plan: plan},
 		meeting.PoseVote{Item: s.itemID, Vote: tabletVoteID},

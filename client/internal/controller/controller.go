@@ -74,7 +74,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
 	c.Drafts = drafts.New(c.Device)
 	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
-	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
+	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations)
 	c.RollCall = rollcall.New(c.Device)
 	c.Signing = signing.New(c.Device)
 	c.Speakers = speakers.New(c.Device)

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -28,12 +29,12 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if !ok || f.PresentCount != 2 || f.MaxSelectedOptions != 1 || !f.NeedsChairmanVote || f.IsCorrection || f.CurrentTally != nil || len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
-	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, true)
+	h.mark(servertest.Delegate, attendance.Absent)
 	if f, _ = h.secretary.Votes.ManualTally(h.voteRef); f.PresentCount != 1 {
 		t.Errorf("%d present after one was marked absent", f.PresentCount)
 	}
-	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, false)
-	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
+	h.mark(servertest.Delegate, attendance.Present)
+	h.secretary.mustSucceed(h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.currentVoteRow().Result != nil && h.currentVoteRow().CanAnnounce })
 	if r := h.currentVoteRow(); r.CloseCause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
@@ -66,10 +67,10 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 	if _, ok := h.secretary.Votes.ManualTally(none); ok {
 		t.Error("an unknown vote has a form")
 	}
-	if err := h.secretary.Votes.EnterManualTally(none, poll.ManualTally{Chairman: -1}); err == nil {
+	if err := h.secretary.enterTally(none, poll.ManualTally{Chairman: -1}); err == nil {
 		t.Error("a tally for an unknown vote was accepted")
 	}
-	if err := h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
+	if err := h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("tally with the wrong number of options: %q", err)
 	}
 }
@@ -104,7 +105,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnterTally || f.PresentCount != 2 || f.CurrentTally != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
-		h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(at, c.first))
+		h.secretary.mustSucceed(h.secretary.enterTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
 		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.AnnounceVote{Item: at.Item, Vote: at.Vote}))
 		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrectTally })
@@ -115,4 +116,8 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Tally: c.correct, Reason: "Đếm lại"}))
 		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })
 	}
+}
+
+func (d *testDevice) enterTally(ref agenda.VoteRef, tally poll.ManualTally) error {
+	return d.Device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Tally: tally})
 }

@@ -48,7 +48,7 @@ func TestWrittenOpinions(t *testing.T) {
 	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
 		t.Error("the vote is on the agenda before it was opened")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.OpenVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("the agenda asks", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)
 		return v.NeedsOpinion && v.Deadline.Equal(deadline)

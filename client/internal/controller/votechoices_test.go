@@ -77,7 +77,7 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 		r := h.currentVoteRow()
 		return len(r.Electors) == 1 && r.Electors[0].Connected
 	})
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.OpenVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("asked", func() bool {
 		return len(h.member.Votes.ActiveBallots()) == 1 && h.member.Votes.ActiveBallots()[0].MayVote
 	})

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -47,6 +48,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
 		h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{Participant: p}))
+		h.mark(who, attendance.Present)
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
 	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditorView(h.id).Status.PendingCommands == 0 })
@@ -55,6 +57,10 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	h.chair.signIn(h.room, servertest.Chair, false)
 	h.member.signIn(h.room, servertest.Delegate, false)
 	return h
+}
+
+func (fx *voteFixture) mark(who meeting.PersonID, as attendance.Presence) {
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.id, meeting.RecordPresence{People: []meeting.PersonID{who}, As: as}))
 }
 
 func (fx *voteFixture) currentVoteRow() votes.VoteRow {
@@ -80,7 +86,7 @@ func (fx *voteFixture) openVote() {
 		r := fx.currentVoteRow()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
-	fx.secretary.mustSucceed(fx.secretary.Votes.OpenVote(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.OpenVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
 	fx.secretary.waitFor("the vote is open", func() bool {
 		v, _ := fx.secretary.Device.SessionView().Meetings[fx.id].Contents[fx.item].FindVote(fx.voteRef.Vote)
 		return v.State == meeting.AcceptingBallots
@@ -212,7 +218,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	if same, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || same != again {
 		t.Errorf("asked again: %+v %q", same, err)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(again))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(again.Meeting, meeting.OpenVote{Item: again.Item, Vote: again.Vote}))
 	h.secretary.waitFor("the repetition is open", func() bool {
 		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.AcceptingBallots

@@ -200,7 +200,9 @@ func (tr *testRoom) prepareMeeting() error {
 		data jsonObject
 	}
 	steps := []step{{tr.secretary(), "meeting.create", jsonObject{"title": "Phiên họp thử"}}}
+	var members []string
 	for i, p := range tr.people[1:] {
+		members = append(members, p.id)
 		part := jsonObject{"person": p.id, "name": "", "member": true}
 		if i == 0 {
 			part["roles"] = []string{"chair"}
@@ -227,6 +229,7 @@ func (tr *testRoom) prepareMeeting() error {
 		step{tr.secretary(), "vote.open", jsonObject{"item": advanceVoteItemID, "vote": "v-1"}},
 		step{tr.secretary(), "vote.open", jsonObject{"item": secretVoteItemID, "vote": "v-1"}},
 		step{tr.chair(), "sitting.open", jsonObject{}},
+		step{tr.secretary(), "presence.record", jsonObject{"people": members, "as": "present"}},
 		step{tr.chair(), "item.set_state", jsonObject{"item": runningItemID, "to": "running"}},
 		step{tr.chair(), "presenter.give", jsonObject{"item": runningItemID, "to": tr.presenter().id}},
 		step{tr.chair(), "ink.open", jsonObject{"item": runningItemID}},

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -18,6 +19,7 @@ func (fx *fixture) openMeetingWithVoters(n int) (people []string) {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
 		must(fx.t, fx.registry.Roster().Do(context.Background(), ownerActor, roster.SetPerson{Person: who}))
 		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
+		fx.mustSubmit(string(who.ID), "m1", meeting.RecordPresence{As: attendance.Present})
 		people = append(people, string(who.ID))
 	}
 	return people

@@ -73,7 +73,7 @@ func (b *ballotBuffer) init() {
 func areAllBallotEvents(events []meeting.Event) bool {
 	return !slices.ContainsFunc(events, func(e meeting.Event) bool {
 		switch e.Body.(type) {
-		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
+		case meeting.VoterParticipated, meeting.VoteCast:
 			return false
 		}
 		return e.Stream.Kind != meeting.StreamSealed

@@ -16,6 +16,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -271,6 +272,7 @@ func (fx *fixture) openSitting() {
 	fx.t.Helper()
 	fx.createDraft()
 	fx.mustSubmit("desk", "m1", meeting.Publish{})
+	fx.mustSubmit("desk", "m1", meeting.RecordPresence{People: []meeting.PersonID{"head", "deputy", "member"}, As: attendance.Present})
 	fx.mustSubmit("head", "m1", meeting.OpenSitting{})
 	fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 }

@@ -61,6 +61,7 @@ type Options struct {
 	roomName            func() string
 	projectors          func() []roster.PersonID
 	onProjectorsChanged func()
+	removedPeople       func() map[roster.PersonID]bool
 	// onPersonRemoved is called when a person is removed from the roster.
 	onPersonRemoved     func(roster.PersonID)
 	onEvicted           func(*MeetingActor) // called after an actor was evicted
@@ -118,6 +119,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	reg.confidentialByHash = map[string][]ConfidentialFile{}
 	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
 	options.roomName = func() string { return reg.rosterActor.State().Name }
+	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
 	options.onProjectorsChanged = reg.refreshProjectors
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }

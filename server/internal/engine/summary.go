@@ -97,7 +97,7 @@ func affectsSummary(e meeting.Event) bool {
 	}
 	switch e.Body.(type) {
 	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled, meeting.FollowersRecalled, meeting.FollowersHeld,
-		meeting.VoterAdmitted, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
+		meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
 		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
 		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
 		return false

@@ -177,7 +177,8 @@ func (a *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting)
 
 // issueVoteCommand issues a server command, at most once per vote and deadline.
 func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
-	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{IsServer: true}, cmd) // IDs contain no slash
+	server := meeting.Actor{IsServer: true, RemovedFromRoster: a.options.removedPeople()}
+	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), server, cmd) // IDs contain no slash
 }
 
 // issueServerCommand issues a command on behalf of the server. Clients cannot send these.
@@ -279,9 +280,8 @@ func hasPendingVote(s meeting.State) bool {
 // VoteView is a vote as one person may see it.
 type VoteView struct {
 	Voting meeting.Voting
-	// MayVote is true if the person may vote now, or could still be added as a voter although the vote has already
-	// opened.
-	MayVote bool
+	// WhyMayNotVote is empty if the person holds a seat and may use it now.
+	WhyMayNotVote meeting.Code
 	// CanManage is true if the person runs the vote and sees the result first.
 	CanManage bool
 	// OwnBallot is the person's ballot in a non-secret vote, or nil.
@@ -316,7 +316,7 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
 		return out, false
 	}
-	out.MayVote = s.MayVote(person, item, out.Voting)
+	out.WhyMayNotVote = s.WhyMayNotVote(person, item, out.Voting)
 	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].HasRole(meeting.Secretary)
 	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
@@ -354,7 +354,7 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	return actor.enqueueRequest(ctx, runFunctionRequest(func() {
 		current, _ := actor.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
 		if current.Voted.Len() != v.Voted.Len() || len(current.PendingVoters()) > 0 {
-			return // a voter was admitted meanwhile; their ballot will close the vote
+			return // a voter arrived meanwhile; their ballot will close the vote
 		}
 		actor.issueVoteCommand("full", meeting.ItemID(item), v, meeting.EndVote{Item: meeting.ItemID(item), Vote: v.ID, Full: true})
 	}))

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -373,18 +374,19 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 	})
 }
 
-// A new voter is admitted while the server counts what was the last expected ballot. The vote stays open for the new
+// A member arrives while the server counts what was the last expected ballot. The vote stays open for the new
 // voter and closes automatically after that voter's ballot.
 func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
 		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
 		for _, who := range []string{"head", "deputy", "member"} {
 			fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
-		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
 		fx.ballotBox.onCount = func(n int) {
 			if n == 3 {
+				fx.mustSubmit("outsider", "m1", meeting.RecordPresence{As: attendance.Present})
 				fx.mustSubmit("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 			}
 		}
@@ -453,7 +455,7 @@ func TestOnlyAudienceReadsVote(t *testing.T) {
 				t.Errorf("%v: %v, %v", at, ok, err)
 			}
 		}
-		if s := fx.voteView("guest"); s.MayVote || s.CanManage {
+		if s := fx.voteView("guest"); (s.WhyMayNotVote == "") || s.CanManage {
 			t.Errorf("%+v", s)
 		}
 	})

@@ -222,7 +222,7 @@ func (j *Job) paperVotes(s meeting.State) (votes []report.PaperVote) {
 		}
 		for _, v := range s.Contents[id].Votes {
 			if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed || v.State == meeting.AcceptingBallots {
-				votes = append(votes, report.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.VoterRollWithAbsent(id, v.Plan, nil).Voters)})
+				votes = append(votes, report.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.CurrentVoterRoll(id, v.Plan).Voters)})
 			}
 		}
 	}

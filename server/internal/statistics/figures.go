@@ -150,7 +150,7 @@ func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Pers
 	if v.Plan.Poll.Method != poll.Approve || v.Cause == meeting.ClosedByManualTally {
 		return
 	}
-	for _, id := range slices.Concat(v.Roll.Voters, v.Roll.Late) {
+	for _, id := range v.Roll.Electors() {
 		voter := people[id]
 		voter.Person = id
 		ballots := &f.person(voter).Votes

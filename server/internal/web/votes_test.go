@@ -15,6 +15,7 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/ballot"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
@@ -38,6 +39,7 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	h.secretary, _, _ = prepareMeeting(t, r)
 	h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
 		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
+	present := []meeting.PersonID{servertest.Chair}
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
 		p := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: fmt.Sprint("Ủy viên ", i), Order: 10 + i}
@@ -45,10 +47,12 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 			t.Fatal(err)
 		}
 		h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
+		present = append(present, p.ID)
 		h.members = append(h.members, h.signedInDevice(id))
 	}
 	h.chair = newSignedInDevice(t, r, servertest.Chair)
 	h.chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	h.secretary.runCommand(testMeetingID, meeting.RecordPresence{People: present, As: attendance.Present})
 	h.chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
 	return h
 }

@@ -80,6 +80,8 @@ func (c Content) apply(e Event) (Content, bool) {
 		c = c.applyPresentation(e)
 	case AnnouncementMade:
 		c.Announcements = c.Announcements.Add(e.toAnnouncement(b))
+	case RecusalSet:
+		c = c.withRecusal(b)
 	case InkOpened:
 		c.InkOpen = true
 	case InkClosed:

@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -40,7 +42,7 @@ func (PresenceRecorded) Kind() string { return "presence.recorded" }
 // Quorum counts the members who are present now. If the rule lets stand-ins (substitutes) vote, a present stand-in
 // counts in place of the member they represent. Members attending by telephone are not counted.
 func (s State) Quorum(rule poll.Rule) attendance.Quorum {
-	return s.QuorumOf(s.EffectiveAttendance(0), rule)
+	return s.QuorumOf(s.Attendance, rule)
 }
 
 // QuorumOf is like Quorum, but uses the given attendance register.
@@ -110,14 +112,40 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	} else {
 		sitting = 0
 	}
-	changed, err := d.filterPresenceChanges(sheet, d.state.EffectiveAttendance(sitting), sortedPeople(c.People), c)
+	changed, err := d.filterPresenceChanges(sheet, sortedPeople(c.People), c)
 	if err != nil || len(changed) == 0 {
 		return err
 	}
 	if !isSelf && len(changed) == 1 {
 		d.onBehalfOf = changed[0]
 	}
+	if c.As == attendance.Absent && (sitting > 0 || d.state.isSittingInProgress()) {
+		return d.markAbsent(changed, sitting)
+	}
 	d.emit("", PresenceRecorded{changed, c.As, sitting})
+	return nil
+}
+
+// markAbsent marks people as absent from an ended sitting, or from the one in progress if sitting is 0. The mark cancels
+// a check-in, so a person who has acted since checking in is recorded as having left instead. After the sitting, that
+// is refused.
+func (d *decision) markAbsent(people []PersonID, sitting int) error {
+	number := cmp.Or(sitting, len(d.state.Sittings))
+	actions, attended := d.state.actionsIn(number), d.state.AttendanceAt(number)
+	marks := map[attendance.Presence][]PersonID{}
+	for _, who := range people {
+		switch {
+		case len(actions[who]) == 0 || !attended[who].Attended:
+			marks[attendance.Absent] = append(marks[attendance.Absent], who)
+		case sitting > 0:
+			return newRefusal(actions[who][0].refusal, "people")
+		case d.state.Attendance.LatestEntry(who).As != attendance.Left:
+			marks[attendance.Left] = append(marks[attendance.Left], who)
+		}
+	}
+	for _, as := range slices.Sorted(maps.Keys(marks)) {
+		d.emit("", PresenceRecorded{marks[as], as, sitting})
+	}
 	return nil
 }
 
@@ -141,9 +169,9 @@ func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 }
 
 // filterPresenceChanges returns the people who need a new attendance entry: people whose recorded presence differs from
-// the command's, and people who voted after their last entry. An ineligible person is skipped, but causes an error if
+// the command's. An ineligible person is skipped, but causes an error if
 // they are the only person in the command.
-func (d *decision) filterPresenceChanges(register, effective attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
+func (d *decision) filterPresenceChanges(register attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
 	for _, who := range people {
 		p, ok := d.state.People[who]
 		why := error(nil)
@@ -152,7 +180,7 @@ func (d *decision) filterPresenceChanges(register, effective attendance.Register
 			why = newRefusal(NotFound, "person")
 		case p.HasRole(Projector):
 			why = newRefusal(NotAllowed, "person")
-		case register.LatestEntry(who).As == c.As && effective.LatestEntry(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
+		case register.LatestEntry(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
 			continue
 		case len(register[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
@@ -166,77 +194,46 @@ func (d *decision) filterPresenceChanges(register, effective attendance.Register
 	return out, nil
 }
 
-// EffectiveAttendance returns the attendance of a sitting. Sittings are numbered from 1; 0 means the current sitting
-// or, if none is open, the next one. Everyone who chaired, spoke, asked or answered a question, took notes, voted in the
-// room or was counted in an announced vote counts as present, as in the generated documents, and gets an entry without
-// a time if needed. Only agenda items loaded in this State are considered.
-func (s State) EffectiveAttendance(sitting int) attendance.Register {
-	if sitting == 0 && s.isSittingInProgress() {
-		sitting = len(s.Sittings)
+// RollCall returns the register of a sitting. Sittings are numbered from 1; any other number means the current sitting
+// or, if none is open, the next one.
+func (s State) RollCall(sitting int) attendance.Register {
+	if sitting >= 1 && sitting <= len(s.Sittings) && !s.Sittings[sitting-1].Ended.IsZero() {
+		return s.Sittings[sitting-1].Attendance
 	}
-	if sitting < 1 || sitting > len(s.Sittings) {
-		return s.Attendance
-	}
-	sat := s.Sittings[sitting-1]
-	sheet := sat.Attendance
-	if sat.Ended.IsZero() {
-		sheet = s.Attendance
-	}
-	sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, s.unrecordedAttendees(sitting, sheet)...)
-	for _, v := range s.votesInSitting(sat) {
-		var missed []PersonID
-		for who := range v.Voted.All() {
-			last := sheet.LatestEntry(who)
-			if last.As == "" || last.As == attendance.Absent && !last.At.After(v.Closed) || last.As == attendance.Left && !last.At.After(v.Opened) {
-				missed = append(missed, who)
-			}
-		}
-		sheet = sheet.WithEntry(attendance.PresenceChange{As: attendance.Present}, missed...)
-	}
-	return sheet
+	return s.Attendance
 }
 
-// unrecordedAttendees returns the sorted IDs of the people who acted in a sitting, or were counted in one of its
-// announced votes, while the register did not have them as attending. It omits guests, because their presence is recorded
-// per item.
-func (s State) unrecordedAttendees(sitting int, sheet attendance.Register) (out []PersonID) {
-	found := map[PersonID]bool{}
-	add := func(who PersonID, at time.Time) {
-		p, listed := s.People[who]
-		last := sheet.LatestEntry(who)
-		if listed && !found[who] && !p.HasRole(Guest) && last.As != attendance.Present && last.As != attendance.AttendsByPhone && last.At.Before(at) {
-			found[who], out = true, append(out, who)
-		}
+// IsPresent reports whether the roll call has a participant in the room now. For a guest, entering and leaving the
+// running item count too.
+func (s State) IsPresent(who PersonID) bool {
+	p, takesPart := s.People[who]
+	last, visit := s.Attendance.LatestEntry(who), s.Items[s.Current].Guests.LatestEntry(who)
+	if p.HasRole(Guest) && visit.As.ValidForSitting() && !visit.At.Before(last.At) {
+		last = visit
 	}
-	for who, actions := range s.actionsIn(sitting) {
-		for _, a := range actions {
-			add(who, a.from)
-		}
-	}
-	for _, v := range s.votesInSitting(s.Sittings[sitting-1]) {
-		if v.State != Announced {
-			continue
-		}
-		for _, who := range v.CountedAsPresent(s.People) {
-			if !sheet.LatestEntry(who).Corrected { // a correction overrides the count
-				add(who, v.Opened)
-			}
-		}
-	}
-	return sortedPeople(out)
+	return takesPart && !p.HasRole(Projector) && last.As == attendance.Present
 }
 
-// votesInSitting returns the closed in-room votes of a sitting, oldest first.
-func (s State) votesInSitting(sitting Sitting) (out []Voting) {
-	for _, c := range s.Contents {
-		for _, v := range c.Votes {
-			if !v.Plan.InAdvance && !v.Closed.IsZero() && !v.Opened.Before(sitting.Started) && (sitting.Ended.IsZero() || !v.Opened.After(sitting.Ended)) {
-				out = append(out, v)
-			}
-		}
+// isMarkedAway reports whether the register says that the person is not in the room. Without an entry, a declined
+// invitation says so.
+func (s State) isMarkedAway(register attendance.Register, who PersonID) bool {
+	if as := register.LatestEntry(who).As; as != "" {
+		return as != attendance.Present
 	}
-	slices.SortFunc(out, func(a, b Voting) int { return a.Opened.Compare(b.Opened) })
-	return out
+	return s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+}
+
+// checkInPresiding records the presence of the person who begins to preside. Only that person can overrule a mark that
+// they are away.
+func (d *decision) checkInPresiding(register attendance.Register, who PersonID) error {
+	switch {
+	case register.LatestEntry(who).As == attendance.Present:
+	case who != d.actor.Person && d.state.isMarkedAway(register, who):
+		return newRefusal(NotPresent, "presiding")
+	default:
+		d.emit("", PresenceRecorded{People: []PersonID{who}, As: attendance.Present})
+	}
+	return nil
 }
 
 func (s State) applyPresence(b PresenceRecorded, e Event) State {

@@ -58,12 +58,12 @@ func TestSittingRecordsQuorum(t *testing.T) {
 
 // If people check in for a sitting that never opens, their check-ins are not added to the previous sitting.
 func TestAttendanceBelongsToItsSitting(t *testing.T) {
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	w.mustDo(t, member, checkIn())
 	w.mustDo(t, chair, meeting.EndSitting{})
 	w.mustDo(t, viceChair, checkIn())
 	w.mustDo(t, chair, meeting.Close{})
-	if got := w.state.Sittings[0].Attendance; len(got) != 1 || len(w.state.Attendance) != 0 {
+	if got := w.state.Sittings[0].Attendance; len(got) != 2 || len(w.state.Attendance) != 0 {
 		t.Errorf("the first sitting had %v, the next %v", got, w.state.Attendance)
 	}
 }
@@ -136,7 +136,7 @@ func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 // A check-in that reaches the server late applies to the sitting for which it was sent. It must not mark the person as
 // present at the next morning's sitting.
 func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
-	w, rule := newOpenMeeting(t), committeeRule(t)
+	w, rule := newMeetingBeforeRollCall(t), committeeRule(t)
 	w.mustDo(t, chair, meeting.EndSitting{})
 	ended := w.state.Sittings[0].Ended
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
@@ -146,7 +146,7 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	}
 	w.now = w.now.Add(20 * time.Hour)
 	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
-	if got := w.state.Sittings[1].Quorum.Present; got != 1 || len(w.state.Attendance) != 0 {
+	if got := w.state.Sittings[1].Quorum.Present; got != 1 || len(w.state.Attendance) != 1 {
 		t.Errorf("%d members are present next morning, want only the chair; register = %v", got, w.state.Attendance)
 	}
 }
@@ -198,52 +198,4 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 			}
 		}
 	})
-}
-
-// The minutes list both attendance and votes, so a voter must count as present even if no presence was recorded.
-func TestVotersCountAsPresent(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveResultsVoteID)
-	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.AttendsByPhone})
-	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
-	for _, who := range []meeting.PersonID{chair, viceChair, member} {
-		w.castVote(t, who, liveResultsVoteID, 0)
-	}
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
-	check := func(when string, sitting int, want map[meeting.PersonID]attendance.Presence) {
-		t.Helper()
-		sheet := w.state.EffectiveAttendance(sitting)
-		for who, as := range want {
-			if got := sheet.LatestEntry(who).As; got != as {
-				t.Errorf("%s %s is %q instead of %q", when, who, got, as)
-			}
-		}
-		if len(sheet) != len(want) || sheet.IsLate(member, w.state.Sittings[0].Started) {
-			t.Errorf("%s the sheet is %v", when, sheet)
-		}
-	}
-	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, viceChair: attendance.AttendsByPhone, member: attendance.Present})
-	if got := w.state.Quorum(committeeRule(t)).Present; got != 2 {
-		t.Errorf("%d members are there instead of 2", got)
-	}
-	w.now = w.now.Add(time.Minute)
-	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
-	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
-	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, viceChair: attendance.AttendsByPhone, member: attendance.Left}
-	check("what is said later holds:", 0, said)
-	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
-	w.mustDo(t, chair, meeting.EndSitting{})
-	check("of the sitting", 1, said)
-	if next := w.state.EffectiveAttendance(0); len(next) != 0 {
-		t.Errorf("the next sitting begins with %v", next)
-	}
-}
-
-// People who took a secret ballot count as present, although their choices are unknown.
-func TestSecretVotersCountAsPresent(t *testing.T) {
-	w := newMeetingWithOpenVote(t, secretVoteID)
-	w.mustDo(t, member, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
-	if sheet := w.state.EffectiveAttendance(0); sheet.LatestEntry(member).As != attendance.Present || !sheet.LatestEntry(member).At.IsZero() || len(sheet) != 2 {
-		t.Errorf("register = %v, want the voter and the chair", sheet)
-	}
 }

@@ -145,7 +145,7 @@ func (d *decision) passChair(c PassChair) error {
 		d.emit("", ActingEnded{who}) // the new chair can be asked for consent
 	}
 	d.emit("", ChairPassed{c.To})
-	return nil
+	return d.checkInPresiding(d.state.Attendance, c.To)
 }
 
 func (d *decision) reportChairConnection(c ReportChairConnection) {

@@ -22,9 +22,9 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingCancelled{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
 	ItemReasonSet{}, ConclusionRecorded{}, ConclusionApproved{}, DocumentAttached{}, DocumentReplaced{}, DocumentRetitled{}, DocumentMoved{}, DocumentRemoved{}, DocumentHandlingSet{},
-	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{},
+	PresenterSet{}, PresenterRequested{}, PresenterRequestCancelled{}, PageShown{}, FollowersRecalled{}, FollowersHeld{}, RecusalSet{},
 	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, UnitInvited{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
-	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoterAdmitted{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
+	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoteSeatChanged{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))
 
@@ -35,6 +35,7 @@ var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secret
 	RecordConclusion{}, ApproveConclusion{}, RecallFollowers{}, HoldFollowers{}, GivePresenter{}, RequestPresenter{}, CancelPresenterRequest{}, ShowPage{},
 	GiveRSVP{}, RemindInvited{}, InviteUnit{}, NameAttendees{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},
 	AddStroke{}, EraseStrokes{}, ReplaceStrokes{}, ClearLayer{}, LockLayer{}, HideLayer{}, OpenInk{}, CloseInk{},
+	DeclareRecusal{}, WithdrawRecusal{},
 	SaveReadingPosition{}, BookmarkPage{}, MarkMeetingSeen{},
 	PrepareVote{}, RemoveVote{}, PoseVote{}, OpenVote{}, CastVote{}, TakeBallot{}, RemindVoters{}, ExtendVote{}, CloseVote{},
 	CancelVote{}, RepeatVote{}, EnterManualTally{}, CorrectManualTally{}, AnnounceVote{},

@@ -116,7 +116,7 @@ func (s State) ConsultedMembers() []PersonID {
 	if v := s.firstQuestion(); !v.Opened.IsZero() {
 		return v.Roll.Voters
 	}
-	return s.CurrentVoterRoll(ConsultationItem, VotePlan{}).Members
+	return s.voteBase(ConsultationItem, VotePlan{}).Members
 }
 
 // BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.
@@ -168,7 +168,7 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || r.Verdict == poll.Failed && r.For < r.Needed)
 	switch {
 	case r.Reason == poll.NoQuorum:
-		figures = phrase("consultation.figures.too_few", r.Cast, r.Members, r.Quorum)
+		figures = phrase("consultation.figures.too_few", r.Present, r.Members, r.Quorum)
 	case r.Reason == poll.ChairmanVotedFor:
 		figures = phrase("consultation.figures.chairman_for", r.For)
 	case r.Reason == poll.ChairmanVotedAgainst:
@@ -181,7 +181,7 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 		figures = phrase("consultation.figures.of_answers", r.For, r.Base, r.Needed)
 	}
 	return phrase(map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
-		poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict], figures)
+		poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict], r.WithSilenceNote(figures))
 }
 
 // decideConsultationCommand decides a client's command for a consultation. If handled is false, the rules for meetings

@@ -100,7 +100,7 @@ func (d *decision) extendConsultation(c ExtendConsultation) error {
 func (d *decision) closeConsultation(cause CloseCause) {
 	for _, v := range d.state.ConsultationQuestions() {
 		ballots := d.state.Sealed[ConsultationItem].Votes[v.ID].Choices.Map()
-		result := tallyWrittenOpinions(v, ballots)
+		result := tallyWrittenOpinions(v, poll.Votes{Named: ballots, SilentConsent: d.silentConsent(ConsultationItem, v)})
 		d.emit(ConsultationItem, VoteClosed{v.ID, cause})
 		d.emitVoteResult(ConsultationItem, v, VoteCounted{Vote: v.ID, Result: result})
 		d.emit(ConsultationItem, VoteTallied{v.ID})
@@ -112,12 +112,12 @@ func (d *decision) closeConsultation(cause CloseCause) {
 
 // tallyWrittenOpinions counts one question. A majority of all members needs no quorum. An outcome that fewer members
 // can decide (a majority of those present or of the ballots, or a tie that the Chairman breaks) does, and the members
-// who answered count as present.
-func tallyWrittenOpinions(v Voting, ballots map[PersonID]poll.Ballot) poll.Result {
-	r := poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
+// who answered or silently consented count as present.
+func tallyWrittenOpinions(v Voting, votes poll.Votes) poll.Result {
+	r := poll.Tally(v.Plan.Poll, v.Roll, votes)
 	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation {
 		return r
 	}
-	v.Roll.Absent = slices.DeleteFunc(slices.Clone(v.Roll.Voters), v.Voted.Has)
-	return poll.Tally(v.Plan.Poll, v.Roll, poll.Votes{Named: ballots})
+	v.Roll.Absent = slices.DeleteFunc(v.PendingVoters(), func(who PersonID) bool { return containsSorted(votes.SilentConsent, who) })
+	return poll.Tally(v.Plan.Poll, v.Roll, votes)
 }

@@ -73,7 +73,7 @@ func (s State) applyAttendanceCorrection(b AttendanceCorrected, by PersonID) Sta
 	if _, known := s.Person(b.Person); !known || b.Sitting < 1 || b.Sitting > len(s.Sittings) {
 		return s
 	}
-	register := s.registerOf(b.Sitting).WithEntriesReplaced(b.Person, b.Stay().Entries(by))
+	register := s.RollCall(b.Sitting).WithEntriesReplaced(b.Person, b.Stay().Entries(by))
 	if s.Sittings[b.Sitting-1].Ended.IsZero() {
 		s.Attendance = register
 		return s
@@ -144,12 +144,10 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 	return nil
 }
 
-// isCorrectedTo reports whether the same correction is already in force. A vote that was opened after a correction may
-// have counted the person as present again.
+// isCorrectedTo reports whether the same correction is already in force.
 func (s State) isCorrectedTo(sitting int, who PersonID, stay attendance.Stay, excuse string) bool {
 	last, _ := s.Secretariat[""].AttendanceCorrection(sitting, who)
-	return last.Excuse == excuse && slices.EqualFunc(s.registerOf(sitting)[who], stay.Entries(""), sameEntry) &&
-		!slices.ContainsFunc(s.votesInSitting(s.Sittings[sitting-1]), func(v Voting) bool { return v.Opened.After(last.At) })
+	return last.Excuse == excuse && slices.EqualFunc(s.RollCall(sitting)[who], stay.Entries(""), sameEntry)
 }
 
 func sameEntry(a, b attendance.PresenceChange) bool {
@@ -220,7 +218,7 @@ func (s State) checkSpeaker(item ItemID, note secretariat.Note) error {
 		return newRefusal(NotFound, "speaker")
 	}
 	number := s.SittingOfNote(item, note.At)
-	if number == 0 || !speechOfNote(s.Sittings[number-1], note).isPossibleDuring(s.Stays(number)[note.Speaker]) {
+	if number == 0 || !speechOfNote(s.Sittings[number-1], note).isPossibleDuring(s.AttendanceAt(number)[note.Speaker].Stay()) {
 		return newRefusal(SpeakerWasAbsent, "speaker")
 	}
 	return nil

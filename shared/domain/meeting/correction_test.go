@@ -76,8 +76,8 @@ func TestAttendanceCorrectionMustAgreeWithTheRecord(t *testing.T) { // [C37]
 		switch {
 		case err == nil && tc.want != "", err != nil && refusalCode(err) != tc.want:
 			t.Errorf("%s: got %v, want %q", name, err, tc.want)
-		case err == nil && w.state.Stays(1)[tc.c.Person].As != tc.c.As:
-			t.Errorf("%s: the stay is %+v", name, w.state.Stays(1)[tc.c.Person])
+		case err == nil && w.state.AttendanceAt(1)[tc.c.Person].Stay().As != tc.c.As:
+			t.Errorf("%s: the stay is %+v", name, w.state.AttendanceAt(1)[tc.c.Person].Stay())
 		case err == nil && len(w.mustDo(t, secondSecretary, tc.c)) > 0:
 			t.Errorf("%s: repeating the command recorded it again", name)
 		}
@@ -145,6 +145,7 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 func TestRepeatedCorrectionIsRefusedOnceThePersonHasVoted(t *testing.T) { // [C37]
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, correction(member, attendance.Absent))
+	w.mark(t, attendance.Present, member)
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "v", Plan: newVotePlan(poll.NamesShownLive)})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "v"})
 	w.mustDo(t, member, meeting.CastVote{Item: "alpha", Vote: "v", Ballot: ballotFor(0)})

@@ -39,6 +39,9 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	d.handleDepartures()
 	d.admitGuestWhoGetsFloor()
 	d.dismissGuestsNoLongerNeeded()
+	if err := d.updateRollOfOpenVote(c); err != nil {
+		return nil, err
+	}
 	return d.events, nil
 }
 
@@ -103,6 +106,10 @@ func (d *decision) decideByCommandType(c Command) error {
 		return d.decideQuestionCommand(c)
 	case RequestService, SetServiceState, Announce:
 		return d.decideServiceCommand(c)
+	case DeclareRecusal:
+		return d.declareRecusal(c)
+	case WithdrawRecusal:
+		return d.withdrawRecusal(c)
 	case SetScript:
 		return d.setScript(c)
 	case AllowActing:

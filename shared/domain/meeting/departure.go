@@ -7,7 +7,7 @@ import (
 )
 
 // departingPeople returns the people whom the current command marks as having left the current item or sitting, or
-// as absent. A current speaker who is marked absent is omitted, because that mark is assumed to be a mistake.
+// as absent.
 func (d *decision) departingPeople() (out []PersonID) {
 	for _, e := range d.events {
 		switch b := e.Body.(type) {
@@ -16,11 +16,8 @@ func (d *decision) departingPeople() (out []PersonID) {
 				out = append(out, b.People...)
 			}
 		case PresenceRecorded:
-			if b.Sitting == 0 && b.As == attendance.Left {
+			if b.Sitting == 0 && (b.As == attendance.Left || b.As == attendance.Absent) {
 				out = append(out, b.People...)
-			}
-			if b.Sitting == 0 && b.As == attendance.Absent {
-				out = append(out, without(b.People, d.state.Contents[d.state.Current].Floor.Speech.Person)...)
 			}
 		}
 	}

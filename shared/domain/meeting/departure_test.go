@@ -44,11 +44,11 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 	if wishes := w.state.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
 		t.Errorf("%v ask to present", wishes)
 	}
-	for _, as := range []attendance.Presence{attendance.AttendsByPhone, attendance.Absent} { // the speaker is evidently not absent
+	for _, as := range []attendance.Presence{attendance.AttendsByPhone, attendance.Absent} {
 		w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
 		wantWaitingSpeakers(t, w, member)
-		if w.state.Contents["alpha"].Floor.Speech.Person != delegate {
-			t.Errorf("who is noted as %s lost the floor", as)
+		if speaks := w.state.Contents["alpha"].Floor.Speech.Person == delegate; speaks != (as == attendance.AttendsByPhone) {
+			t.Errorf("marked as %s, has the floor: %t", as, speaks)
 		}
 	}
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
@@ -106,9 +106,9 @@ func TestMarkingAbsentCancelsFloorRequest(t *testing.T) {
 	wantWaitingSpeakers(t, w, invitedPerson)
 }
 
-func TestChairAndSpeakerArePresentWithoutCheckIn(t *testing.T) {
-	register := newMeetingWithSpeaker(t).state.EffectiveAttendance(0)
-	for who, want := range map[meeting.PersonID]attendance.Presence{chair: attendance.Present, delegate: attendance.Present, member: ""} {
+func TestPresidingChecksInButSpeakingDoesNot(t *testing.T) {
+	register := newMeetingWithSpeaker(t).state.RollCall(0)
+	for who, want := range map[meeting.PersonID]attendance.Presence{chair: attendance.Present, delegate: ""} {
 		if got := register.LatestEntry(who).As; got != want {
 			t.Errorf("presence of %s = %q, want %q", who, got, want)
 		}

@@ -115,8 +115,20 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 	return w
 }
 
-// newOpenMeeting returns the meeting of newDraftMeeting in its first sitting, with the item "alpha" running.
+// newOpenMeeting is like newMeetingBeforeRollCall, but all members are present.
 func newOpenMeeting(t testing.TB) *meetingFixture {
+	w := newMeetingBeforeRollCall(t)
+	w.mark(t, attendance.Present, viceChair, member)
+	return w
+}
+
+func (w *meetingFixture) mark(t testing.TB, as attendance.Presence, people ...meeting.PersonID) {
+	t.Helper()
+	w.mustDo(t, secretary, meeting.RecordPresence{People: people, As: as})
+}
+
+// newMeetingBeforeRollCall returns the meeting of newDraftMeeting in its first sitting, with the item "alpha" running.
+func newMeetingBeforeRollCall(t testing.TB) *meetingFixture {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})

@@ -105,6 +105,8 @@ func sampleVoteCommands(id meeting.VoteID) []meeting.Command {
 	return []meeting.Command{
 		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: newVotePlan(poll.NamesShownAfterResult)},
 		meeting.RemoveVote{Item: "alpha", Vote: id},
+		meeting.DeclareRecusal{Item: "alpha", Person: member, Reason: "Có lợi ích liên quan"},
+		meeting.WithdrawRecusal{Item: "alpha", Person: member},
 		meeting.PoseVote{Item: "alpha", Vote: id},
 		meeting.OpenVote{Item: "alpha", Vote: id},
 		meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(0)},

@@ -8,7 +8,7 @@ import (
 )
 
 func TestItemTimerStopsDuringBreaks(t *testing.T) {
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	began := w.now
 	wait := func(d time.Duration) { w.now = w.now.Add(d - time.Second) }
 	wait(10 * time.Minute)
@@ -38,7 +38,7 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 	begin := func(item, instead meeting.ItemID) meeting.SetItemState {
 		return meeting.SetItemState{Item: item, To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: instead}
 	}
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Delta"}})
 	w.mustDo(t, secondSecretary, begin("beta", "alpha"))
 	w.mustDo(t, secondSecretary, begin("gamma", "beta"))

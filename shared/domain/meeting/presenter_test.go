@@ -26,7 +26,7 @@ func TestReporterPresentsWhenItemStarts(t *testing.T) { // [C13]
 		"stand-in":          {member, "deputy", []meeting.Command{standIn, mark(attendance.Absent)}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newOpenMeeting(t)
+			w := newMeetingBeforeRollCall(t)
 			w.mustDo(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Gamma", Reporter: c.reporter}})
 			for _, command := range c.before {
 				w.mustDo(t, secretary, command)
@@ -40,7 +40,7 @@ func TestReporterPresentsWhenItemStarts(t *testing.T) { // [C13]
 }
 
 func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	c := w.state.Contents["alpha"]
 	if want := (meeting.PageRef{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
 		t.Errorf("shown %+v, presented by %s", c.Shown, c.Presenter)
@@ -55,7 +55,7 @@ func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
 }
 
 func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
 	if got := w.state.Contents["alpha"].Shown; got.Version != 1 {
 		t.Errorf("version %d is shown", got.Version)
@@ -70,7 +70,7 @@ func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
 }
 
 func TestRemovingParticipantClearsPresenter(t *testing.T) {
-	w := newOpenMeeting(t)
+	w := newMeetingBeforeRollCall(t)
 	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
 	w.mustDo(t, delegate, meeting.RequestPresenter{Item: "alpha"})
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
@@ -87,7 +87,7 @@ func TestStateCopiesDoNotSharePresenterRequests(t *testing.T) {
 	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
 		return meeting.Apply(s, meeting.Event{Stream: meeting.ItemStream("alpha"), Body: meeting.PresenterRequested{Person: who}})
 	}
-	s := ask(ask(ask(newOpenMeeting(t).state, "a"), "b"), "c")
+	s := ask(ask(ask(newMeetingBeforeRollCall(t).state, "a"), "b"), "c")
 	predicted := ask(s, member)
 	ask(s, delegate) // the server's event in the meantime
 	if got := predicted.Contents["alpha"].PresenterRequests[3]; got != member {

@@ -23,6 +23,15 @@ const (
 	UnknownKind             Code = "unknown_kind"               // unknown command kind
 )
 
+// Refusal codes of the voter roll.
+const (
+	VoteIsOpen     Code = "vote_is_open"     // the command would change the base of an open vote
+	NotPresent     Code = "not_present"      // the roll call does not have the person in the room
+	ArrivedTooLate Code = "arrived_too_late" // the seat was vacant at the opening, and the vote allows no late arrivals
+	SeatTaken      Code = "seat_taken"       // someone else holds the seat or has voted for it
+	Recused        Code = "recused"          // the seat has no ballot because of a recusal
+)
+
 // Refusal codes of the library.
 const (
 	QuotaExceeded  Code = "quota_exceeded"   // the file does not fit on the shelf

@@ -162,11 +162,9 @@ func (d *decision) openSitting(c OpenSitting) error {
 	if to == "" && me.HasRole(Chair) {
 		to = d.actor.Person
 	}
-	if to == "" && d.state.People[d.state.Presiding].HasRole(Chair) {
-		to = d.state.Presiding
-	}
+	register := d.state.recentAttendance(d.now)
 	if to == "" {
-		to = d.state.defaultChair()
+		to = d.state.nextPresiding(register)
 	}
 	if to == "" || !d.state.People[to].HasRole(Chair) {
 		return newRefusal(NoChair, "presiding")
@@ -176,10 +174,20 @@ func (d *decision) openSitting(c OpenSitting) error {
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
-		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).WithEntry(attendance.PresenceChange{As: attendance.Present}, to), c.Rule)
+		e.Quorum = d.state.QuorumOf(register.WithEntry(attendance.PresenceChange{As: attendance.Present}, to), c.Rule)
 	}
 	d.emit("", e)
-	return nil
+	return d.checkInPresiding(register, to)
+}
+
+// nextPresiding returns who presides if a secretary opens a sitting: the chair who presided last, or else the first by
+// precedence. It prefers chairs who are not marked as away.
+func (s State) nextPresiding(register attendance.Register) PersonID {
+	isAvailable := func(p Participant) bool { return p.HasRole(Chair) && !s.isMarkedAway(register, p.Person) }
+	if isAvailable(s.People[s.Presiding]) {
+		return s.Presiding
+	}
+	return cmp.Or(s.firstByPrecedence(isAvailable), s.defaultChair())
 }
 
 // isDifferentSittingNumber reports whether the given sitting number refers to a sitting other than the latest one.

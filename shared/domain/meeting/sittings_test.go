@@ -16,7 +16,7 @@ func TestUndoOpeningOfSitting(t *testing.T) { // [C24]
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, secretary, meeting.AllowActing{Person: secondSecretary, On: true})
-	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
+	w.mark(t, attendance.Present, chair, member)
 	before := w.state
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.EndSitting{Undo: true})

@@ -18,6 +18,7 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/secretariat"
@@ -67,6 +68,8 @@ type Content struct {
 	InkOpen bool `json:"ink_open,omitempty"`
 	// Votes holds the item's votes in the order in which they were prepared.
 	Votes []Voting `json:"votes,omitempty"`
+	// Recusals apply to the votes that open from now on.
+	Recusals []poll.Recusal `json:"recusals,omitempty"`
 	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`
 	// Announcements holds the announcements for the item's audience.

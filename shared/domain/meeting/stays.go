@@ -1,230 +1,213 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/secretariat"
 )
 
-// action is something that a person did in a sitting and that proves their attendance.
-type action struct {
-	refusal  Code // for a correction that contradicts the action
-	from, to time.Time
-	// approximate is true if the action happened at an unknown moment of the period, rather than throughout it.
-	approximate bool
-	inRoom      bool // impossible by telephone
+// Attendance is one person's attendance at one sitting. The zero value means that nothing is recorded.
+type Attendance struct {
+	// Attended is true if the person attended at least part of the sitting. InRoom and ByPhone say how.
+	Attended, InRoom, ByPhone bool
+	// AtOpening is true if the person was in the room when the sitting opened.
+	AtOpening bool
+	// MarkedAbsent is true if the person did not attend and the roll call says so.
+	MarkedAbsent bool
+	// Arrived is when the person first entered the room. It is zero if the time is unknown, for example after a roll
+	// call of many people at once.
+	Arrived time.Time
+	// Away lists the periods between leaving and returning. To is zero if the time of return is unknown.
+	Away []attendance.Span
+	// Left is when the person left for good, or zero if they stayed.
+	Left time.Time
+	// Visits are the items that a guest was called to or attended.
+	Visits []Visit
+
+	spans []attendance.Span
 }
 
-func (a action) isPossibleDuring(stay attendance.Stay) bool {
+// Visit is one period that a guest spent at an item. Each time is zero if it was not recorded.
+type Visit struct {
+	ItemNumber            string
+	Called, Entered, Left time.Time
+}
+
+// Stay returns the attendance in the form that CorrectAttendance takes.
+func (a Attendance) Stay() attendance.Stay {
+	out := attendance.Stay{Spans: a.spans}
 	switch {
-	case a.inRoom && stay.As != attendance.Present:
-		return false
-	case a.approximate:
-		return stay.Overlaps(a.from, a.to)
+	case a.InRoom:
+		out.As = attendance.Present
+	case a.ByPhone:
+		out.As = attendance.AttendsByPhone
+	case a.MarkedAbsent:
+		out.As = attendance.Absent
 	}
-	return stay.Covers(a.from, a.to)
+	return out
 }
 
-func (x Sitting) includes(t time.Time) bool {
-	return !t.Before(x.Started) && (x.Ended.IsZero() || !t.After(x.Ended))
+// AttendanceAt returns each person's attendance at the sitting with the given 1-based number, which must exist. It uses
+// only what people recorded: check-ins, the secretaries' marks and corrections, and the guests' visits. See rule [C20]
+// of the specification.
+func (s State) AttendanceAt(number int) map[PersonID]Attendance {
+	x, register := s.Sittings[number-1], s.RollCall(number)
+	markedTogether := map[attendance.PresenceChange]int{}
+	for _, entries := range register {
+		for _, e := range entries {
+			markedTogether[e]++
+		}
+	}
+	out := make(map[PersonID]Attendance, len(register))
+	for who, entries := range register {
+		var a Attendance
+		for _, e := range entries {
+			beforeOpening, afterEnd := !e.At.After(x.Started), !x.Ended.IsZero() && !e.At.Before(x.Ended)
+			isRollCall := e.As == attendance.Present && !beforeOpening && markedTogether[e] > 1
+			a.add(e, beforeOpening, e.Corrected || !afterEnd && !isRollCall)
+		}
+		out[who] = a
+	}
+	for who, visits := range visitsByGuestInSitting(s, x) {
+		correction, _ := s.Secretariat[""].AttendanceCorrection(number, who)
+		out[who] = out[who].withVisits(visits, correction.At)
+	}
+	return out
 }
 
-// endOr returns the end of the sitting, or fallback while it is in progress.
-func (x Sitting) endOr(fallback time.Time) time.Time {
-	if x.Ended.IsZero() {
-		return fallback
+// add applies the next entry of the register. Unless isExact, the change happened at an unknown time before the entry.
+func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact bool) {
+	var at time.Time
+	if isExact {
+		at = e.At
 	}
-	return x.Ended
+	if e.As == attendance.Absent || beforeOpening && e.As != attendance.Present { // cancels the earlier entries
+		if *a = (Attendance{MarkedAbsent: true}); e.As != attendance.AttendsByPhone {
+			return
+		}
+	}
+	if e.As == attendance.Left {
+		a.leave(at)
+		return
+	}
+	if e.As == attendance.Present && !a.InRoom && a.Left.IsZero() {
+		a.Arrived, a.AtOpening = at, beforeOpening
+	}
+	if !a.Attended {
+		a.spans = []attendance.Span{{From: at}}
+	} else if !a.Left.IsZero() {
+		a.Away, a.spans = append(a.Away, attendance.Span{From: a.Left, To: at}), append(a.spans, attendance.Span{From: e.At})
+	}
+	a.Attended, a.MarkedAbsent, a.Left = true, false, time.Time{}
+	a.InRoom, a.ByPhone = a.InRoom || e.As == attendance.Present, a.ByPhone || e.As == attendance.AttendsByPhone
 }
 
-// registerOf returns the attendance register of an existing sitting.
-func (s State) registerOf(number int) attendance.Register {
-	if x := s.Sittings[number-1]; !x.Ended.IsZero() {
-		return x.Attendance
+func (a *Attendance) leave(at time.Time) {
+	if !a.Attended { // the mark says that the person has been there
+		*a = Attendance{Attended: true, InRoom: true, spans: []attendance.Span{{}}}
 	}
-	return s.Attendance
+	if a.Left.IsZero() {
+		a.Left, a.spans[len(a.spans)-1].To = at, at
+	}
 }
 
-// SittingOfNote returns the 1-based number of the sitting that a note with the given time is about, or 0 if no sitting
-// had begun. A note written outside the sittings is about the last sitting before it in which the item had a speech or
-// a vote, or else about the last sitting before it.
-func (s State) SittingOfNote(item ItemID, at time.Time) int {
-	number := len(s.Sittings)
-	for number > 0 && at.Before(s.Sittings[number-1].Started) {
-		number--
+// withVisits adds a guest's visits. For a guest who did not check in, they are the periods of attendance. correctedAt is
+// when the attendance was last corrected, or zero; earlier visits that contradict the correction are dropped.
+func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance {
+	a.Visits = slices.DeleteFunc(visits, func(v Visit) bool {
+		return !v.Entered.IsZero() && v.Entered.Before(correctedAt) && (!a.InRoom || !a.Stay().Covers(v.Entered, cmp.Or(v.Left, v.Entered)))
+	})
+	if !a.Arrived.IsZero() || a.Attended && !correctedAt.IsZero() {
+		return a
 	}
-	if number == 0 || s.Sittings[number-1].includes(at) {
-		return number
-	}
-	c := s.Contents[item]
-	for i, x := range slices.Backward(s.Sittings[:number]) {
-		debated := slices.ContainsFunc(c.Votes, func(v Voting) bool { return x.includes(v.Opened) })
-		for _, speech := range c.Floor.History {
-			debated = debated || x.includes(speech.From)
+	var spans []attendance.Span
+	for _, v := range a.Visits {
+		if v.Entered.IsZero() {
+			continue
 		}
-		if debated {
-			return i + 1
+		if n := len(spans); n > 0 && !v.Entered.After(spans[n-1].To) {
+			spans[n-1].To = v.Left
+		} else {
+			spans = append(spans, attendance.Span{From: v.Entered, To: v.Left})
 		}
+		a.Attended, a.InRoom, a.MarkedAbsent, a.Arrived, a.Left, a.spans = true, true, false, spans[0].From, v.Left, spans
 	}
-	return number
+	return a
 }
 
-// speechOfNote returns the speech that a note about the sitting reports.
-func speechOfNote(x Sitting, n secretariat.Note) action {
-	if x.includes(n.At) {
-		return action{refusal: PersonSpoke, from: n.At, to: n.At}
+// TimeToCorrectWrongAgendaItem is the time that the chair has to correct the selection of a wrong agenda item.
+// Selecting an item has automatic effects, such as recording that its guests enter and leave. Effects that last less
+// than this time are treated as not having happened.
+const TimeToCorrectWrongAgendaItem = time.Minute
+
+func (v Visit) start() time.Time {
+	if v.Called.IsZero() {
+		return v.Entered
 	}
-	return action{refusal: PersonSpoke, from: x.Started, to: x.Ended, approximate: true}
+	return v.Called
 }
 
-// actionsIn returns what each person did in an existing sitting, as far as the loaded streams show.
-func (s State) actionsIn(number int) map[PersonID][]action {
-	x, out := s.Sittings[number-1], map[PersonID][]action{}
-	add := func(who PersonID, code Code, at time.Time) {
-		if who != "" && x.includes(at) {
-			out[who] = append(out[who], action{refusal: code, from: at, to: at})
+func (v Visit) isShort() bool {
+	return !v.Left.IsZero() && v.Left.Sub(v.start()) < TimeToCorrectWrongAgendaItem
+}
+
+// visitsByGuestInSitting returns a map from each guest to the guest's visits to agenda items in a sitting, oldest
+// first. A guest's very short visits are dropped if that guest also has a longer visit.
+func visitsByGuestInSitting(state State, s Sitting) map[PersonID][]Visit {
+	out := map[PersonID][]Visit{}
+	for _, id := range state.Agenda {
+		for who, entries := range state.Items[id].Guests {
+			out[who] = append(out[who], mergeVisits(visitsToAgendaItem(state.ItemNumber(id), entries, s))...)
 		}
 	}
-	turns := append([]time.Time{x.Started}, x.Handovers...)
-	for i, who := range x.Presided[:min(len(x.Presided), len(turns))] {
-		until := x.endOr(x.Started.AddDate(1, 0, 0)) // the current chair cannot have left yet
-		if i+1 < len(turns) {
-			until = turns[i+1]
-		}
-		out[who] = append(out[who], action{refusal: PersonPresided, from: turns[i], to: until, inRoom: true})
-	}
-	for _, v := range s.votesInSitting(x) {
-		s.addVoters(out, v)
-	}
-	for _, item := range append([]ItemID{""}, s.Agenda...) {
-		f := s.Contents[item].Floor
-		add(f.Speech.Person, PersonSpoke, f.Speech.Since)
-		for _, speech := range f.History {
-			add(speech.Person, PersonSpoke, speech.From)
-		}
-		for _, q := range f.Questions {
-			add(q.Asker, PersonSpoke, q.Since)
-			add(q.To, PersonSpoke, q.AnsweredAt)
-		}
-		for _, v := range s.Contents[item].Votes {
-			if v.Closed.IsZero() && !v.Plan.InAdvance { // still open, or cancelled while open
-				for who := range v.Voted.All() {
-					add(who, PersonVoted, v.Opened)
-				}
-			}
-		}
-		corrections := s.Secretariat[item].SpeakerCorrections()
-		for _, n := range s.Secretariat[item].Notes {
-			add(n.By, PersonTookNotes, n.At)
-			if _, corrected := corrections[n.ID]; corrected && n.Speaker != "" && s.SittingOfNote(item, n.At) == number {
-				out[n.Speaker] = append(out[n.Speaker], speechOfNote(x, n))
-			}
+	for who, visits := range out {
+		slices.SortStableFunc(visits, func(a, b Visit) int { return a.start().Compare(b.start()) })
+		if slices.ContainsFunc(visits, func(v Visit) bool { return !v.isShort() }) {
+			out[who] = slices.DeleteFunc(visits, Visit.isShort)
 		}
 	}
 	return out
 }
 
-// addVoters adds the people who took part in a closed vote. A manual tally does not record who voted, so everyone whom
-// it counted as present took part.
-func (s State) addVoters(actions map[PersonID][]action, v Voting) {
-	voters := v.Voted.List()
-	if v.Cause == ClosedByManualTally && v.HasResult() {
-		voters = v.CountedAsPresent(s.People)
-	}
-	for _, who := range voters {
-		a := action{refusal: PersonVoted, from: v.Opened, to: v.Opened, inRoom: true}
-		if containsSorted(v.Roll.Absent, who) || containsSorted(v.Roll.Late, who) { // arrived during the vote
-			a.to, a.approximate = v.Closed, true
-		}
-		actions[who] = append(actions[who], a)
-	}
-}
-
-// CountedAsPresent returns the sorted IDs of the people whom the vote counted as present in person. people are the
-// participants at the time of the vote.
-func (v Voting) CountedAsPresent(people map[PersonID]Participant) []PersonID {
-	skip := map[PersonID]bool{}
-	for _, who := range v.Roll.Absent {
-		skip[who] = true
-	}
-	if v.Plan.Poll.Rule.StandIns { // the roll gives a represented member the presence of the stand-in
-		for _, p := range people {
-			skip[p.StandInFor] = skip[p.StandInFor] || !v.Roll.MayVote(p.StandInFor)
-		}
-	}
-	return slices.DeleteFunc(sortedPeople(slices.Concat(v.Roll.Members, v.Roll.Voters)), func(who PersonID) bool { return skip[who] })
-}
-
-// Stays returns each person's attendance at the sitting with the given 1-based number, which must exist. It combines
-// the register, the guests' visits and the actions in the loaded streams. An unknown time of arrival is zero.
-func (s State) Stays(number int) map[PersonID]attendance.Stay {
-	x, register := s.Sittings[number-1], s.registerOf(number)
-	entries, rollCalls := attendance.Register{}, map[attendance.PresenceChange]int{}
-	for who, all := range register {
-		entries[who] = slices.Clone(all)
-		for _, e := range all {
-			rollCalls[e]++
-		}
-	}
-	for _, id := range s.Agenda {
-		for who, all := range s.Items[id].Guests {
-			if len(register[who]) == 0 {
-				entries[who] = append(entries[who], slices.DeleteFunc(slices.Clone(all), func(e attendance.PresenceChange) bool { return !x.includes(e.At) })...)
-			}
-		}
-	}
-	for who, actions := range s.actionsIn(number) {
-		for _, a := range actions {
-			if !a.approximate || len(entries[who]) == 0 {
-				entries[who] = append(entries[who], attendance.PresenceChange{As: acted, At: a.from})
-			}
-		}
-	}
-	isExact := func(e attendance.PresenceChange) bool {
-		return e.Corrected || e.As != acted && rollCalls[e] < 2 && !e.At.Equal(x.Ended)
-	}
-	out := make(map[PersonID]attendance.Stay, len(entries))
-	for who, all := range entries {
-		slices.SortStableFunc(all, func(a, b attendance.PresenceChange) int { return a.At.Compare(b.At) })
-		out[who] = stayOf(x, all, isExact)
-	}
-	return out
-}
-
-// acted marks an entry that stands for an action.
-const acted attendance.Presence = "acted"
-
-// stayOf converts a person's entries, oldest first, to periods of attendance.
-func stayOf(x Sitting, entries []attendance.PresenceChange, isExact func(attendance.PresenceChange) bool) (out attendance.Stay) {
-	here, hasActed := false, false
+// visitsToAgendaItem converts a guest's attendance entries for one agenda item into visits. It ignores entries that
+// are outside the sitting.
+func visitsToAgendaItem(number string, entries []attendance.PresenceChange, s Sitting) (out []Visit) {
+	visit := Visit{ItemNumber: number}
 	for _, e := range entries {
-		switch e.As {
-		case attendance.Present, attendance.AttendsByPhone, acted:
-			if !here && len(out.Spans) == 0 && !isExact(e) {
-				out.Spans = []attendance.Span{{}}
-			} else if !here {
-				out.Spans = append(out.Spans, attendance.Span{From: e.At})
-			}
-			if out.As != attendance.Present && (e.As == attendance.AttendsByPhone || e.As == acted && out.As == attendance.AttendsByPhone) {
-				out.As = attendance.AttendsByPhone
-			} else {
-				out.As = attendance.Present
-			}
-			here, hasActed = true, hasActed || e.As == acted
-		case attendance.Left, attendance.Absent:
-			// "Absent" cancels the earlier entries of a person who has not acted.
-			switch {
-			case !e.At.After(x.Started) || e.As == attendance.Absent && !hasActed:
-				out = attendance.Stay{As: attendance.Absent}
-			case e.At.Equal(x.Ended): // recorded afterwards, so the time is unknown
-				continue
-			case here:
-				out.Spans[len(out.Spans)-1].To = e.At
-			}
-			here = false
+		if !s.includes(e.At) {
+			continue
 		}
+		switch e.As {
+		case attendance.CalledIntoRoom:
+			visit.Called = e.At
+		case attendance.Present:
+			visit.Entered = e.At
+		case attendance.Left:
+			if visit.Left = e.At; !visit.start().IsZero() {
+				out = append(out, visit)
+			}
+			visit = Visit{ItemNumber: number}
+		}
+	}
+	if !visit.start().IsZero() {
+		out = append(out, visit)
+	}
+	return out
+}
+
+// mergeVisits merges visits to one item that are less than TimeToCorrectWrongAgendaItem apart.
+func mergeVisits(visits []Visit) (out []Visit) {
+	for _, v := range visits {
+		if n := len(out) - 1; n >= 0 && !out[n].Left.IsZero() && v.start().Sub(out[n].Left) < TimeToCorrectWrongAgendaItem {
+			if out[n].Entered.IsZero() {
+				out[n].Entered = v.Entered
+			}
+			out[n].Left = v.Left
+			continue
+		}
+		out = append(out, v)
 	}
 	return out
 }

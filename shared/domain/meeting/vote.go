@@ -73,7 +73,7 @@ type VotePlan struct {
 	// InAdvance is true for a vote that is held while its item is not running, for example a written vote before the
 	// meeting.
 	InAdvance bool `json:"in_advance,omitempty"`
-	// AllowLate is true if people may vote who arrive, or become eligible, after the vote opens.
+	// AllowLate is true if people may vote who arrive after the vote opens.
 	AllowLate bool `json:"allow_late,omitempty"`
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool `json:"auto_close,omitempty"`
@@ -91,13 +91,15 @@ type Voting struct {
 	Plan     VotePlan  `json:"plan"`
 	State    VoteState `json:"state"`
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
-	// Roll lists the people who may vote. It is fixed when the vote opens, except that people admitted afterwards are
-	// added to Roll.Late.
-	Roll     poll.VoterRoll `json:"roll,omitzero"`
-	Opened   time.Time      `json:"opened,omitzero"`
-	Deadline time.Time      `json:"deadline,omitzero"`
-	Closed   time.Time      `json:"closed,omitzero"`
-	Cause    CloseCause     `json:"cause,omitempty"`
+	// Roll lists the seats, which are fixed when the vote opens, and their holders, which are fixed when it closes.
+	Roll poll.VoterRoll `json:"roll,omitzero"`
+	// AbsentAtOpening is the first value of Roll.Absent.
+	AbsentAtOpening []PersonID `json:"absent_at_opening,omitempty"`
+	Opened          time.Time  `json:"opened,omitzero"`
+	Deadline        time.Time  `json:"deadline,omitzero"`
+	Closed          time.Time  `json:"closed,omitzero"`
+	CancelledAt     time.Time  `json:"cancelled_at,omitzero"`
+	Cause           CloseCause `json:"cause,omitempty"`
 	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
@@ -128,13 +130,17 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
-	return r.VerdictSentence(v.Plan.Poll)
+	return r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
 }
 
-// AbsentNonVoters returns the sorted IDs of the people who were recorded as absent when the vote opened and who did
-// not vote.
-func (v Voting) AbsentNonVoters() []PersonID {
-	return slices.DeleteFunc(slices.Clone(v.Roll.Absent), v.Voted.Has)
+// LateVoters returns the people who hold a seat with a ballot that was vacant at the opening.
+func (v Voting) LateVoters() (out []PersonID) {
+	for _, seat := range v.AbsentAtOpening {
+		if who := v.Roll.Holder(seat); v.Roll.MayVote(who) {
+			out = append(out, who)
+		}
+	}
+	return out
 }
 
 // ResultCorrection is an announced result that was later corrected.
@@ -144,21 +150,23 @@ type ResultCorrection struct {
 	At     time.Time   `json:"at"` // time of the correction
 }
 
-// PendingVoters returns the sorted voters who were present at the opening or admitted later, and have not voted.
+// PendingVoters returns the people who hold a seat with a ballot and have not voted, sorted.
 func (v Voting) PendingVoters() (out []PersonID) {
-	for _, who := range append(slices.Clone(v.Roll.Voters), v.Roll.Late...) {
-		if !v.Voted.Has(who) && !containsSorted(v.Roll.Absent, who) {
+	for _, seat := range v.Roll.Voters {
+		if who := v.Roll.Holder(seat); who != "" && !v.Voted.Has(who) {
 			out = append(out, who)
 		}
 	}
 	slices.Sort(out)
-	return slices.Compact(out)
+	return out
 }
 
 // hasOtherPendingVoter reports whether anyone other than who still has to vote.
 func (v Voting) hasOtherPendingVoter(who PersonID) bool {
-	waits := func(x PersonID) bool { return x != who && !v.Voted.Has(x) && !containsSorted(v.Roll.Absent, x) }
-	return slices.ContainsFunc(v.Roll.Voters, waits) || slices.ContainsFunc(v.Roll.Late, waits)
+	return slices.ContainsFunc(v.Roll.Voters, func(seat PersonID) bool {
+		holder := v.Roll.Holder(seat)
+		return holder != "" && holder != who && !v.Voted.Has(holder)
+	})
 }
 
 // FindVote returns the vote with the given ID.
@@ -261,7 +269,7 @@ func (c Content) applyVote(e Event) (Content, bool) {
 		return c.applyVotePreparation(e)
 	case VotePosed, VoteOpened, VotersReminded, VoteExtended:
 		return c.applyVoteOpening(e)
-	case VoterAdmitted, VoterParticipated, VoteCast:
+	case VoteSeatChanged, VoterParticipated, VoteCast:
 		return c.applyVoteCasting(e)
 	default:
 		return c.applyVoteEnd(e)

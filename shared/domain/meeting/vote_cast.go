@@ -22,11 +22,6 @@ type (
 
 // Events of casting. BallotSealed belongs to the item's sealed stream, the others to the item's stream.
 type (
-	// VoterAdmitted admits a voter who arrived after the opening.
-	VoterAdmitted struct {
-		Vote   VoteID   `json:"vote"`
-		Person PersonID `json:"person"`
-	}
 	// VoterParticipated records that a person took part in a vote. It does not reveal the person's choice.
 	VoterParticipated struct {
 		Vote   VoteID   `json:"vote"`
@@ -50,7 +45,6 @@ type (
 // Kind implements Command or Body.
 func (CastVote) Kind() string          { return "vote.cast" }
 func (TakeBallot) Kind() string        { return "vote.take_ballot" }
-func (VoterAdmitted) Kind() string     { return "vote.voter_admitted" }
 func (VoterParticipated) Kind() string { return "vote.voter_participated" }
 func (VoteCast) Kind() string          { return "vote.cast" }
 func (BallotSealed) Kind() string      { return "vote.ballot_sealed" }
@@ -77,16 +71,13 @@ func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Vot
 	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
 		return v, newRefusal(BadState, "late")
 	}
-	if !d.state.MayVote(who, item, v) {
+	if code := d.state.WhyMayNotVote(who, item, v); code != "" {
+		return v, newRefusal(code, "roll")
+	}
+	if d.actor.RemovedFromRoster[who] {
 		return v, newRefusal(NotAllowed, "roll")
 	}
 	return v, nil
-}
-
-func (d *decision) admitLateVoter(item ItemID, v Voting, who PersonID) {
-	if !v.Roll.MayVote(who) {
-		d.emit(item, VoterAdmitted{v.ID, who})
-	}
 }
 
 func (d *decision) castVote(c CastVote) error {
@@ -125,7 +116,6 @@ func (d *decision) castVote(c CastVote) error {
 	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
 		return newRefusal(IDAlreadyUsed, "ballot")
 	}
-	d.admitLateVoter(c.Item, v, who)
 	if v.Plan.Poll.Mode == poll.NamesShownLive {
 		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
 	} else {
@@ -168,7 +158,6 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 		return newRefusal(Invalid, "mode")
 	}
 	if !v.Voted.Has(d.actor.Person) {
-		d.admitLateVoter(c.Item, v, d.actor.Person)
 		d.emit(c.Item, VoterParticipated{c.Vote, d.actor.Person})
 	}
 	return nil
@@ -176,8 +165,8 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 
 func (c Content) applyVoteCasting(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
-	case VoterAdmitted:
-		return c.withVote(b.Vote, func(v *Voting) { v.Roll.Late = insertSorted(v.Roll.Late, b.Person) })
+	case VoteSeatChanged:
+		return c.withVote(b.Vote, func(v *Voting) { v.Roll = v.Roll.WithHolder(b.Seat, b.Holder) })
 	case VoterParticipated:
 		return c.withVote(b.Vote, func(v *Voting) { v.Voted = v.Voted.With(b.Person) })
 	case VoteCast:

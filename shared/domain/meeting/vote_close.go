@@ -93,7 +93,7 @@ func (VoteAnnounced) Kind() string { return "vote.announced" }
 // on the server. A secret vote is tallied later, by the CountVote command.
 func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 	d.emit(item, VoteClosed{v.ID, cause})
-	votes := poll.Votes{Named: v.Choices.Map()}
+	votes := poll.Votes{Named: v.Choices.Map(), SilentConsent: d.silentConsent(item, v)}
 	//exhaustive:enforce
 	switch v.Plan.Poll.Mode {
 	case poll.Secret:
@@ -213,7 +213,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 	case VoteTallied:
 		return c.withVote(b.Vote, func(v *Voting) { v.State = Tallied })
 	case VoteCancelled:
-		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.OfflineVoters = Cancelled, b.Reason, nil })
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.CancelledAt, v.OfflineVoters = Cancelled, b.Reason, e.At, nil })
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})

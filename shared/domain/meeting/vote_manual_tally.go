@@ -9,13 +9,12 @@ const maxTallyCorrections = 20 // per vote
 
 // Commands for a vote that is counted by hand.
 type (
-	// EnterManualTally enters the counts of a show of hands or of paper ballots. Absent lists the people who are not
+	// EnterManualTally enters the counts of a show of hands or of paper ballots. They cannot exceed the voters
 	// present. The chair confirms the counts by announcing the result.
 	EnterManualTally struct {
-		Item   ItemID           `json:"item"`
-		Vote   VoteID           `json:"vote"`
-		Absent []PersonID       `json:"absent,omitempty"`
-		Tally  poll.ManualTally `json:"tally"`
+		Item  ItemID           `json:"item"`
+		Vote  VoteID           `json:"vote"`
+		Tally poll.ManualTally `json:"tally"`
 	}
 	// CorrectManualTally replaces an announced manual tally and requires a reason. The old result stays in the record.
 	CorrectManualTally struct {
@@ -51,9 +50,6 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if !ok {
 		return newRefusal(NotFound, "vote")
 	}
-	if len(c.Absent) > MaxParticipants {
-		return newRefusal(Invalid, "absent")
-	}
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
 		if v.State != Prepared && v.State != QuestionDisplayed {
@@ -64,7 +60,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		}
 	}
 	v = d.updateVoteRule(c.Item, v)
-	roll := d.state.buildVoterRoll(c.Item, v.Plan, c.Absent)
+	roll := d.state.RollForManualTally(c.Item, v)
 	if len(roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
@@ -118,4 +114,16 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 		d.emit(c.Item, VoteCorrected{c.Vote, result, reason})
 	}
 	return nil
+}
+
+// RollForManualTally returns the roll against which counts are checked if they are entered or corrected now. The first
+// entry fixes the base, and the announcement fixes who was present.
+func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
+	switch v.State {
+	case Announced:
+		return v.Roll
+	case Tallied:
+		return s.withCurrentHolders(item, Voting{Plan: v.Plan, Roll: v.Roll})
+	}
+	return s.CurrentVoterRoll(item, v.Plan)
 }

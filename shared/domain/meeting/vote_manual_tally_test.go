@@ -3,14 +3,15 @@ package meeting_test
 import (
 	"testing"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
 func TestShowOfHands(t *testing.T) {
 	w := newOpenMeeting(t)
-	enter := func(f poll.ManualTally, absent ...meeting.PersonID) error {
-		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: f, Absent: absent})
+	enter := func(f poll.ManualTally) error {
+		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: f})
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
@@ -21,10 +22,11 @@ func TestShowOfHands(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := enter(newShowOfHandsTally(3, 0, 0), member); refusalCode(err) != meeting.Invalid {
+	w.mark(t, attendance.Left, member)
+	if err := enter(newShowOfHandsTally(3, 0, 0)); refusalCode(err) != meeting.Invalid {
 		t.Errorf("three hands of two who are there: %v", err)
 	}
-	if err := enter(newShowOfHandsTally(1, 1, 0), member); err != nil {
+	if err := enter(newShowOfHandsTally(1, 1, 0)); err != nil {
 		t.Fatal(err)
 	}
 	v := w.voteByID(liveResultsVoteID)
@@ -34,7 +36,7 @@ func TestShowOfHands(t *testing.T) {
 	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
-	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}, member); err != nil { // re-entered before the result is announced
+	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil { // re-entered before the result is announced
 		t.Fatal(err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})

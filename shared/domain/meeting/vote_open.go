@@ -15,13 +15,11 @@ type (
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
 	}
-	// OpenVote fixes the list of voters and starts accepting ballots. Absent lists the people who are not present. The
-	// server fills in Key for a secret vote.
+	// OpenVote fixes the base of the vote and starts accepting ballots. The server fills in Key for a secret vote.
 	OpenVote struct {
-		Item   ItemID     `json:"item"`
-		Vote   VoteID     `json:"vote"`
-		Absent []PersonID `json:"absent,omitempty"`
-		Key    string     `json:"key,omitempty"`
+		Item ItemID `json:"item"`
+		Vote VoteID `json:"vote"`
+		Key  string `json:"key,omitempty"`
 	}
 	// RemindVoters reminds those who have not voted.
 	RemindVoters struct {
@@ -133,11 +131,11 @@ func (d *decision) openVote(c OpenVote) error {
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
-	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKeyLen {
-		return newRefusal(Invalid, "absent, key")
+	if len(c.Key) > maxVoteKeyLen {
+		return newRefusal(Invalid, "key")
 	}
 	v = d.updateVoteRule(c.Item, v)
-	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildVoterRoll(c.Item, v.Plan, c.Absent), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	e := VoteOpened{Vote: c.Vote, Roll: d.state.CurrentVoterRoll(c.Item, v.Plan), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
@@ -179,6 +177,9 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if !c.Until.IsZero() && (!c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration) {
 		return newRefusal(Invalid, "until")
 	}
+	if v.Plan.CountsSilenceAsConsent() && (v.Deadline.IsZero() || c.Until.Before(v.Deadline)) {
+		return newRefusal(Invalid, "until") // the voters were told how long they have to object
+	}
 	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
 	return nil
 }
@@ -199,7 +200,7 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	case VoteOpened:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
-			v.Plan.About = b.About
+			v.Plan.About, v.AbsentAtOpening = b.About, b.Roll.Absent
 		})
 	case VotersReminded:
 		return c.withVote(b.Vote, func(v *Voting) { v.Reminded++ })

@@ -1,8 +1,6 @@
 package meeting
 
 import (
-	"slices"
-
 	"phonghop/shared/text"
 )
 
@@ -30,7 +28,7 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
 		r.About = doc.Title
 	}
-	who := slices.Concat(v.Roll.Members, v.Roll.Voters, v.Roll.Late, []PersonID{r.Presiding, r.Secretary})
+	who := append(v.Roll.People(), r.Presiding, r.Secretary)
 	for _, o := range v.Plan.Poll.Options {
 		who = append(who, o.Person)
 	}

@@ -360,35 +360,6 @@ func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 	alike("when it is counted")
 }
 
-func TestVoterRollIsFrozenAtOpening(t *testing.T) {
-	w := newMeetingWithOpenVote(t, liveResultsVoteID)
-	newcomer := meeting.Participant{Person: delegate, Name: "Đại biểu", Order: 4, Member: true}
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
-	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
-		t.Errorf("he came later: %v", err)
-	}
-	w.castVote(t, member, liveResultsVoteID, 0)
-	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // the ballot stays
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
-	if r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result; r.Members != 3 || r.For != 1 {
-		t.Errorf("%+v", r)
-	}
-
-	w = newOpenMeeting(t)
-	p := newVotePlan(poll.NamesShownLive)
-	p.AllowLate = true
-	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
-	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{viceChair, outsider}})
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
-	w.castVote(t, delegate, "late", 0)
-	w.castVote(t, viceChair, "late", 0) // marked absent, but votes
-	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "late"})
-	r := w.state.Sealed["alpha"].Votes["late"].Result
-	if r.Members != 3 || r.Base != 3 || r.Late != 1 || r.For != 2 || r.Present != 3 || r.Absent != 0 { // voters count as present
-		t.Errorf("%+v", r)
-	}
-}
-
 // A client knows neither the other voters' ballots nor the result. When it predicts the effect of closing or announcing
 // a vote, the predicted state must contain no result.
 func TestClientDoesNotPredictResult(t *testing.T) {

@@ -103,55 +103,6 @@ type Ballot struct {
 // Equal reports whether two ballots are identical.
 func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equal(b.Marks, c.Marks) }
 
-// VoterRoll is the voter roll: it lists the committee's members, who may vote, and who is absent. It is fixed when the
-// vote opens. All lists are sorted.
-type VoterRoll struct {
-	// Members lists all members of the committee. If a rule's Base is OfMembers, the required majority is computed from
-	// the length of this list.
-	Members []PersonID `json:"members"`
-	// Absent are the Members and Voters who were not present.
-	Absent []PersonID `json:"absent,omitempty"`
-	// Voters are the people who may vote.
-	Voters []PersonID `json:"voters"`
-	// Late are the voters admitted after the opening. They do not change the total from which the required majority is
-	// computed.
-	Late []PersonID `json:"late,omitempty"`
-	// Chairman is the person whose vote may break a tie.
-	Chairman PersonID `json:"chairman,omitempty"`
-}
-
-// MayVote reports whether the person may vote.
-func (r VoterRoll) MayVote(who PersonID) bool {
-	return containsSorted(r.Voters, who) || containsSorted(r.Late, who)
-}
-
-// CountVotersPresent returns the number of voters who were present or admitted late.
-func (r VoterRoll) CountVotersPresent() int {
-	return len(r.Voters) + len(r.Late) - intersectionSize(r.Voters, r.Absent)
-}
-
-// CountMembersPresent returns the number of members who were present.
-func (r VoterRoll) CountMembersPresent() int {
-	return len(r.Members) - intersectionSize(r.Members, r.Absent)
-}
-
-func containsSorted(sorted []PersonID, who PersonID) bool {
-	_, ok := slices.BinarySearch(sorted, who)
-	return ok
-}
-
-// intersectionSize returns the size of the intersection of two sorted lists.
-func intersectionSize(a, b []PersonID) int { return len(intersect(a, b)) }
-
-func intersect(a, b []PersonID) (both []PersonID) {
-	for _, x := range a {
-		if containsSorted(b, x) {
-			both = append(both, x)
-		}
-	}
-	return both
-}
-
 // Equal reports whether two polls are the same.
 func (p Poll) Equal(q Poll) bool {
 	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks && p.AllowChanges == q.AllowChanges &&

@@ -77,10 +77,10 @@ func indexSet(n int) map[int]bool {
 	return m
 }
 
-// genVotes generates ballots from people on the voter roll and from one person who is not on it.
+// genVotes generates ballots from people who are present and from one person who is not on the roll.
 func genVotes(t *rapid.T, p poll.Poll, roll poll.VoterRoll) poll.Votes {
 	v := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
-	for _, who := range append(slices.Clone(roll.Voters), "stranger") {
+	for _, who := range append(roll.Present(), "stranger") {
 		if !rapid.Bool().Draw(t, "votes") {
 			continue
 		}
@@ -154,10 +154,10 @@ func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		p, roll := genPoll(rt, poll.NamesShownLive, poll.NamesShownAfterResult), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
-		if len(roll.Voters) == 0 {
+		if roll.CountVotersPresent() == 0 {
 			return
 		}
-		who := rapid.SampledFrom(roll.Voters).Draw(rt, "who")
+		who := rapid.SampledFrom(roll.Present()).Draw(rt, "who")
 		before := poll.Tally(p, roll, votes)
 		old, had := votes.Named[who]
 		next := genBallot(rt, p)
@@ -193,10 +193,10 @@ func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamesShownLive), genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
-		if len(roll.Voters) == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
+		if roll.CountVotersPresent() == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
 		}
-		votes.Named[rapid.SampledFrom(roll.Voters).Draw(rt, "who")] = poll.Ballot{Marks: []int{0}}
+		votes.Named[rapid.SampledFrom(roll.Present()).Draw(rt, "who")] = poll.Ballot{Marks: []int{0}}
 		if r := poll.Tally(p, roll, votes); r.Verdict != poll.Passed {
 			rt.Fatalf("%+v", r)
 		}

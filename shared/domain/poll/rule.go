@@ -13,7 +13,7 @@ type MajorityBase string
 // Values of Base.
 const (
 	OfMembers     MajorityBase = "members" // all members on the committee's roll
-	OfPresent     MajorityBase = "present" // the members present when the vote opened
+	OfPresent     MajorityBase = "present" // the members who voted, or were present when the vote closed
 	OfBallotsCast MajorityBase = "cast"    // the ballots cast, including blank and neutral ones
 )
 
@@ -89,6 +89,10 @@ type Rule struct {
 	Tie    TieRule          `json:"tie,omitempty"`
 	// StandIns is true if a substitute may vote in place of the absent member whom they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
+	// RecusedLeaveBase is true if a recused member counts neither for the majority nor for the quorum.
+	RecusedLeaveBase bool `json:"recused_leave_base,omitempty"`
+	// SilenceIsConsent is true if a voter who has not answered a written poll by its deadline counts as in favour.
+	SilenceIsConsent bool `json:"silence_is_consent,omitempty"`
 	// Thresholds lists the consequences of low grades, from least to most severe. Only polls with the method Grade use
 	// it.
 	Thresholds []GradeThreshold `json:"thresholds,omitempty"`
@@ -98,7 +102,7 @@ type Rule struct {
 func (r Rule) Equal(q Rule) bool {
 	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed && r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
 		r.Need == q.Need && r.Plurality == q.Plurality && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
-		slices.Equal(r.Thresholds, q.Thresholds)
+		r.RecusedLeaveBase == q.RecusedLeaveBase && r.SilenceIsConsent == q.SilenceIsConsent && slices.Equal(r.Thresholds, q.Thresholds)
 }
 
 // IsBinding reports whether a vote under the rule can pass or fail.

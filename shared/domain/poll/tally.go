@@ -12,6 +12,8 @@ type Votes struct {
 	// Secret holds the ballots of a secret vote, in any order. BallotsIssued is the number of ballots issued.
 	Secret        []Ballot
 	BallotsIssued int
+	// SilentConsent lists, sorted, the voters without a ballot whose silence counts as a vote in favour.
+	SilentConsent []PersonID
 	// Manual is the result counted by hand, from a show of hands or from paper ballots. If Manual is set, the other
 	// fields of Votes are ignored.
 	Manual *ManualTally
@@ -49,7 +51,8 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || p.Method == Approve && p.Mode != Secret && sum != f.Cast {
 		return "counts"
 	}
-	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (p.Mode == Secret || f.Counts[f.Chairman] == 0) {
+	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
+	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0) {
 		return "chairman"
 	}
 	return ""
@@ -140,9 +143,9 @@ type Result struct {
 	Rule Rule `json:"rule"`
 
 	Members        int `json:"members"`
-	Present        int `json:"present"` // members present
-	Voters         int `json:"voters"`  // eligible voters, including late ones
-	Late           int `json:"late,omitempty"`
+	Present        int `json:"present"`               // members present
+	Voters         int `json:"voters"`                // seats that have a ballot
+	NonMembers     int `json:"non_members,omitempty"` // voters who are not members
 	Cast           int `json:"cast"`
 	NotVoted       int `json:"not_voted"`                 // voters who were present but did not vote
 	Absent         int `json:"absent"`                    // absent voters
@@ -152,6 +155,9 @@ type Result struct {
 	Against int            `json:"against,omitempty"`
 	Neutral int            `json:"neutral,omitempty"`
 	Options []OptionResult `json:"options"`
+	// SilentConsent lists the voters whose silence counted as consent. They are included in For and NotVoted, but not
+	// in Cast or Options.
+	SilentConsent []PersonID `json:"silent_consent,omitempty"`
 
 	// Base is the total from which the required majority is computed. Needed is the number of votes required. Quorum is
 	// the minimum number of members present.
@@ -170,61 +176,56 @@ func (r Result) Equal(q Result) bool {
 	same := slices.EqualFunc(r.Options, q.Options, func(a, b OptionResult) bool {
 		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
 	})
+	same = same && slices.Equal(r.SilentConsent, q.SilentConsent)
 	numbers := func(r Result) [15]int {
-		return [15]int{r.Members, r.Present, r.Voters, r.Late, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots,
+		return [15]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots,
 			r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
 }
 
-// Tally counts the votes and returns the result. It counts each valid ballot of a person on the voter roll once; the
+// Tally counts the votes and returns the result. It counts each valid ballot of a seat's holder once; the
 // order of the ballots does not matter. The caller must first validate the poll with Normalize.
 func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r := Result{
 		Rule: p.Rule, Members: len(roll.Members), Present: roll.CountMembersPresent(),
-		Voters: len(roll.Voters) + len(roll.Late), Late: len(roll.Late), Options: make([]OptionResult, len(p.Options)),
+		Voters: len(roll.Voters), NonMembers: roll.countNonMembers(), Options: make([]OptionResult, len(p.Options)),
 	}
 	if p.Method == Grade {
 		for i := range r.Options {
 			r.Options[i].Grades = make([]int, len(p.Grades))
 		}
 	}
-	absent := intersectionSize(roll.Absent, roll.Voters)
-	if votes.Manual != nil {
+	switch {
+	case votes.Manual != nil:
 		r.addManualTally(p, *votes.Manual)
-		r.Absent = absent
-	} else if p.Mode == Secret {
+	case p.Mode == Secret:
 		for _, b := range votes.Secret {
 			r.addBallot(p, b)
 		}
-		r.Absent = min(absent, max(0, r.Voters-r.Cast))
-		// Some people who were marked absent have voted, but their identity is unknown. Assume that the absent
-		// non-members voted first, so that the number of members present is not overstated.
-		r.Present += max(0, intersectionSize(roll.Absent, intersect(roll.Voters, roll.Members))-r.Absent)
-	} else {
-		r.Absent = absent
+	default:
 		for who, b := range votes.Named {
-			if !roll.MayVote(who) {
+			if roll.MayVote(who) {
+				r.addBallot(p, b)
+			} else {
 				r.InvalidBallots++
-			} else if r.addBallot(p, b) && containsSorted(roll.Absent, who) && containsSorted(roll.Voters, who) {
-				r.Absent-- // they arrived, or voted remotely
-				if containsSorted(roll.Members, who) {
-					r.Present++
-				}
 			}
 		}
+		r.SilentConsent = votes.SilentConsent
+		r.For += len(r.SilentConsent)
 	}
+	r.Absent = r.Voters - roll.CountVotersPresent()
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
-	r.computeThresholds()
+	r.computeThresholds(roll)
 	r.decide(p, roll, votes)
 	return r
 }
 
-// addBallot counts a ballot and reports whether it was valid.
-func (r *Result) addBallot(p Poll, b Ballot) bool {
+// addBallot counts a ballot as cast or as invalid.
+func (r *Result) addBallot(p Poll, b Ballot) {
 	if !p.areMarksValid(b.Marks) {
 		r.InvalidBallots++
-		return false
+		return
 	}
 	r.Cast++
 	for i, m := range b.Marks {
@@ -235,7 +236,6 @@ func (r *Result) addBallot(p Poll, b Ballot) bool {
 		r.Options[m].Count++
 		r.addToSide(p.Options[m].Side, 1)
 	}
-	return true
 }
 
 func (r *Result) addManualTally(p Poll, tally ManualTally) {
@@ -262,21 +262,14 @@ func (r *Result) addToSide(s Side, n int) {
 }
 
 // computeThresholds sets Base, Needed and Quorum.
-func (r *Result) computeThresholds() {
-	switch r.Rule.Base {
-	case OfMembers:
-		r.Base = r.Members
-	case OfPresent:
-		r.Base = r.Present
-	case OfBallotsCast:
-		r.Base = r.Cast
-	}
+func (r *Result) computeThresholds(roll VoterRoll) {
+	r.Base = roll.total(r.Rule.Base, r.Cast+len(r.SilentConsent))
 	r.Needed = r.Rule.Need.MinimumCountOutOf(r.Base)
 	r.Quorum = r.Rule.Quorum.MinimumCountOutOf(r.Members)
 }
 
 func (r *Result) decide(p Poll, roll VoterRoll, votes Votes) {
-	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.InvalidBallots > votes.BallotsIssued {
+	if p.Mode == Secret && votes.Manual == nil && r.Cast+r.InvalidBallots > min(votes.BallotsIssued, roll.CountVotersPresent()) {
 		r.setVerdict(Undecided, TooManyBallots)
 		return
 	}
@@ -354,7 +347,7 @@ func (r *Result) breakTieByChairman(p Poll, roll VoterRoll, votes Votes) {
 	switch {
 	case p.Mode == Secret:
 		r.setVerdict(Undecided, TiedSecret)
-	case !voted && (roll.Chairman == "" || containsSorted(roll.Absent, roll.Chairman) || !roll.MayVote(roll.Chairman)):
+	case !voted && !roll.MayVote(roll.Chairman):
 		r.setVerdict(Undecided, TiedChairmanAbsent)
 	case !voted:
 		r.setVerdict(Undecided, TiedChairmanDidNotVote)
@@ -417,7 +410,7 @@ func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	if quorum := r.Quorum.MinimumCountOutOf(len(roll.Members)); roll.CountMembersPresent() < quorum {
 		return phrase("vote.result.no_quorum", roll.CountMembersPresent(), len(roll.Members), quorum)
 	}
-	if needed := r.Need.MinimumCountOutOf(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
+	if needed := r.Need.MinimumCountOutOf(roll.total(OfMembers, 0)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
 		return phrase("vote.lacks_voters", roll.CountVotersPresent(), needed)
 	}
 	return Phrase{}

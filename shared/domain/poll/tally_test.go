@@ -217,21 +217,20 @@ func TestPluralityAndStrawPolls(t *testing.T) {
 	}
 }
 
-func TestLateVotersDoNotChangeThreshold(t *testing.T) {
-	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownLive)
-	roll := newVoterRoll(4, 0)
-	roll.Late = []poll.PersonID{"zlate"}
-	v := parseVotes("++--")
-	v.Named["zlate"] = poll.Ballot{Marks: []int{0}}
-	r := poll.Tally(p, roll, v)
-	if r.Base != 4 || r.Needed != 3 || r.For != 3 || r.Verdict != poll.Passed || r.Late != 1 {
-		t.Errorf("%+v", r)
+func TestVotersWhoAreNotMembersAreInTheBase(t *testing.T) {
+	for _, set := range []string{poll.RuleSetMajorityOfPresent, poll.RuleSetCouncil} {
+		roll := newVoterRoll(7, 0)
+		roll.Members = roll.Members[:3]
+		r := poll.Tally(approvalPoll(t, set, poll.NamesShownLive), roll, parseVotes("----+++"))
+		if r.Base != 7 || r.NonMembers != 4 || r.Present != 3 || r.Verdict != poll.Failed {
+			t.Errorf("%s: %+v", set, r)
+		}
 	}
 }
 
-func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
+func TestBallotOfAbsentSeatIsNotCounted(t *testing.T) {
 	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(3, 1), parseVotes("+-+"))
-	if r.Absent != 0 || r.NotVoted != 0 || r.Cast != 3 || r.Present != 3 {
+	if r.Absent != 1 || r.InvalidBallots != 1 || r.Cast != 2 || r.Present != 2 {
 		t.Errorf("%+v", r)
 	}
 }
@@ -460,13 +459,12 @@ func TestWhyCannotPassReportsMissingQuorum(t *testing.T) {
 
 func TestNamedVotesNeverExceedMembersPresent(t *testing.T) {
 	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(7, 4), parseVotes("++++"))
-	if r.Present < r.For || r.Present != 4 && r.Present != 7 {
+	if r.For != 3 || r.Present != 3 {
 		t.Errorf("%d in favour, %d there", r.For, r.Present)
 	}
 }
 
-// Members marked absent who vote count as present, even in a secret vote.
-func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
+func TestBallotsDoNotMakeAQuorum(t *testing.T) {
 	agree := poll.Ballot{Marks: []int{0}}
 	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
@@ -475,13 +473,8 @@ func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
 		poll.NamesShownLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
 	} {
 		r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, mode), roll, votes)
-		if r.Present != 4 || r.Absent != 1 || r.NotVoted != 0 || r.Verdict != poll.Passed {
+		if r.Present != 2 || r.Absent != 3 || r.Verdict != poll.Undecided {
 			t.Errorf("%s: %+v", mode, r)
 		}
-	}
-	roll.Voters = append(slices.Clone(roll.Voters), "zz-guest") // the guest may be the one who arrived
-	roll.Absent = append(slices.Clone(roll.Absent), "zz-guest")
-	if r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.Secret), roll, poll.Votes{Secret: []poll.Ballot{agree, agree, agree}, BallotsIssued: 3}); r.Present != 2 {
-		t.Errorf("%+v", r)
 	}
 }

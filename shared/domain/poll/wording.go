@@ -67,6 +67,22 @@ func (p Poll) inFavourLabelInSentence() Phrase {
 func (b MajorityBase) phrase() Phrase     { return phrase("vote.base." + string(b)) }
 func (b MajorityBase) unitPhrase() Phrase { return phrase("vote.unit." + string(b)) }
 
+// wordedFor returns the base to name in a sentence, which must not call other voters members.
+func (b MajorityBase) wordedFor(nonMembers int) MajorityBase {
+	if nonMembers > 0 && (b == OfMembers || b == OfPresent) {
+		return b + "_and_others"
+	}
+	return b
+}
+
+// WithSilenceNote adds to a sentence about the result how many of the votes in favour were silence.
+func (r Result) WithSilenceNote(sentence Phrase) Phrase {
+	if len(r.SilentConsent) == 0 {
+		return sentence
+	}
+	return phrase("vote.silence.counted", sentence, len(r.SilentConsent))
+}
+
 // Phrase describes the required majority in words, for example "quá nửa tổng số thành viên" (more than half of all
 // members).
 func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
@@ -90,6 +106,7 @@ func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
 // numbers if they depend on the ballots cast.
 func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	r := p.Rule
+	r.Base = r.Base.wordedFor(roll.countNonMembers())
 	switch {
 	case p.Method == Grade:
 		return phrase("vote.needs.grade")
@@ -100,14 +117,7 @@ func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	case p.Method != Approve:
 		return phrase("vote.needs.elect", r.Need.Phrase(r.Base))
 	}
-	base := 0
-	switch r.Base {
-	case OfMembers:
-		base = len(roll.Members)
-	case OfPresent:
-		base = roll.CountMembersPresent()
-	case OfBallotsCast:
-	}
+	base := roll.total(p.Rule.Base, 0)
 	if base == 0 {
 		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
@@ -139,6 +149,7 @@ func (r Result) VerdictHeadline(p Poll) Phrase {
 // VerdictSentence returns the verdict with its reason and numbers, for example "Thông qua: 12/19 thành viên tán thành
 // (quá nửa tổng số thành viên)" (passed: 12 of 19 members approved).
 func (r Result) VerdictSentence(p Poll) Phrase {
+	r.Rule.Base = r.Rule.Base.wordedFor(r.NonMembers)
 	if r.Verdict == Undecided && r.Reason != Tied {
 		return r.undecidedSentence(p)
 	}

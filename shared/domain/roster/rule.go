@@ -56,6 +56,10 @@ type Rule struct {
 	Quorum Fraction `json:"quorum,omitzero"`
 	// StandIns lets stand-ins vote for the members they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
+	// RecusedLeaveBase is true if a recused member counts neither for the majority nor for the quorum.
+	RecusedLeaveBase bool `json:"recused_leave_base,omitempty"`
+	// SilenceIsConsent is true if a voter who has not answered a written poll by its deadline counts as in favour.
+	SilenceIsConsent bool `json:"silence_is_consent,omitempty"`
 }
 
 // SetRule adds or changes a rule.

@@ -56,7 +56,7 @@ func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
 			add(question.Asker, protocol.HitInQuestion, question.Text)
 		}
 		for _, v := range s.Contents[id].Votes {
-			for _, voter := range slices.Concat(v.Roll.Voters, v.Roll.Late) {
+			for _, voter := range v.Roll.Electors() {
 				if b, _ := s.BallotOf(id, v.ID, voter); b.Remark != "" {
 					add(voter, protocol.HitInOpinion, b.Remark)
 				}

@@ -16,7 +16,7 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 	remark := func(who meeting.PersonID, s string) meeting.PersonMap[poll.Ballot] {
 		return meeting.NewPersonMap(map[meeting.PersonID]poll.Ballot{who: {Remark: s}})
 	}
-	roll := poll.VoterRoll{Voters: []meeting.PersonID{"a"}, Late: []meeting.PersonID{"b"}}
+	roll := poll.VoterRoll{Voters: []meeting.PersonID{"a", "c"}, StandIns: map[meeting.PersonID]meeting.PersonID{"c": "b"}}
 	s := meeting.State{Phase: meeting.Published, Agenda: []meeting.ItemID{"i1", "i2"},
 		People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}, "b": {Person: "b"}, "c": {Person: "c"}, "s": {Person: "s", Roles: []meeting.Role{meeting.Secretary}}},
 		Items:  map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1"}, "i2": {ID: "i2", Restricted: true}},

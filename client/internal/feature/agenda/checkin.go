@@ -31,9 +31,6 @@ func SittingJustEnded(s meeting.State, now time.Time) bool {
 
 func (c MeetingContext) checkIn() CheckInStatus {
 	last := c.State.Attendance.LatestEntry(c.Me)
-	if last.As != attendance.Present {
-		last = c.State.EffectiveAttendance(0).LatestEntry(c.Me) // voting counts as checking in
-	}
 	asks := c.State.MayCheckIn(c.Me, c.Now)
 	return CheckInStatus{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At}
 }

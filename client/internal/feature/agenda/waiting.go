@@ -50,7 +50,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 		}
 	}
 	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
-		out.VoteOpen, out.VotedCount, out.VoterCount = true, v.Voted.Len(), len(v.Roll.Voters)+len(v.Roll.Late)
+		out.VoteOpen, out.VotedCount, out.VoterCount = true, v.Voted.Len(), len(v.Roll.Voters)
 	}
 	return out
 }

@@ -2,7 +2,6 @@ package chair
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -15,9 +14,6 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 	}
 	if now.AwaitingServerAnswer {
 		return nil // already submitted
-	}
-	if step.Kind == StepOpenVote {
-		return svc.votes.OpenVote(agenda.VoteRef{Meeting: meetingID, Item: step.Item, Vote: step.Vote})
 	}
 	return svc.SubmitWithUndo(meetingID, step.command)
 }

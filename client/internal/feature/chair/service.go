@@ -8,7 +8,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
-	"phonghop/client/internal/feature/votes"
 )
 
 // Service provides the chair's commands and the console and projector views.
@@ -16,13 +15,12 @@ type Service struct {
 	device      device.Host
 	agenda      *agenda.Service
 	annotations *annotations.Service
-	votes       *votes.Service
 
 	mu        sync.Mutex
 	undoState itemUndoState
 }
 
 // New creates the service.
-func New(d device.Host, agendaService *agenda.Service, annotationService *annotations.Service, voteService *votes.Service) *Service {
-	return &Service{device: d, agenda: agendaService, annotations: annotationService, votes: voteService}
+func New(d device.Host, agendaService *agenda.Service, annotationService *annotations.Service) *Service {
+	return &Service{device: d, agenda: agendaService, annotations: annotationService}
 }

@@ -22,7 +22,7 @@ func TestCommandsCarryPreconditions(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	d := devicetest.New(t, m.View("tuong"), agendatest.CommandTime)
-	c := New(d, nil, nil, nil)
+	c := New(d, nil, nil)
 	c.SubmitWithUndo("m", meeting.SetItemState{Item: "2", To: meeting.Running})
 	c.PerformStep("m", consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep)
 	c.HandOverChair("m", "ngan")

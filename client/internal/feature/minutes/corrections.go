@@ -87,13 +87,13 @@ func (c meetingContext) everyone() []meeting.Participant {
 }
 
 func (c meetingContext) attendees(sitting int) (out []Attendee) {
-	stays := c.State.Stays(sitting)
+	stays := c.State.AttendanceAt(sitting)
 	for _, p := range c.everyone() {
 		if p.HasRole(meeting.Projector) {
 			continue
 		}
 		last, corrected := c.State.Secretariat[""].AttendanceCorrection(sitting, p.Person)
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), Stay: stays[p.Person], Excuse: last.Excuse, Correction: c.correction(last)}
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), Stay: stays[p.Person].Stay(), Excuse: last.Excuse, Correction: c.correction(last)}
 		if reply := c.State.InvitationAnswerOf(p.Person); !corrected && len(row.Spans) == 0 && reply.Reason != "" {
 			row.As, row.Excuse = attendance.Absent, reply.Reason
 		}

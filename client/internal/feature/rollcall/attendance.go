@@ -76,7 +76,7 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
 	if showsAttendanceOfEndedSitting(c) {
-		out.Quorum = c.State.QuorumOf(c.State.EffectiveAttendance(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body)))
+		out.Quorum = c.State.QuorumOf(c.State.RollCall(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body)))
 	}
 	return out
 }
@@ -98,14 +98,14 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
-	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
+	sheet, due := c.State.RollCall(0), time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		switch {
 		case agenda.IsSittingInProgress(c.State.Phase):
 			out.SittingNumber, due = n, c.State.ArrivalDeadline()
 		case showsAttendanceOfEndedSitting(c):
-			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.EffectiveAttendance(n)
+			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
 		}
 	}
 	var members, others []Attendee

@@ -3,7 +3,6 @@ package speakers
 import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -20,10 +19,9 @@ func (svc *Service) Participants(meetingID string) (out []Participant) {
 	if s.Phase == meeting.Draft {
 		return nil
 	}
-	register := s.EffectiveAttendance(0)
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if !p.HasRole(meeting.Projector) {
-			out = append(out, Participant{agenda.PersonRowOf(p), p.Roles, register.LatestEntry(p.Person).As == attendance.Present})
+			out = append(out, Participant{agenda.PersonRowOf(p), p.Roles, s.IsPresent(p.Person)})
 		}
 	}
 	return out

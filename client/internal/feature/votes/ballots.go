@@ -251,7 +251,8 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 	return false
 }
 
-// isRetryable reports whether an error is temporary rather than a rejection of the ballot.
+// isRetryable reports whether an error is temporary rather than a rejection of the ballot. meeting.NotPresent is
+// temporary, because the ballot can overtake the check-in.
 func isRetryable(err error) bool {
 	switch session.CodeOf(err) {
 	case string(meeting.BadState), string(meeting.IDAlreadyUsed), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:

@@ -1,13 +1,9 @@
 package votes
 
 import (
-	"slices"
-
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/protocol"
 )
 
 // ManualTallyView is the form for entering a manual count of hands or paper ballots.
@@ -39,11 +35,11 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
 		return form, false
 	}
-	status, overrides := svc.statusAndAbsenceOverrides(ref)
-	roll, p := mc.voterRollForTally(ref.Item, v, status, overrides), v.Plan.Poll
+	status := svc.fetchedStatus(ref)
+	roll, p := mc.State.RollForManualTally(ref.Item, v), v.Plan.Poll
 	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		NeedsChairmanVote: p.Rule.Tie == poll.TieChairmanDecides && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
+		NeedsChairmanVote: p.Rule.Tie == poll.TieChairmanDecides && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
 	switch {
 	case form.IsCorrection:
 		form.CurrentTally = tallyFromResult(p, v.Result)
@@ -97,15 +93,6 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 	return found
 }
 
-// voterRollForTally returns the list of voters against which a manual count is checked. For an announced vote it is
-// the saved list; otherwise it is the people who are present now.
-func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) poll.VoterRoll {
-	if v.State == meeting.Announced {
-		return v.Roll
-	}
-	return c.State.VoterRollWithAbsent(item, v.Plan, c.currentAbsentees(v, c.State.CurrentVoterRoll(item, v.Plan), status, overrides))
-}
-
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
 	return c.WouldAcceptCommand(meeting.EnterManualTally{Item: item, Vote: v.ID, Tally: emptyTally(v)})
 }
@@ -127,17 +114,4 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 		}
 	}
 	return f
-}
-
-// EnterManualTally submits the count of a show of hands or of paper ballots. The people whom ListVotes shows as absent
-// are recorded as absent from the vote.
-func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally) error {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.findVote(ref)
-	if !ok {
-		return device.NewError(protocol.CodeNotFound)
-	}
-	status, overrides := svc.statusAndAbsenceOverrides(ref)
-	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
-	return svc.device.Submit(ref.Meeting, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Tally: tally})
 }

@@ -75,6 +75,8 @@ type BallotView struct {
 	MayVote                bool
 	MayChangeBallot        bool
 	AllowsChanges          bool
+	// Obstacle is why a user who has a seat cannot vote in the open vote, such as meeting.NotPresent, or "".
+	Obstacle meeting.Code
 	// IsWrittenOpinion is true if the vote collects written opinions, which voters can give at any time before
 	// Deadline. A zero Deadline means that the vote is closed manually.
 	IsWrittenOpinion bool
@@ -146,7 +148,6 @@ type VoterRow struct {
 	Connected, ConnectionKnown bool
 	Absent                     bool
 	Voted                      bool
-	JoinedLate                 bool
 }
 
 // VoteRow describes one vote for the users who prepare or run votes, such as the chair and the secretaries.
@@ -196,6 +197,8 @@ type VoteRow struct {
 	// The following fields report which actions are enabled. CanEnterTally and CanCorrectTally refer to the manual
 	// count.
 	CanEnterTally, CanCorrectTally bool
+	// CanRecordAttendance means that the user may mark the Electors in the roll call.
+	CanRecordAttendance bool
 	// CanVoteOnBehalf means that the user may enter a ballot for a person in NotYetVoted.
 	CanVoteOnBehalf                                                                                                 bool
 	CanEdit, CanRemove, CanShowQuestion, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
@@ -205,6 +208,7 @@ type VoteRow struct {
 type VoteListView struct {
 	Status         agenda.Status
 	CurrentItem    meeting.ItemID
+	Sitting        int // 1-based number of the latest sitting
 	Votes          []VoteRow
 	CanPrepareVote bool
 	Now            time.Time

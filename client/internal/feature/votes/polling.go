@@ -2,7 +2,6 @@ package votes
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -10,7 +9,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -62,7 +60,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 				if vote.State != meeting.Tallied || !mc.userManagesVote(vote) || v.ConnState != session.ConnLive {
 					continue
 				}
-				if status, _ := svc.statusAndAbsenceOverrides(mc.VoteRef(item, vote)); status.view.Result == nil {
+				if status := svc.fetchedStatus(mc.VoteRef(item, vote)); status.view.Result == nil {
 					svc.RefreshVoteStatus(mc.VoteRef(item, vote))
 				}
 			}
@@ -141,51 +139,46 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 func (svc *Service) ListVotes(meetingID string) VoteListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
+	out.Sitting = len(mc.State.Sittings)
 	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
 		}
 		for _, v := range mc.State.Contents[item].Votes {
-			status, absent := svc.statusAndAbsenceOverrides(mc.VoteRef(item, v))
-			out.Votes = append(out.Votes, mc.voteRow(item, v.WithCurrentRule(mc.View.Roster.RulesFor(mc.State.Body)), status, absent))
+			status := svc.fetchedStatus(mc.VoteRef(item, v))
+			out.Votes = append(out.Votes, mc.voteRow(item, v.WithCurrentRule(mc.View.Roster.RulesFor(mc.State.Body)), status))
 		}
 	}
 	return out
 }
 
-func (svc *Service) statusAndAbsenceOverrides(ref agenda.VoteRef) (fetchedVoteStatus, map[meeting.PersonID]bool) {
+func (svc *Service) fetchedStatus(ref agenda.VoteRef) fetchedVoteStatus {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	login := svc.currentState()
-	if login == nil {
-		return fetchedVoteStatus{}, nil
+	if login := svc.currentState(); login != nil {
+		return login.fetchedStatusByVote[ref]
 	}
-	overrides := map[meeting.PersonID]bool{}
-	for who, off := range login.absentOverrides[ref] {
-		overrides[who] = off
-	}
-	return login.fetchedStatusByVote[ref], overrides
+	return fetchedVoteStatus{}
 }
 
-func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) VoteRow {
+func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, CloseCause: v.Cause, Threshold: p.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
-		VoterCount: len(roll.Voters) + len(roll.Late), Reason: v.Reason, RepeatsEarlierVote: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
+		VoterCount: len(roll.Voters), Reason: v.Reason, RepeatsEarlierVote: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
-		absent = c.currentAbsentees(v, roll, status, overrides)
-		out.CannotPassReason = p.WhyCannotPass(c.State.VoterRollWithAbsent(item, v.Plan, absent))
+		out.CannotPassReason = p.WhyCannotPass(roll)
 		if !p.Rule.StandIns {
 			out.StandIns = c.eligibleVoters(item).StandIns
 		}
 	}
-	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, status.loaded, absent)
+	out.Electors = c.voterRows(v, roll.Electors(), here, status.loaded, absent)
 	if v.State == meeting.AcceptingBallots {
 		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
 	}
@@ -226,45 +219,6 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	return !off.HasHolidaySchedule(end) || v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
-// currentAbsentees returns the voters who would be recorded as absent if the vote opened now. A manual override decides
-// first, then the attendance list, and then whether the voter's device is connected. A vote that collects written
-// opinions stays open for days, so it has no absentees.
-func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.VoterRoll, status fetchedVoteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
-	if v.Plan.InAdvance {
-		return nil
-	}
-	all := slices.Concat(roll.Voters, roll.Members)
-	slices.Sort(all)
-	register := c.State.EffectiveAttendance(0)
-	for _, who := range slices.Compact(all) {
-		off, marked := overrides[who]
-		if !marked {
-			off = c.isAbsent(who, register, status)
-		}
-		if off {
-			out = append(out, who)
-		}
-	}
-	return out
-}
-
-// isAbsent reports whether a person counts as absent, based on the attendance list and on connected devices. A person
-// recorded as absent counts as present if connected, because they may have arrived late. A person who left is absent
-// even if their device is still connected. A person with no attendance entry is absent unless connected; this applies
-// only if connectivity or some attendance is known.
-func (c meetingContext) isAbsent(person meeting.PersonID, register attendance.Register, status fetchedVoteStatus) bool {
-	connected := status.loaded && slices.Contains(status.view.Connected, person)
-	switch register.LatestEntry(person).As {
-	case attendance.Present:
-		return false
-	case attendance.Left, attendance.AttendsByPhone:
-		return true
-	case attendance.Absent:
-		return !connected
-	}
-	return !connected && (status.loaded || len(c.State.Attendance) > 0)
-}
-
 func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
 	id := v.ID
 	out.CanEdit = v.State == meeting.Prepared && c.WouldAcceptCommand(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
@@ -277,33 +231,9 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	out.CanCancel = c.WouldCommandChangeState(meeting.CancelVote{Item: item, Vote: id, Reason: "-"})
 	out.CanRepeat = c.WouldCommandChangeState(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
 	out.CanEnterTally, out.CanCorrectTally = c.canEnterTally(item, v), c.canCorrectTally(item, v)
+	out.CanRecordAttendance = !v.Plan.InAdvance && c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
 	out.CanVoteOnBehalf = c.canVoteForOthers(v)
 	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id})
-}
-
-// MarkAbsent overrides whether a person counts as absent when the vote opens. The override is local to this device.
-func (svc *Service) MarkAbsent(ref agenda.VoteRef, person meeting.PersonID, absent bool) {
-	svc.mu.Lock()
-	if login := svc.currentState(); login != nil {
-		if login.absentOverrides[ref] == nil {
-			login.absentOverrides[ref] = map[meeting.PersonID]bool{}
-		}
-		login.absentOverrides[ref][person] = absent
-	}
-	svc.mu.Unlock()
-	svc.device.MarkChanged()
-}
-
-// OpenVote starts accepting ballots. The people whom ListVotes shows as absent are recorded as absent from the vote.
-func (svc *Service) OpenVote(ref agenda.VoteRef) error {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.findVote(ref)
-	if !ok {
-		return device.NewError(protocol.CodeNotFound)
-	}
-	status, overrides := svc.statusAndAbsenceOverrides(ref)
-	absent := mc.currentAbsentees(v, mc.voterRollOf(ref.Item, v), status, overrides)
-	return svc.device.Submit(ref.Meeting, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
 }
 
 // ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now. For a vote that
@@ -386,7 +316,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster.RulesFor(c.State.Body))
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: v.Plan.Poll.DescribeRequiredVotes(roll), VotedCount: v.Voted.Len(), VoterCount: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
+		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: v.Voted.Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

@@ -34,10 +34,7 @@ type userVotingState struct {
 	senderWakeup        chan struct{}
 	senderStarted       bool
 	fetchedStatusByVote map[agenda.VoteRef]fetchedVoteStatus
-	// absentOverrides records, for each vote that has not opened yet, the people whom the user marked by hand as absent
-	// (true) or present (false).
-	absentOverrides map[agenda.VoteRef]map[meeting.PersonID]bool
-	connState       session.ConnState // last observed
+	connState           session.ConnState // last observed
 }
 
 // New creates the service and registers its hooks with d. secretBallotDelay returns how long a secret ballot waits
@@ -53,7 +50,7 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
-	p := &userVotingState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
+	p := &userVotingState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{}}
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.state = p

@@ -7,12 +7,13 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
-// ActiveBallots lists the votes in which the user may vote now. It also lists the votes for which this device still has
-// a pending ballot.
+// ActiveBallots lists the votes in which the user may vote now, or needs to know why not. It also lists the votes for
+// which this device still has a pending ballot.
 func (svc *Service) ActiveBallots() []BallotView {
 	v, known := svc.device.SessionView(), svc.ballotRecords()
 	var out []BallotView
@@ -29,7 +30,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 				}
 				b := mc.ballotView(item, vote, rec)
 				svc.fillPageBeingVotedOn(&b, vote.Opened)
-				if b.MayVote || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
+				if b.MayVote || b.Obstacle != "" || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
 					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)
 					out = append(out, b)
 				}
@@ -50,6 +51,12 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 	svc.fillPageBeingVotedOn(&b, vote.Opened)
 	b.UserInOtherSitting = svc.agenda.IsInOtherSitting(ref.Meeting)
 	return b, true
+}
+
+// CheckIn records the user as present at the sitting in progress, so that they can vote.
+func (svc *Service) CheckIn(meetingID string) error {
+	sitting := len(svc.device.SessionView().Meetings[meetingID].Sittings)
+	return svc.device.Submit(meetingID, meeting.RecordPresence{As: attendance.Present, Sitting: sitting})
 }
 
 // fillPageBeingVotedOn finds the document page that a vote is about. It uses the document version that was the newest
@@ -78,8 +85,8 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining t
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
 	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
-		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
+		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
@@ -88,7 +95,11 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	c.fillBallotState(item, v, rec, &out)
 	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || out.RemainingTime > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
-	allowed := open && c.State.MayVote(c.Me, item, v)
+	why := c.State.WhyMayNotVote(c.Me, item, v)
+	allowed := open && why == ""
+	if open && why != meeting.NotAllowed && !v.Voted.Has(c.Me) && !v.Plan.InAdvance {
+		out.Obstacle = why
+	}
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
 	out.MayVote = allowed && out.BallotState == BallotNone
 	out.MayChangeBallot = allowed && out.AllowsChanges && out.BallotState != BallotNone
@@ -111,6 +122,9 @@ func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, r
 		out.BallotState = BallotWaitingForConnection
 	case rec.Stage == ballotStageRefused && rec.ErrorCode == string(meeting.BadState):
 		out.BallotState = BallotLate
+	case rec.Stage == ballotStageRefused && !taken && v.State == meeting.AcceptingBallots &&
+		(rec.ErrorCode == string(meeting.NotPresent) || rec.ErrorCode == string(meeting.SeatTaken)):
+		out.OwnBallot = nil // the user votes again once they hold the seat
 	case rec.Stage == ballotStageRefused && !taken:
 		out.BallotState = BallotRefused
 	case rec.IsSecret && (rec.Stage == ballotStageCounted || rec.Stage == ballotStageDone), taken && v.Plan.Poll.Mode != poll.Secret:
@@ -196,7 +210,7 @@ func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, c
 	out := make([]VoterRow, 0, len(people))
 	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
 		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: slices.Contains(connected, id), ConnectionKnown: connectionsKnown,
-			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), JoinedLate: slices.Contains(v.Roll.Late, id)})
+			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id)})
 	}
 	return out
 }

@@ -30,6 +30,8 @@ type BallotActions interface {
 	Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
 	// CastBallot casts a ballot.
 	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
+	// CheckIn records the user as present at the sitting in progress.
+	CheckIn(meetingID string) error
 	OwnOpinionForm(vote agenda.VoteRef) protocol.Request[protocol.File]
 	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
 }
@@ -213,6 +215,9 @@ func (b *Ballot) setView(v votes.BallotView) {
 	b.updates.track(v)
 	if v.BallotState != votes.BallotNone && b.step != stepBallotSent && before.BallotState != v.BallotState {
 		b.step = stepBallotSent
+	}
+	if v.MayVote && !before.MayVote && before.VoteRef == v.VoteRef && b.step == stepBallotSent {
+		b.step = stepChoosing // the ballot was refused while the user did not hold the seat
 	}
 	if v.ReminderCount > b.reminderCount && v.MayVote {
 		b.reminderCount, b.minimized = v.ReminderCount, b.minimized && opensAsBanner(v)

@@ -63,6 +63,8 @@ func (b *Ballot) build() *overlayPage {
 		return b.resultPage()
 	case v.State == meeting.Cancelled:
 		return b.messagePage(icons.X, theme.SecondaryTextColor, i18n.T("vote.cancelled"), v.CancelReason)
+	case v.Obstacle != "":
+		return b.obstaclePage()
 	case b.step != stepBallotSent && (v.MayVote || v.MayChangeBallot):
 		if b.step == stepConfirming {
 			return b.buildConfirmationPage()

@@ -27,14 +27,11 @@ type ChairActions interface {
 	ListVotes(meetingID string) votes.VoteListView
 	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
-	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
-	OpenVote(vote agenda.VoteRef) error
 	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
 	// RepeatVote prepares a copy of the vote and returns the new vote.
 	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
-	EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
 	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
 	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
@@ -277,56 +274,6 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)
 }
 
-// buildVoterConnectionList lists the voters and their devices. A tap toggles a voter between present and absent.
-func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasObject {
-	if vote.IsWrittenOpinion {
-		return buildOpinionRecipientList(c.eligibleList, vote)
-	}
-	n, known := countConnectedVoters(vote)
-	title := i18n.T("vote.chair.ready_title")
-	if known {
-		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
-	}
-	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
-	if !vote.CannotPassReason.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}, out...)
-	}
-	if vote.CanOpen || vote.CanShowQuestion {
-		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
-	}
-	rows := make([]nameRow, len(vote.Electors))
-	for i, e := range vote.Electors {
-		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
-			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), func() {
-				c.actions.MarkAbsent(vote.VoteRef, e.ID, !e.Absent)
-				c.showCommandResult(nil)
-			})}
-		}}
-	}
-	out = append(out, c.eligibleList.object(rows))
-	if len(vote.StandIns) > 0 {
-		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
-	}
-	return out
-}
-
-func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
-	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipInSession)
-	if voter.Absent {
-		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
-	}
-	data.Chips = []*widget.Chip{presence}
-	if voter.ConnectionKnown {
-		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
-		if !voter.Connected {
-			device = widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)
-		}
-		data.Chips = append(data.Chips, device)
-	}
-	return data
-}
-
 // buildTurnout shows how many have voted and who has not, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
@@ -388,7 +335,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
 		})
 	case vote.CanOpen && vote.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) })
+		return step("vote.ahead.send", icons.Send, func() { c.openVote(vote) })
 	case vote.CanOpen:
 		return step("vote.chair.open", icons.Play, func() { c.confirmOpenVote(vote) })
 	case vote.CanClose && !vote.IsWrittenOpinion:
@@ -401,9 +348,13 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	return nil
 }
 
+func (c *ChairPanel) openVote(vote votes.VoteRow) {
+	c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.OpenVote{Item: vote.Item, Vote: vote.Vote}))
+}
+
 // confirmOpenVote opens the vote. If the vote cannot reach a valid decision, it first asks the chair to confirm.
 func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
-	open := func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) }
+	open := func() { c.openVote(vote) }
 	if vote.CannotPassReason.Empty() {
 		open()
 		return

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -209,7 +210,8 @@ func TestChairRunsAVote(t *testing.T) {
 			t.Error("nothing says that only the chair sees the result")
 		}
 		step("vote.chair.announce", announcedVoteRow())
-		wantCalls(t, o.calls, meeting.PoseVote{Item: "i2", Vote: "v1"}, "absent p2 true", "open v1",
+		wantCalls(t, o.calls, meeting.PoseVote{Item: "i2", Vote: "v1"},
+			meeting.RecordPresence{People: []meeting.PersonID{"p2"}, As: attendance.Left}, meeting.OpenVote{Item: "i2", Vote: "v1"},
 			meeting.RemindVoters{Item: "i2", Vote: "v1"}, "extend v1 2m0s", meeting.CloseVote{Item: "i2", Vote: "v1"},
 			meeting.AnnounceVote{Item: "i2", Vote: "v1"})
 	})

@@ -25,7 +25,7 @@ type fakeBallotActions struct {
 
 func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
 	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
-		return !v.MayVote && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
+		return !v.MayVote && v.Obstacle == "" && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
 	})
 }
 
@@ -39,6 +39,11 @@ func (a *fakeBallotActions) Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
 
 func (a *fakeBallotActions) CastBallot(vote agenda.VoteRef, b poll.Ballot) error {
 	a.calls = append(a.calls, fmt.Sprintf("cast %s %v %q", vote.Vote, b.Marks, b.Remark))
+	return a.err
+}
+
+func (a *fakeBallotActions) CheckIn(string) error {
+	a.calls = append(a.calls, "check in")
 	return a.err
 }
 

@@ -44,6 +44,9 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 }
 
 func (a *fakeVotePanelActions) Submit(meetingID string, cmd meeting.Command) error {
+	if c, ok := cmd.(meeting.EnterManualTally); ok {
+		return a.record("figures %s %v of %d, chairman %d", c.Vote, countsOrGrades(c.Tally), c.Tally.Cast, c.Tally.Chairman)
+	}
 	return a.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
 }
 
@@ -53,12 +56,6 @@ func (a *fakeVotePanelActions) SubmitTask(cmd task.Command) error {
 
 func (a *fakeVotePanelActions) ListVotes(string) votes.VoteListView { return a.view }
 func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef)    {}
-func (a *fakeVotePanelActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
-	a.record("absent %s %t", person, absent)
-}
-func (a *fakeVotePanelActions) OpenVote(vote agenda.VoteRef) error {
-	return a.record("open %s", vote.Vote)
-}
 func (a *fakeVotePanelActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
 	return a.record("extend %s %s", vote.Vote, extra)
 }
@@ -97,7 +94,7 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 
 func preparedVoteRow() votes.VoteRow {
 	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
+		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanRecordAttendance: true, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {

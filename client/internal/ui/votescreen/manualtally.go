@@ -263,7 +263,7 @@ func (f *manualTallyForm) save() {
 	if f.view.IsCorrection {
 		err = f.chairPanel.commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
 	} else {
-		err = f.chairPanel.actions.EnterManualTally(f.view.VoteRef, figures)
+		err = f.chairPanel.commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures})
 	}
 	if err != nil {
 		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })

@@ -21,10 +21,6 @@ func (a *fakeVotePanelActions) ManualTally(agenda.VoteRef) (votes.ManualTallyVie
 	return a.manualTally, a.manualTally.PresentCount > 0
 }
 
-func (a *fakeVotePanelActions) EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error {
-	return a.record("figures %s %v of %d, chairman %d", vote.Vote, countsOrGrades(tally), tally.Cast, tally.Chairman)
-}
-
 func (a *fakeVotePanelActions) CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error {
 	return a.record("for %s on %s %v %q", person, vote.Vote, b.Marks, b.Remark)
 }

@@ -168,7 +168,7 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 		tapButton(t, canvas, "vote.ahead.close")
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.ahead.close")
-		wantCalls(t, o.calls, "open v1", "extend v1 24h0m0s", meeting.CloseVote{Item: "i2", Vote: "v1"})
+		wantCalls(t, o.calls, meeting.OpenVote{Item: "i2", Vote: "v1"}, "extend v1 24h0m0s", meeting.CloseVote{Item: "i2", Vote: "v1"})
 	})
 }
 

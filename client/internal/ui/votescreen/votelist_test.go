@@ -58,7 +58,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		tapButton(t, canvas, "vote.chair.pose")
-		wantCalls(t, o.calls, "open v1", meeting.PoseVote{Item: "i2", Vote: "v2"})
+		wantCalls(t, o.calls, meeting.OpenVote{Item: "i2", Vote: "v1"}, meeting.PoseVote{Item: "i2", Vote: "v2"})
 		o.err = device.NewError("in_use")
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
@@ -87,7 +87,7 @@ func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 		}
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
-		wantCalls(t, o.calls, "open v1")
+		wantCalls(t, o.calls, meeting.OpenVote{Item: "i2", Vote: "v1"})
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
@@ -32,7 +31,6 @@ func Build(events []meeting.Event) Meeting {
 		}
 		b.state = meeting.Apply(b.state, e)
 		b.trackSitting(e)
-		b.recordAttendanceFromAction(e)
 		b.trackItem(e)
 		b.trackCorrection(e)
 		b.trackConsultation(e)
@@ -81,6 +79,10 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 		sitting.pausedAt = cmp.Or(sitting.pausedAt, e.At) // a second event only changes the planned end
 	case meeting.SittingResumed:
 		sitting.endBreak(e.At)
+	case meeting.NoteTaken:
+		if !body.At.Before(sitting.started()) {
+			sitting.noteCountByAuthor[e.By]++
+		}
 	case meeting.ParticipantSet:
 		sitting.setParticipant(body.Participant, e.At)
 	case meeting.ParticipantRemoved:
@@ -93,51 +95,6 @@ func (b *meetingRecordBuilder) endSitting(at time.Time) {
 		sitting.endBreak(at)
 		sitting.ended, sitting.atEnd = true, b.state
 	}
-}
-
-// recordAttendanceFromAction records a person as attending if the event shows that they acted in the meeting, for
-// example by speaking or voting.
-func (b *meetingRecordBuilder) recordAttendanceFromAction(e meeting.Event) {
-	sitting := b.currentSitting()
-	if sitting == nil {
-		return
-	}
-	var who meeting.PersonID
-	switch body := e.Body.(type) {
-	case meeting.SittingStarted, meeting.ChairPassed:
-		who = b.state.Presiding
-	case meeting.ItemStateSet:
-		if body.State == meeting.Running && e.By == b.state.Presiding { // a secretary can do it after the chair has left
-			who = b.state.Presiding
-		}
-	case meeting.FloorGiven:
-		who = body.Person
-	case meeting.QuestionAsked:
-		who = body.Asker
-	case meeting.QuestionStateSet:
-		who = b.answerer(e.Item, body)
-	case meeting.VoteCast:
-		who = b.voterIfVoteHeldInRoom(e.Item, body.Vote, body.Person)
-	case meeting.VoterParticipated:
-		who = b.voterIfVoteHeldInRoom(e.Item, body.Vote, body.Person)
-	case meeting.NoteTaken:
-		if !body.At.Before(sitting.started()) {
-			who = e.By
-			sitting.noteCountByAuthor[who]++
-		}
-	}
-	if who != "" {
-		sitting.attendanceEvidenceByPerson[who] = append(sitting.attendanceEvidenceByPerson[who], mark{presence: presentByAction, at: e.At})
-	}
-}
-
-// voterIfVoteHeldInRoom returns the given person if the vote was held in the room. It returns "" for a written poll,
-// because answering in writing does not prove that the person attended.
-func (b *meetingRecordBuilder) voterIfVoteHeldInRoom(item meeting.ItemID, id meeting.VoteID, who meeting.PersonID) meeting.PersonID {
-	if v, _ := b.state.Contents[item].FindVote(id); v.Plan.InAdvance {
-		return ""
-	}
-	return who
 }
 
 func (b *meetingRecordBuilder) finish() Meeting {
@@ -156,22 +113,32 @@ func (b *meetingRecordBuilder) finish() Meeting {
 	b.addVoteRolls()
 	b.addCorrectedSpeakers()
 	for i, sitting := range b.sittings {
-		register := s.Sittings[i].Attendance
-		if !sitting.ended {
-			register = s.Attendance
-		}
-		out.Sittings = append(out.Sittings, sitting.finish(i+1, register))
+		out.Sittings = append(out.Sittings, sitting.finish(i+1, s.AttendanceAt(i+1)))
 	}
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
 	}
 	out.Notes = b.buildEntriesWithNotes(nil, "", out.Sittings)
+	out.markAbsentSpeakers()
 	return out
 }
 
-// addVoteRolls records as attending everyone whom a vote with an announced result counted as present. The numbers
-// reported for a vote then agree with the attendance list.
+func (m Meeting) markAbsentSpeakers() {
+	for _, item := range m.Items {
+		for _, e := range item.Entries {
+			if e.Speech == nil || e.Sitting == 0 {
+				continue
+			}
+			all := m.Sittings[e.Sitting-1].Attendees
+			if i := slices.IndexFunc(all, func(a Attendee) bool { return a.Person == e.Speech.Speaker.Person }); i >= 0 {
+				all[i].SpokeWithoutCheckIn = !all[i].Attended
+			}
+		}
+	}
+}
+
+// addVoteRolls notes the members who are in the base of a vote with an announced result.
 func (b *meetingRecordBuilder) addVoteRolls() {
 	for id, item := range b.items {
 		for _, e := range item.entries {
@@ -182,12 +149,6 @@ func (b *meetingRecordBuilder) addVoteRolls() {
 			sitting := b.sittings[e.sitting-1]
 			for _, who := range v.Roll.Members {
 				sitting.onVoteRoll[who] = true
-			}
-			for _, who := range v.CountedAsPresent(sitting.people) {
-				if sitting.corrections[who].at.After(v.Opened) {
-					continue // the vote's entry reports any difference
-				}
-				sitting.attendanceEvidenceByPerson[who] = append(sitting.attendanceEvidenceByPerson[who], mark{presence: counted, at: v.Opened})
 			}
 		}
 	}
@@ -233,9 +194,3 @@ func sittingAt(sittings []Sitting, t time.Time) int {
 	}
 	return 0
 }
-
-// Evidence of attendance other than an entry in the register.
-const (
-	presentByAction attendance.Presence = "acted"   // presided, spoke, asked, voted or took notes
-	counted         attendance.Presence = "counted" // counted as present in an announced vote
-)

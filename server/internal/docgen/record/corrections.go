@@ -48,40 +48,17 @@ func (h *sittingHistory) listIfMissing(p meeting.Participant) {
 	}
 }
 
-// addCorrectedSpeakers notes the people to whom a secretary attributed a note. They attended, whatever was entered in
-// the register afterwards.
+// addCorrectedSpeakers lists the people to whom a secretary attributed a note, even if they were no longer participants.
 func (b *meetingRecordBuilder) addCorrectedSpeakers() {
 	for item, data := range b.state.Secretariat {
 		for id := range data.SpeakerCorrections() {
 			note, _ := data.Note(id)
-			if n := b.state.SittingOfNote(item, note.At); n > 0 && n <= len(b.sittings) {
-				b.sittings[n-1].correctedSpeakers[note.Speaker] = true
-				if p, known := b.state.Person(note.Speaker); known {
-					b.sittings[n-1].listIfMissing(p)
-				}
+			p, known := b.state.Person(note.Speaker)
+			if n := b.state.SittingOfNote(item, note.At); known && n > 0 && n <= len(b.sittings) {
+				b.sittings[n-1].listIfMissing(p)
 			}
 		}
 	}
-}
-
-// withVisitsAndCorrections completes the attendance that was derived from a person's marks. If the attendance was
-// corrected, visits do not change it, and earlier visits that contradict it are dropped.
-func (h *sittingHistory) withVisitsAndCorrections(who meeting.PersonID, t attendanceAccumulator, visits []Visit) attendanceAccumulator {
-	c, corrected := h.corrections[who]
-	if corrected {
-		visits = slices.DeleteFunc(visits, func(v Visit) bool {
-			return !v.Entered.IsZero() && v.Entered.Before(c.at) && (!c.wasInRoom(v.Entered) || !c.stay.Covers(v.Entered, v.Left))
-		})
-	}
-	if corrected && t.Attended {
-		t.Visits = visits
-	} else {
-		t = t.withVisits(visits)
-	}
-	if h.correctedSpeakers[who] && !t.Attended {
-		t.Attended, t.InRoom = true, true
-	}
-	return t
 }
 
 // withCorrectedSpeakers returns an item's history with each speech attributed to the person who really gave it. If all

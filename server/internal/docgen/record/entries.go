@@ -88,14 +88,14 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		attended[a.Person] = a.Attended
 	}
 	corrections := b.sittings[e.sitting-1].corrections
-	for _, who := range slices.Concat(v.CountedAsPresent(people), v.Voted.List()) {
-		out.CountsStandIns = out.CountsStandIns || people[who].StandInFor != ""
-		if c := corrections[who]; !attended[who] || c.at.After(v.Opened) && !c.wasInRoom(v.Opened) && !v.Voted.Has(who) {
+	out.CountsStandIns = len(v.Roll.StandIns) > 0
+	for _, who := range v.Roll.Present() {
+		if c := corrections[who]; !attended[who] || c.at.After(v.Closed) && !c.wasInRoom(v.Closed) && !v.Voted.Has(who) {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
 		}
 	}
-	for _, who := range v.AbsentNonVoters() {
-		if c := corrections[who]; attended[who] && c.at.After(v.Opened) && c.wasInRoom(v.Opened) && v.Roll.MayVote(who) {
+	for _, who := range v.Roll.Absent {
+		if c := corrections[who]; attended[who] && c.at.After(v.Closed) && c.wasInRoom(v.Closed) && slices.Contains(v.Roll.Voters, who) {
 			out.FoundPresent = append(out.FoundPresent, people[who])
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
@@ -185,7 +186,7 @@ func (h *itemHistory) trackStop(to meeting.ItemState, e itemEvent) {
 func (h *itemHistory) ranDuringStayOf(a Attendee, sitting int) bool {
 	opened := h.openedAtBySitting[sitting]
 	stopped, hasStopped := h.stoppedAtBySitting[sitting]
-	wasAway := slices.ContainsFunc(a.Away, func(p Period) bool { return !p.From.After(opened) && p.To.After(stopped) })
+	wasAway := slices.ContainsFunc(a.Away, func(p attendance.Span) bool { return !p.From.After(opened) && p.To.After(stopped) })
 	return a.Attended && (a.Left.IsZero() || a.Left.After(opened)) && (!hasStopped || !wasAway && (a.ByPhone || !a.Arrived.After(stopped)))
 }
 
@@ -208,7 +209,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 		next.change = &AgendaChange{To: to}
 	case !isOffAgenda:
 		return
-	case h.entries[last].change != nil && next.at.Sub(h.entries[last].at) < timeToCorrectWrongAgendaItem && next.sitting == h.entries[last].sitting:
+	case h.entries[last].change != nil && next.at.Sub(h.entries[last].at) < meeting.TimeToCorrectWrongAgendaItem && next.sitting == h.entries[last].sitting:
 		h.entries = h.entries[:last] // undone at once
 		h.setState(to, next)
 		return
@@ -235,14 +236,6 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	case q.State == floor.CalledForAnswer:
 		h.calledToAnswer = q.To
 	}
-}
-
-// answerer returns the addressee of a question that the event marks as answered, or "".
-func (b *meetingRecordBuilder) answerer(item meeting.ItemID, e meeting.QuestionStateSet) meeting.PersonID {
-	if q, _ := b.state.Contents[item].Floor.Question(e.Question); e.State == floor.Answered {
-		return q.To
-	}
-	return ""
 }
 
 func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
@@ -298,7 +291,7 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
 	h := b.item(id)
 	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 })
-	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= timeToCorrectWrongAgendaItem)
+	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= meeting.TimeToCorrectWrongAgendaItem)
 }
 
 // outcomeOfParent derives the outcome of an agenda item from the outcomes of its sub-items. It returns NotOpened if the

@@ -96,38 +96,20 @@ type Attendee struct {
 	// Represents is the person in whose place this attendee came, if the attendee is a stand-in.
 	Represents Person
 
-	// Attended is true if the person checked in, or presided, spoke, asked a question, voted or was counted in a vote.
-	Attended bool
-	// InRoom and ByPhone are true if the person attended in that way for at least part of the sitting.
-	InRoom, ByPhone bool
-	// Arrived is zero if the time is unknown, for example after a roll call of many people at once.
-	Arrived time.Time
+	meeting.Attendance
 	// Late is true if Arrived is after both the opening and the time in the invitation. Guests are never late.
 	Late bool
-	// Away lists the periods between leaving and returning.
-	Away []Period
-	// Left is when the person left for good, or zero if they stayed.
-	Left time.Time
-	// Visits are the items that a guest was called to or attended.
-	Visits []Visit
 
 	// Unrecorded is true for a person who did not attend, was not marked absent and did not decline the invitation.
 	Unrecorded bool
+	// SpokeWithoutCheckIn is true if the person had the floor although the roll call does not have them as attending.
+	SpokeWithoutCheckIn bool
 	// AbsenceReason is why the person did not attend, or "" if they gave no reason. It is private: only secretaries and
 	// chairs may read it.
 	AbsenceReason string
 	// NamedStandIn is the substitute whom an absent person named in their reply to the invitation. It is set only if
 	// the participant list has no stand-in for that person. Only its Name and Position are filled in.
 	NamedStandIn Person
-}
-
-// Period is a span of time. To is zero if the end is unknown.
-type Period struct{ From, To time.Time }
-
-// Visit is one period that a guest spent at an item. Each time is zero if it was not recorded.
-type Visit struct {
-	ItemNumber            string
-	Called, Entered, Left time.Time
 }
 
 // Outcome is the progress that the meeting made on an agenda item, for example not opened or finished.

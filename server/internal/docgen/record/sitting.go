@@ -2,7 +2,6 @@ package record
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -23,22 +22,20 @@ type sittingHistory struct {
 	people map[meeting.PersonID]Person
 	// memberships maps each person who was a member during the sitting to the period of their membership. The period's
 	// start or end is set only if it falls within the sitting.
-	memberships                map[meeting.PersonID]Period
-	attendanceEvidenceByPerson map[meeting.PersonID][]mark
-	onVoteRoll                 map[meeting.PersonID]bool // members whom an announced vote counted in its total
-	noteCountByAuthor          map[meeting.PersonID]int
-	corrections                map[meeting.PersonID]attendanceCorrection // the latest per person
-	correctedSpeakers          map[meeting.PersonID]bool                 // people to whom a secretary attributed a note
+	memberships       map[meeting.PersonID]attendance.Span
+	onVoteRoll        map[meeting.PersonID]bool // members whom an announced vote counted in its total
+	noteCountByAuthor map[meeting.PersonID]int
+	corrections       map[meeting.PersonID]attendanceCorrection // the latest per person
 }
 
 func newSittingHistory(s meeting.State) *sittingHistory {
-	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]Period{},
-		attendanceEvidenceByPerson: map[meeting.PersonID][]mark{}, onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{},
-		corrections: map[meeting.PersonID]attendanceCorrection{}, correctedSpeakers: map[meeting.PersonID]bool{}}
+	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]attendance.Span{},
+		onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{},
+		corrections: map[meeting.PersonID]attendanceCorrection{}}
 	for id, p := range s.People {
 		h.people[id] = p
 		if p.Member {
-			h.memberships[id] = Period{}
+			h.memberships[id] = attendance.Span{}
 		}
 	}
 	return h
@@ -65,16 +62,16 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 	period, wasMember := h.memberships[who]
 	switch {
 	case isMember && !wasMember:
-		h.memberships[who] = Period{From: at}
+		h.memberships[who] = attendance.Span{From: at}
 	case isMember:
-		h.memberships[who] = Period{From: period.From}
+		h.memberships[who] = attendance.Span{From: period.From}
 	case wasMember && period.To.IsZero():
-		h.memberships[who] = Period{From: period.From, To: at}
+		h.memberships[who] = attendance.Span{From: period.From, To: at}
 	}
 }
 
-// finish returns the record of the sitting. register is its attendance register, including later corrections.
-func (h *sittingHistory) finish(number int, register attendance.Register) Sitting {
+// finish returns the record of the sitting. attended includes later corrections.
+func (h *sittingHistory) finish(number int, attended map[meeting.PersonID]meeting.Attendance) Sitting {
 	stored := h.atEnd.Sittings[number-1]
 	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended, Breaks: h.breaks}
 	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
@@ -88,27 +85,24 @@ func (h *sittingHistory) finish(number int, register attendance.Register) Sittin
 		_, p.Member = h.memberships[id]
 		people[id] = p
 	}
-	rollCalls, visits := countPresentByRollCall(register), visitsByGuestInSitting(h.atEnd, out)
 	var atOpening []meeting.PersonID
 	for _, p := range sortPeopleByPrecedence(people) {
-		t := deriveAttendance(out, h.attendanceMarksOf(p.Person, register, rollCalls, out))
-		t = h.withVisitsAndCorrections(p.Person, t, visits[p.Person])
-		a := h.attendee(p, t)
+		a := h.attendee(p, attended[p.Person])
 		_, stillListed := h.atEnd.People[p.Person]
 		if !a.Member && !a.Attended && (!stillListed || a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == "") {
 			continue
 		}
-		if t.wasPresentAtOpening {
+		if a.AtOpening {
 			atOpening = append(atOpening, p.Person)
 		}
-		out.add(a, t)
+		out.add(a)
 	}
 	h.countMembersPresentAtOpening(&out, stored, atOpening)
 	out.Secretary = h.minuteTaker(out)
 	return out
 }
 
-func (s *Sitting) add(a Attendee, t attendanceAccumulator) {
+func (s *Sitting) add(a Attendee) {
 	s.Attendees = append(s.Attendees, a)
 	if !a.Member {
 		return
@@ -116,13 +110,13 @@ func (s *Sitting) add(a Attendee, t attendanceAccumulator) {
 	s.MemberCount++
 	if a.Attended {
 		s.MembersAttending++
-		s.OpeningIsLowerBound = s.OpeningIsLowerBound || !t.wasPresentAtOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
+		s.OpeningIsLowerBound = s.OpeningIsLowerBound || !a.AtOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
 	}
 }
 
 // attendee completes a person's attendance with their membership and their reply to the invitation.
-func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
-	a := t.Attendee
+func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attendee {
+	a := Attendee{Attendance: attended}
 	a.Participant, a.Represents = p, h.people[p.StandInFor]
 	if p.StandInFor != "" && a.Represents.Person == "" {
 		a.Represents, _ = h.atEnd.Person(p.StandInFor)
@@ -147,7 +141,7 @@ func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
 	if c, corrected := h.corrections[p.Person]; corrected && c.stay.As == attendance.Absent {
 		a.AbsenceReason = c.excuse
 	}
-	a.Unrecorded = !t.markedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
+	a.Unrecorded = !a.MarkedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
 	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.SendsSubstitute {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
@@ -155,8 +149,7 @@ func (h *sittingHistory) attendee(p Person, t attendanceAccumulator) Attendee {
 }
 
 // countMembersPresentAtOpening counts again how many members were present at the opening. The quorum stored with the
-// sitting is not accurate enough: it omits a chair who did not check in, and it ignores later corrections of the
-// attendance.
+// sitting ignores later corrections of the attendance.
 func (h *sittingHistory) countMembersPresentAtOpening(out *Sitting, stored meeting.Sitting, present []meeting.PersonID) {
 	opening := meeting.State{People: map[meeting.PersonID]Person{}}
 	for _, a := range out.Attendees {
@@ -181,7 +174,7 @@ func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 			continue
 		}
 		score := 0
-		if _, stillListed := h.atEnd.People[p.Person]; a.Attended {
+		if _, stillListed := h.atEnd.People[p.Person]; a.Attended || h.noteCountByAuthor[p.Person] > 0 {
 			score = 2 + h.noteCountByAuthor[p.Person]
 		} else if a.Person == "" && stillListed {
 			score = 1
@@ -191,40 +184,4 @@ func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 		}
 	}
 	return best
-}
-
-// rollCall identifies one command that recorded attendance.
-type rollCall struct {
-	by meeting.PersonID
-	at time.Time
-}
-
-// countPresentByRollCall returns a map from each command that recorded attendance to the number of people that the
-// command marked as present.
-func countPresentByRollCall(register attendance.Register) map[rollCall]int {
-	out := map[rollCall]int{}
-	for _, entries := range register {
-		for _, e := range entries {
-			if e.As == attendance.Present && !e.Corrected {
-				out[rollCall{e.By, e.At}]++
-			}
-		}
-	}
-	return out
-}
-
-// attendanceMarksOf returns a person's entries in the attendance register together with other evidence that they
-// attended, in time order. If two have the same time, the register entry comes first.
-func (h *sittingHistory) attendanceMarksOf(who meeting.PersonID, register attendance.Register, rollCalls map[rollCall]int, s Sitting) []mark {
-	var out []mark
-	for _, e := range register[who] {
-		m := mark{presence: e.As, at: e.At}
-		isCorrection := !s.Ended.IsZero() && !e.At.Before(s.Ended)
-		isRollCall := e.As == attendance.Present && e.At.After(s.Started) && rollCalls[rollCall{e.By, e.At}] > 1
-		m.isTimeExact = e.Corrected || !isCorrection && !isRollCall
-		out = append(out, m)
-	}
-	out = append(out, h.attendanceEvidenceByPerson[who]...)
-	slices.SortStableFunc(out, func(a, b mark) int { return a.at.Compare(b.at) })
-	return out
 }

@@ -35,7 +35,7 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 	for _, want := range []string{
 		"Khi khai mạc có 1/4 thành viên có mặt; cần ít nhất 3. Thành viên dự họp: 3/4.",
 		"1|Nguyễn Văn Minh|Chủ tịch|07:52",
-		"2|Trần Thị An|Phó Chủ tịch|||Dự qua điện thoại",
+		"2|Trần Thị An|Phó Chủ tịch|08:43||Đến muộn; Dự một phần qua điện thoại",
 		"3|Lê Quốc Bình|Giám đốc Sở Tài chính|08:17|11:00|Đến muộn; Ra 09:00, vào 09:30",
 		"4|Phạm Thị Chi|Giám đốc Sở Nội vụ|||Vắng có lý do: Đi công tác",
 		"5|=Hoàng Thay|Phó Giám đốc|07:55||Dự thay Phạm Thị Chi",

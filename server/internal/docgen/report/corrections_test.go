@@ -113,12 +113,16 @@ func (m *randomMeeting) acceptChangedSitting(number int) {
 	}
 }
 
-// checkSpeakersAttended checks that everyone who is quoted in a sitting attended it.
+// checkSpeakersAttended checks that everyone who is quoted in a sitting attended it, or that the list of the absent
+// points out the contradiction.
 func (m *randomMeeting) checkSpeakersAttended() {
 	all := m.data().Meeting
 	for _, item := range all.Items {
 		for _, e := range item.Entries {
-			if e.Speech != nil && e.Speech.Speaker.Person != "" && e.Sitting > 0 && !all.Sittings[e.Sitting-1].Attendee(e.Speech.Speaker.Person).Attended {
+			if e.Speech == nil || e.Sitting == 0 {
+				continue
+			}
+			if a := all.Sittings[e.Sitting-1].Attendee(e.Speech.Speaker.Person); a.Member && a.Attended == a.SpokeWithoutCheckIn {
 				m.t.Fatalf("sitting %d: %s spoke but is absent", e.Sitting, e.Speech.Speaker.Name)
 			}
 		}
@@ -138,6 +142,7 @@ func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
 	s := newCommune(t).open(sevenMembers[:6]...)
 	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến"}
 	s.mustExecute(secretary, absent)
+	s.checkIn("m7")
 	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "000000.") // counts m7 as present
 	s.mustExecute(secretary, absent)
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7")

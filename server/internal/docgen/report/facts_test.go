@@ -147,18 +147,19 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 	runFactCases(t, map[string]documentContentTestCase{
 		"the chair does not check in": {func(s *meetingScript) { s.open(sevenMembers[1:]...) },
 			[]string{"minutes: Khi khai mạc có 7/7", "minutes: Thành viên dự họp: 7/7", "minutes! vắng", "list: Khi khai mạc có 7/7", "list: Đỗ Thị Lan"}},
-		"a speaker and a voter do not check in": {func(s *meetingScript) {
+		"a speaker does not check in": {func(s *meetingScript) {
 			s.open(sevenMembers[:5]...).speak("m6", "Nhất trí")
-			s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000000")
-		}, []string{"minutes: Khi khai mạc đã ghi nhận 5/7", "minutes: Thành viên dự họp: 7/7", "list! muộn", "notice: 7/7 thành viên"}},
-		"a voter whom the roll has as absent": {func(s *meetingScript) {
+			s.vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "00000..")
+		}, []string{"minutes: Thành viên dự họp: 5/7", "minutes: có phát biểu nhưng không được điểm danh có mặt", "notice: 5/7 thành viên"}},
+		"a voter who arrives during the vote": {func(s *meetingScript) {
 			_ = s.open(sevenMembers[:6]...).prepare("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới") // OpenVote fails without it
-			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v", Absent: []meeting.PersonID{"m7"}})
+			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v"})
+			s.checkIn("m7")
 			s.mustExecute("m7", meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
 			s.mustExecute(chairman, meeting.CloseVote{Item: "fee", Vote: "v"}, meeting.AnnounceVote{Item: "fee", Vote: "v"})
 		}, []string{"protocols: Có mặt khi biểu quyết: 7", "protocols! Không có mặt"}},
 		"counted in a vote, then found absent": {func(s *meetingScript) {
-			s.open(sevenMembers[:6]...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
 			s.recordPresence(attendance.Absent, "m7")
 		}, []string{"minutes: Thành viên dự họp: 6/7", "minutes: sau đó được ghi nhận là vắng mặt: đồng chí Lê Văn H.", "protocols: sau đó được ghi nhận là vắng mặt"}},
 		"a member is removed before the opening": {func(s *meetingScript) {

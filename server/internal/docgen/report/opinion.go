@@ -36,7 +36,7 @@ func (o WrittenOpinionReport) isWrittenOpinion() bool {
 // respondents returns the people who were asked, in order of precedence.
 func (o WrittenOpinionReport) respondents() []meeting.PersonID {
 	roll := o.Voting.Roll
-	return o.byPrecedence(append(append([]meeting.PersonID{}, roll.Voters...), roll.Late...))
+	return o.byPrecedence(roll.Electors())
 }
 
 // Form writes one person's form. It is blank if they have given no opinion.

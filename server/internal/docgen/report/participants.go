@@ -25,8 +25,13 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
 		count = fmt.Sprint(len(members), " (thuộc thành phần của nội dung này)")
-	} else if text := attendanceAtOpeningText(sitting); text != "" {
-		out.Blocks = append(out.Blocks, decree30.Paragraph(text))
+	} else {
+		if text := attendanceAtOpeningText(sitting); text != "" {
+			out.Blocks = append(out.Blocks, decree30.Paragraph(text))
+		}
+		if sitting.MemberCount > maxMembersListedByName {
+			out.Blocks, members, absent = append(out.Blocks, s.attendanceAsCount(sitting)...), nil, nil
+		}
 	}
 	for _, list := range []struct {
 		title   string
@@ -43,6 +48,32 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 			}
 			out.Blocks = append(out.Blocks, paragraphPart(line.id, fmt.Sprintf("%d. %s%s", n+1, line.text, listPunctuation(n, len(list.entries)))))
 		}
+	}
+	return out
+}
+
+// maxMembersListedByName is the size of the largest body whose minutes list every member.
+const maxMembersListedByName = 10
+
+// attendanceAsCount gives the members' attendance as "12/15 (vắng: …)", and names those who attended only in part.
+func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block {
+	var absent, partial []string
+	for _, a := range sitting.Attendees {
+		notes := s.attendanceNotes(a)
+		text := strings.Join(append([]string{s.nameWithHonorific(a.Participant)}, notes...), ", ")
+		if a.Member && !a.Attended {
+			absent = append(absent, text)
+		} else if a.Member && len(notes) > 0 {
+			partial = append(partial, text)
+		}
+	}
+	text := fmt.Sprintf("Thành viên dự họp: %d/%d", sitting.MembersAttending, sitting.MemberCount)
+	if len(absent) > 0 {
+		text += " (vắng: " + strings.Join(absent, "; ") + ")"
+	}
+	out := []decree30.Block{decree30.Paragraph(text + ".")}
+	if len(partial) > 0 {
+		out = append(out, decree30.Paragraph("Trong số thành viên dự họp: "+strings.Join(partial, "; ")+"."))
 	}
 	return out
 }
@@ -81,7 +112,8 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 		}
 	}
 	add(a.AbsenceReason != "", "vắng có lý do")
-	add(a.Unrecorded, "không điểm danh")
+	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
+	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
 	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))
 	add(a.Late, "đến lúc "+s.formatTime(a.Arrived))
 	add(a.ByPhone, phoneNote(a))

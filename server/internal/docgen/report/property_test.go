@@ -71,7 +71,9 @@ func (m *randomMeeting) step() {
 		_ = m.tryCommand(chair, setItem(item, pick(m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn, meeting.Waiting)))
 	case "speech":
 		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person && m.tryCommand(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
-			m.recordActivePerson(person.Person)
+			if m.state.IsPresent(person.Person) {
+				m.recordActivePerson(person.Person)
+			}
 			m.note(m.uniqueText("note"))
 		}
 	case "question":
@@ -106,7 +108,7 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	if plan.Poll.Method != poll.Approve {
 		options = []string{"Phương án một", "Phương án hai"}
 	}
-	chair, absent := m.state.Presiding, []meeting.PersonID{m.anyMember().Person, m.anyMember().Person}
+	chair := m.state.Presiding
 	if m.prepare(item, id, plan.Template, string(id), options...) != nil {
 		return
 	}
@@ -115,8 +117,8 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 		if plan.Poll.Method == poll.Grade {
 			figures.Counts, figures.Grades = nil, [][]int{{3, 1, 1}, {0, 1, 4}}
 		}
-		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Absent: absent, Tally: figures})
-	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id, Absent: absent}) == nil {
+		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Tally: figures})
+	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id}) == nil {
 		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
 			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && !m.state.People[who].HasRole(meeting.Secretary) {

@@ -264,10 +264,8 @@ func (v Vote) JSON(w io.Writer) error {
 	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
 		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
 		Sentence: v.resultSentence(v.Result), Digest: v.Digest, Corrected: x.Corrections}
-	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
-		for _, who := range list {
-			out.Names[who] = v.name(who)
-		}
+	for _, who := range x.Roll.People() {
+		out.Names[who] = v.name(who)
 	}
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")

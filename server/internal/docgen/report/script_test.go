@@ -167,8 +167,8 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 		runner = secretary
 	}
 	for i, b := range ballots {
-		if b == '-' {
-			open.Absent = append(open.Absent, numberedMember(i+1).Person)
+		if who := numberedMember(i + 1).Person; b == '-' && s.state.IsPresent(who) {
+			s.recordPresence(attendance.Left, who)
 		}
 	}
 	s.mustExecute(runner, open)
@@ -267,7 +267,8 @@ func sampleScript(t *testing.T) *meetingScript {
 	if err := s.prepare("a", "v1", meeting.TemplateResolution, "Thông qua dự toán ngân sách năm 2027"); err != nil {
 		t.Fatal(err)
 	}
-	s.mustExecute("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Absent: []meeting.PersonID{"chi"}, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
+	s.checkIn("an") // nobody votes by telephone
+	s.mustExecute("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
 		meeting.AnnounceVote{Item: "a", Vote: "v1"})
 	s.at(24, 9, 0).recordPresence(attendance.Left, "binh")
 	s.at(24, 9, 5).mustExecute("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})

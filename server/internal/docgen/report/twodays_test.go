@@ -69,7 +69,7 @@ func runSecondDay(s *meetingScript) {
 	}
 	counts := make([]int, len(s.state.Contents["staff"].Votes[0].Plan.Poll.Options))
 	counts[0], counts[1] = 4, 1
-	s.mustExecute(chairman, meeting.EnterManualTally{Item: "staff", Vote: "secret", Absent: []meeting.PersonID{"m7"}, Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}},
+	s.mustExecute(chairman, meeting.EnterManualTally{Item: "staff", Vote: "secret", Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}},
 		meeting.AnnounceVote{Item: "staff", Vote: "secret"})
 	s.at(25, 10, 0).mustExecute(chairman, setItem("staff", meeting.Done), meeting.PassChair{To: deputy})
 	s.recordPresence(attendance.Left, chairman)

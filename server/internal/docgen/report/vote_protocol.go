@@ -88,11 +88,11 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
 	}
 	out = append(out, decree30.Paragraph(fmt.Sprintf("Số người được biểu quyết: %d.", r.Voters)))
-	if list := v.joinNames(v.Voting.AbsentNonVoters()); list != "" {
+	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
 		out = append(out, decree30.Paragraph("Không có mặt khi biểu quyết: "+list+"."))
 	}
-	if list := v.joinNames(v.Voting.Roll.Late); list != "" {
-		out = append(out, decree30.Paragraph("Được biểu quyết sau khi bắt đầu, không thay đổi tổng số làm căn cứ: "+list+"."))
+	if list := v.joinNames(v.Voting.LateVoters()); list != "" {
+		out = append(out, decree30.Paragraph("Được biểu quyết sau khi bắt đầu: "+list+"."))
 	}
 	return out
 }

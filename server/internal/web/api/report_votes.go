@@ -132,7 +132,7 @@ func (h *ReportHandler) serveOpinionPollForm(r httpx.Request) error {
 	}
 	person := meeting.PersonID(r.PathValue("person"))
 	isOwn := string(person) == r.Caller.ID()
-	wasAsked := slices.Contains(voteReport.Voting.Roll.Voters, person) || slices.Contains(voteReport.Voting.Roll.Late, person) || isOwn && voteReport.MayVote
+	wasAsked := slices.Contains(voteReport.Voting.Roll.Voters, person)
 	if !wasAsked || !isOwn && !voteReport.CanManage {
 		return httpx.ErrNotFound
 	}

@@ -55,7 +55,7 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 	}
 	v := view.Voting
 	out = protocol.VoteView{
-		State: string(v.State), MayVote: view.MayVote && v.State == meeting.AcceptingBallots,
+		State: string(v.State), MayVote: view.WhyMayNotVote == "" && v.State == meeting.AcceptingBallots,
 		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Result: view.Result, Digest: view.Digest,
 	}
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
@@ -85,7 +85,7 @@ func (h *MeetingHandler) issueBallotCredential(r httpx.Request) (out protocol.Cr
 		return out, err
 	}
 	v := view.Voting
-	// A voter whose participation is already recorded may fetch the signature again, even after the vote has closed.
+	// A voter whose participation is already recorded may fetch the signature again, even after leaving or the close.
 	// The voter needs the signature to cast the ballot, and the server waits for that ballot before it counts.
 	isRetry := v.Voted.Has(r.Caller.Person.ID)
 	switch {
@@ -93,11 +93,11 @@ func (h *MeetingHandler) issueBallotCredential(r httpx.Request) (out protocol.Cr
 		return out, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
 	case v.State != meeting.AcceptingBallots && !(isRetry && v.State == meeting.PollClosed):
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(v.State))
-	case !view.MayVote:
-		return out, httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
+	case view.WhyMayNotVote != "" && !isRetry:
+		return out, httpx.NewError(http.StatusForbidden, string(view.WhyMayNotVote), "roll")
 	}
 	name := voteNameFromURLPath(r)
-	voters := len(v.Roll.Voters) + len(v.Roll.Late) + 1
+	voters := len(v.Roll.Voters) + 1
 	if err := h.Ballots.Claim(r.Context(), name, v.Plan.Poll, voters, r.Caller.ID(), body.Blinded); err != nil {
 		return out, mapBallotBoxError(err)
 	}

@@ -123,6 +123,12 @@ func (rp *Pages) openRule(id roster.RuleID) {
 		})
 		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(translatePhrase(r.SourceCitation), widget.StyleBody),
 			widget.NewText(upperFirst(translatePhrase(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieRuleTranslationKey(r.Rule.Tie)), widget.StyleBody)}
+		if r.Rule.RecusedLeaveBase {
+			lines = append(lines, widget.NewText(i18n.T("rules.recused_leave_base"), widget.StyleBody))
+		}
+		if r.Rule.SilenceIsConsent {
+			lines = append(lines, widget.NewText(i18n.T("rules.silence_is_consent"), widget.StyleBody))
+		}
 		if r.Rule.StandIns {
 			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
 		}
@@ -204,6 +210,7 @@ type ruleFields struct {
 	form                               *form.Form
 	name, legalSource, date            *form.Input
 	countingBase, tieRule, standInRule *form.OptionGroup
+	recusalRule, silenceRule           *form.OptionGroup
 	fractionToPass, quorum             *voteFractionField
 	exampleText                        *widget.Text
 }
@@ -226,10 +233,16 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	x.fractionToPass = addVoteFractionField(f, i18n.T("rules.need"), commonVoteFractions, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
 	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Fraction{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
 	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.fails"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
-	x.standInRule = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
+	checkBox := func(label string, on bool) *form.OptionGroup {
+		return form.NewOptionGroup(true, []string{label}, map[bool]int{true: 0, false: -1}[on])
+	}
+	x.standInRule = checkBox(i18n.T("rules.stand_ins"), r.StandIns)
+	x.recusalRule = checkBox(i18n.T("rules.recused_leave_base"), r.RecusedLeaveBase)
+	x.silenceRule = checkBox(i18n.T("rules.silence_is_consent"), r.SilenceIsConsent)
 	x.countingBase.OnChange = x.updateExample
 	f.NonTextControlValues = func() any {
-		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.fractionToPass.presetOptions.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.presetOptions.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
+		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.recusalRule.SelectedIndex(), x.silenceRule.SelectedIndex(),
+			x.fractionToPass.presetOptions.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.presetOptions.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
 	}
 	x.updateExample()
 	return x
@@ -251,7 +264,8 @@ func (x *ruleFields) updateExample() {
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.fractionToPass.object(), x.quorum.object(),
-		widget.NewPanel(x.exampleText), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
+		widget.NewPanel(x.exampleText), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary),
+		x.recusalRule.Object(i18n.T("rules.recusal_title")), x.silenceRule.Object(i18n.T("rules.silence_title"))}
 }
 
 // readRule returns the form's values, or the invalid field and its error message.
@@ -262,6 +276,7 @@ func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *for
 		r.Date = day.AtMinuteOfDay(0).Format(time.DateOnly)
 	}
 	r.Base, r.Tie, r.StandIns = voteCountingBases[max(0, x.countingBase.SelectedIndex())], tieRules[max(0, x.tieRule.SelectedIndex())], x.standInRule.SelectedIndex() >= 0
+	r.RecusedLeaveBase, r.SilenceIsConsent = x.recusalRule.SelectedIndex() >= 0, x.silenceRule.SelectedIndex() >= 0
 	var ok bool
 	if r.Need, ok = x.fractionToPass.readFraction(); !ok {
 		return r, x.fractionToPass.numerator, i18n.T("rules.share_bad")

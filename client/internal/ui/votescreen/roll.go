@@ -1,0 +1,87 @@
+package votescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// buildVoterConnectionList lists the voters and their devices. A secretary's tap changes the roll call.
+func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasObject {
+	if vote.IsWrittenOpinion {
+		return buildOpinionRecipientList(c.eligibleList, vote)
+	}
+	n, known := countConnectedVoters(vote)
+	title := i18n.T("vote.chair.ready_title")
+	if known {
+		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
+	}
+	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
+	if !vote.CannotPassReason.Empty() {
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}, out...)
+	}
+	if vote.CanRecordAttendance {
+		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
+	}
+	rows := make([]nameRow, len(vote.Electors))
+	for i, e := range vote.Electors {
+		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
+			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
+		}}
+	}
+	out = append(out, c.eligibleList.object(rows))
+	if len(vote.StandIns) > 0 {
+		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
+	}
+	return out
+}
+
+func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
+	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipInSession)
+	if voter.Absent {
+		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
+	}
+	data.Chips = []*widget.Chip{presence}
+	if voter.ConnectionKnown {
+		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
+		if !voter.Connected {
+			device = widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)
+		}
+		data.Chips = append(data.Chips, device)
+	}
+	return data
+}
+
+// presenceToggle returns the action that checks a voter in or out, or nil if the user may not do that.
+func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) func() {
+	if !vote.CanRecordAttendance {
+		return nil
+	}
+	mark := meeting.RecordPresence{People: []meeting.PersonID{voter.ID}, As: attendance.Left, Sitting: c.view.Sitting}
+	if voter.Absent {
+		mark.As = attendance.Present
+	}
+	return func() { c.showCommandResult(c.commands.Submit(vote.Meeting, mark)) }
+}
+
+// obstaclePage tells the user why they cannot vote, and offers to check in if that is the reason.
+func (b *Ballot) obstaclePage() *overlayPage {
+	if b.view.Obstacle != meeting.NotPresent {
+		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.obstacle.title"), i18n.Refusal(string(b.view.Obstacle)))
+	}
+	checkIn := widget.NewButton(i18n.T("vote.obstacle.check_in"), widget.ButtonFilled, func() {
+		b.lastErr = b.actions.CheckIn(b.view.Meeting)
+		b.Refresh()
+	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check).WithDoubleTapGuard()
+	away := widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, b.dismiss).WithHeight(widget.ButtonHeightLarge)
+	objects := append(b.header(), widget.NewBanner(widget.BannerNotice, i18n.T("vote.obstacle.not_checked_in"), "", nil))
+	objects = append(objects, b.refusalBanner()...)
+	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, away, checkIn), narrowPageWidth}
+}

@@ -1,0 +1,153 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/secretariat"
+)
+
+// action is something that a person did in a sitting. It never counts as a check-in, but a correction must not
+// contradict it.
+type action struct {
+	refusal  Code // for a correction that contradicts the action
+	from, to time.Time
+	// approximate is true if the action happened at an unknown moment of the period, rather than throughout it.
+	approximate bool
+	inRoom      bool // impossible by telephone
+}
+
+func (a action) isPossibleDuring(stay attendance.Stay) bool {
+	switch {
+	case a.inRoom && stay.As != attendance.Present:
+		return false
+	case a.approximate:
+		return stay.Overlaps(a.from, a.to)
+	}
+	return stay.Covers(a.from, a.to)
+}
+
+func (x Sitting) includes(t time.Time) bool {
+	return !t.Before(x.Started) && (x.Ended.IsZero() || !t.After(x.Ended))
+}
+
+// endOr returns the end of the sitting, or fallback while it is in progress.
+func (x Sitting) endOr(fallback time.Time) time.Time {
+	if x.Ended.IsZero() {
+		return fallback
+	}
+	return x.Ended
+}
+
+// SittingOfNote returns the 1-based number of the sitting that a note with the given time is about, or 0 if no sitting
+// had begun. A note written outside the sittings is about the last sitting before it in which the item had a speech or
+// a vote, or else about the last sitting before it.
+func (s State) SittingOfNote(item ItemID, at time.Time) int {
+	number := len(s.Sittings)
+	for number > 0 && at.Before(s.Sittings[number-1].Started) {
+		number--
+	}
+	if number == 0 || s.Sittings[number-1].includes(at) {
+		return number
+	}
+	c := s.Contents[item]
+	for i, x := range slices.Backward(s.Sittings[:number]) {
+		debated := slices.ContainsFunc(c.Votes, func(v Voting) bool { return x.includes(v.Opened) })
+		for _, speech := range c.Floor.History {
+			debated = debated || x.includes(speech.From)
+		}
+		if debated {
+			return i + 1
+		}
+	}
+	return number
+}
+
+// speechOfNote returns the speech that a note about the sitting reports.
+func speechOfNote(x Sitting, n secretariat.Note) action {
+	if x.includes(n.At) {
+		return action{refusal: PersonSpoke, from: n.At, to: n.At}
+	}
+	return action{refusal: PersonSpoke, from: x.Started, to: x.Ended, approximate: true}
+}
+
+// actionsIn returns what each person did in an existing sitting, as far as the loaded streams show.
+func (s State) actionsIn(number int) map[PersonID][]action {
+	x, out := s.Sittings[number-1], map[PersonID][]action{}
+	add := func(who PersonID, code Code, at time.Time) {
+		if who != "" && x.includes(at) {
+			out[who] = append(out[who], action{refusal: code, from: at, to: at})
+		}
+	}
+	turns := append([]time.Time{x.Started}, x.Handovers...)
+	for i, who := range x.Presided[:min(len(x.Presided), len(turns))] {
+		until := x.endOr(x.Started.AddDate(1, 0, 0)) // the current chair cannot have left yet
+		if i+1 < len(turns) {
+			until = turns[i+1]
+		}
+		out[who] = append(out[who], action{refusal: PersonPresided, from: turns[i], to: until, inRoom: true})
+	}
+	for _, item := range append([]ItemID{""}, s.Agenda...) {
+		f := s.Contents[item].Floor
+		add(f.Speech.Person, PersonSpoke, f.Speech.Since)
+		for _, speech := range f.History {
+			add(speech.Person, PersonSpoke, speech.From)
+		}
+		for _, q := range f.Questions {
+			add(q.Asker, PersonSpoke, q.Since)
+			add(q.To, PersonSpoke, q.AnsweredAt)
+		}
+		for _, v := range s.Contents[item].Votes {
+			if !v.Plan.InAdvance && x.includes(v.Opened) {
+				addVoters(out, v, s.RollCall(number))
+			}
+		}
+		corrections := s.Secretariat[item].SpeakerCorrections()
+		for _, n := range s.Secretariat[item].Notes {
+			add(n.By, PersonTookNotes, n.At)
+			if _, corrected := corrections[n.ID]; corrected && n.Speaker != "" && s.SittingOfNote(item, n.At) == number {
+				out[n.Speaker] = append(out[n.Speaker], speechOfNote(x, n))
+			}
+		}
+	}
+	return out
+}
+
+// addVoters adds the people who took part in a vote. A manual tally does not record who voted, so everyone whom it
+// counted as present took part. The state does not keep when a ballot was cast, so the action lasts as long as the
+// voter was present while the vote was open.
+func addVoters(actions map[PersonID][]action, v Voting, register attendance.Register) {
+	if v.Cause == ClosedByManualTally && v.HasResult() {
+		for _, who := range v.Roll.Present() {
+			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Opened, inRoom: true})
+		}
+	}
+	whole := action{refusal: PersonVoted, from: v.Opened, to: cmp.Or(v.Closed, v.CancelledAt, v.Opened.Add(MaxVoteDuration)), inRoom: true}
+	for who := range v.Voted.All() {
+		actions[who] = append(actions[who], whole.whilePresent(register[who])...)
+	}
+}
+
+// whilePresent returns the parts of the action during which the entries have the person in the room. If there are none,
+// as for a guest of one item, the action happened at an unknown moment.
+func (a action) whilePresent(entries []attendance.PresenceChange) (out []action) {
+	for i, e := range entries {
+		part := a
+		if e.At.After(a.from) {
+			part.from = e.At
+		}
+		if i+1 < len(entries) && !entries[i+1].At.After(a.to) {
+			part.to = entries[i+1].At.Add(-time.Nanosecond)
+		}
+		if e.As == attendance.Present && !part.to.Before(part.from) {
+			out = append(out, part)
+		}
+	}
+	if len(out) == 0 {
+		a.approximate = true
+		return []action{a}
+	}
+	return out
+}
