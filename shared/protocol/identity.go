@@ -119,6 +119,8 @@ type (
 		// e-mail address or name.
 		Person     roster.PersonID `json:"person,omitempty"`
 		Candidates []roster.Person `json:"candidates,omitempty"`
+		// HasNamesake is true if a linked person or an earlier account has the name. Only a person may decide to add it.
+		HasNamesake bool `json:"has_namesake,omitempty"`
 	}
 
 	// IdentityLinks is the body of POST /v1/identity-provider/links.

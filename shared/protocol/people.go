@@ -32,7 +32,7 @@ type (
 		PIN    string        `json:"pin"`
 		// Contact holds the person's e-mail address and phone number, if known.
 		Contact roster.Contact `json:"contact,omitzero"`
-		// Positions place the person in units. A unit's administrator must give at least one.
+		// Positions place the person in units. Without any, Person.Position and Person.Unit do; see [U2].
 		Positions []org.Position `json:"positions,omitempty"`
 	}
 

@@ -30,17 +30,18 @@ const SignServiceOrigin = "wss://127.0.0.1:8987"
 
 // Error codes of digital signing. The document is unchanged after each of them.
 const (
-	CodeCertificateExpired = "certificate_expired" // or not valid yet
-	CodeCertificateWeak    = "certificate_weak"    // the key is too short or not meant for signing
-	CodeCertificateRevoked = "certificate_revoked" // according to the room's revocation lists
-	CodeCertificateReused  = "certificate_reused"  // its holder is not the person or office that signs in this role
-	CodeSignatureImage     = "signature_image"     // not a usable PNG or JPEG file
-	CodeSignatureMissing   = "signature_missing"   // the uploaded file has no new signature
-	CodeSignatureInvalid   = "signature_invalid"   // a signature does not verify
-	CodeSignatureFinal     = "signature_final"     // it forbids the signatures that must follow
-	CodeSignedFileDiffers  = "signed_file_differs" // not the current file with only signatures appended
-	CodeSigningOutdated    = "signing_outdated"    // the file or its number has changed since signing began
-	CodeSigningExpired     = "signing_expired"     // the session or URL is unknown or too old
+	CodeCertificateExpired   = "certificate_expired"   // or not valid yet
+	CodeCertificateWeak      = "certificate_weak"      // the key is too short or not meant for signing
+	CodeCertificateRevoked   = "certificate_revoked"   // according to the room's revocation lists
+	CodeCertificateReused    = "certificate_reused"    // its holder is not the person or office that signs in this role
+	CodeCertificateWithdrawn = "certificate_withdrawn" // its binding was revoked
+	CodeSignatureImage       = "signature_image"       // not a usable PNG or JPEG file
+	CodeSignatureMissing     = "signature_missing"     // the uploaded file has no new signature
+	CodeSignatureInvalid     = "signature_invalid"     // a signature does not verify
+	CodeSignatureFinal       = "signature_final"       // it forbids the signatures that must follow
+	CodeSignedFileDiffers    = "signed_file_differs"   // not the current file with only signatures appended
+	CodeSigningOutdated      = "signing_outdated"      // the file or its number has changed since signing began
+	CodeSigningExpired       = "signing_expired"       // the session or URL is unknown or too old
 )
 
 // SigningTarget names what is signed. It is the body of POST …/sign-service. Hash is that of the version's latest file.

@@ -53,6 +53,9 @@ const CodeAccountLocked = "account_locked"
 // CodeAccountProtected is the code of roster.ErrAccountProtected.
 const CodeAccountProtected = "account_protected"
 
+// CodeAmbiguousUnit refuses a name that several units have.
+const CodeAmbiguousUnit = "ambiguous_unit"
+
 // Event types in the sign-in log.
 const (
 	AccountLocked   = "locked"
@@ -85,9 +88,13 @@ type ImportRow struct {
 	NewUnit bool `json:"new_unit,omitempty"`
 	// Contact is set only if the row changes the person's contact details.
 	Contact roster.Contact `json:"contact,omitzero"`
+	// Honorific is set only if the row changes the form of address of a person on the roster.
+	Honorific roster.Honorific `json:"honorific,omitempty"`
 	// Position is set only if the row adds a position. Replaces is the stored position whose last day the row changes.
 	Position org.Position `json:"position,omitzero"`
 	Replaces org.Position `json:"replaces,omitzero"`
+	// Succeeds is the stored position that ends on the day before Position begins.
+	Succeeds org.Position `json:"succeeds,omitzero"`
 	// Error is why the row is skipped: name, title, unit, order, contact, dates, overlap, id, ambiguous_person,
 	// ambiguous_unit, not_allowed or too_many.
 	Error string `json:"error,omitempty"`

@@ -8,7 +8,6 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -354,7 +353,7 @@ func (r *Replica) withRosterNames(s meeting.State, c meeting.Command, now time.T
 	switch c := c.(type) {
 	case meeting.Create:
 		if p, ok := r.roster.People[r.options.Person]; ok {
-			c.Creator = withRosterData(c.Creator, p)
+			c.Creator = c.Creator.WithDetailsOf(r.roster.PersonOn(p.ID, c.Day(now)))
 		}
 		return c
 	case meeting.OpenSitting:
@@ -362,14 +361,9 @@ func (r *Replica) withRosterNames(s meeting.State, c meeting.Command, now time.T
 		return c
 	case meeting.SetParticipant:
 		if p := r.roster.PersonOn(c.Participant.Person, s.Day(now)); p.ID != "" {
-			c.Participant = withRosterData(c.Participant, p)
+			c.Participant = c.Participant.WithDetailsOf(p)
 		}
 		return c
 	}
 	return c
-}
-
-func withRosterData(p meeting.Participant, from roster.Person) meeting.Participant {
-	p.Person, p.Name, p.Position, p.Unit, p.Order = from.ID, from.Name, from.Position, from.Unit, from.Order
-	return p
 }

@@ -91,7 +91,7 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 // receives a command.
 func (r *Replica) partyFromRoster(p task.Party) task.Party {
 	if from, ok := r.roster.People[p.Person]; ok {
-		return task.Party{Person: from.ID, Name: from.Name, Position: from.Position, Unit: from.Unit}
+		return task.PartyOf(r.roster, from.ID)
 	}
 	return p
 }

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/web/api"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -190,10 +191,12 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 	for _, p := range guests {
 		here, ok := f.Registry.Roster().State().People[p.ID]
 		p.Order, p.Admin, p.Roles, p.Kind = here.Order, here.Admin, here.Roles, here.Kind // these are local to each room
-		if !ok || p == here || f.directory.HasIDConflict(p.ID) {
+		update := roster.SetPerson{Person: p, FromOtherRoom: true}
+		events, _ := roster.Decide(f.Registry.Roster().State(), roster.Actor{IsOwner: true, Today: org.DateOf(f.Registry.Now())}, update)
+		if !ok || len(events) == 0 || f.directory.HasIDConflict(p.ID) {
 			continue
 		}
-		if err := f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{Person: p}); err != nil {
+		if err := f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, update); err != nil {
 			return err
 		}
 	}

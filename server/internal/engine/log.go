@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -116,6 +117,8 @@ type LogWriteBatch struct {
 	Receipts []Receipt
 	Summary  *StoredMeetingSummary // nil: unchanged
 	Tasks    []TaskRow
+	// People are the changed people with their derived positions, for the directory of a cluster.
+	People []roster.Person
 	// OtherOwners holds batches for other stream groups, which are written in the same transaction. Those batches must
 	// not have OtherOwners themselves.
 	OtherOwners []LogWriteBatch

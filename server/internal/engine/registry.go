@@ -62,6 +62,8 @@ type Options struct {
 	projectors          func() []roster.PersonID
 	onProjectorsChanged func()
 	removedPeople       func() map[roster.PersonID]bool
+	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
+	onOfficeChanged func(context.Context, roster.PersonID)
 	// onPersonRemoved is called when a person is removed from the roster.
 	onPersonRemoved     func(roster.PersonID)
 	onEvicted           func(*MeetingActor) // called after an actor was evicted
@@ -122,6 +124,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
 	options.onProjectorsChanged = reg.refreshProjectors
+	options.onOfficeChanged = reg.followOffice
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
 	options.onEvicted, options.stateVersionCounter = reg.removeEvicted, &atomic.Uint64{}
@@ -311,10 +314,10 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person, desc meeting.Description) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
-		c.Creator = withRosterDetails(c.Creator, actor)
+		c.Creator = c.Creator.WithDetailsOf(reg.rosterActor.State().PersonOn(actor.ID, c.Day(reg.Now())))
 		return c, nil
 	case meeting.TakeOver:
-		c.By = withRosterDetails(c.By, actor)
+		c.By = c.By.WithDetailsOf(actor)
 		return c, nil
 	case meeting.OpenSitting:
 		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedRulesFor(desc.Body))
@@ -324,7 +327,7 @@ func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, a
 		if p.ID == "" {
 			return nil, &meeting.Refusal{Code: meeting.NotFound, What: "person"}
 		}
-		c.Participant = withRosterDetails(c.Participant, p)
+		c.Participant = c.Participant.WithDetailsOf(p)
 		return c, nil
 	case meeting.AttachDocument:
 		f, err := reg.lookUpFileInfo(ctx, c.Hash)
@@ -354,11 +357,6 @@ func (reg *Registry) lookUpFileInfo(ctx context.Context, hash string) (FileInfo,
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
 	return f, err
-}
-
-func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participant {
-	p.Person, p.Name, p.Position, p.Unit, p.Order = r.ID, r.Name, r.Position, r.Unit, r.Order
-	return p
 }
 
 // Subscribe subscribes sub to an event stream. The subscriber first receives one message with a snapshot or the events

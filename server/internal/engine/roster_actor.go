@@ -120,7 +120,7 @@ func (ra *RosterActor) updateShownPositions() {
 	if today == ra.positionsShownFor {
 		return
 	}
-	if err := ra.Do(context.Background(), roster.Actor{IsOwner: true}, roster.UpdateShownPositions{}); err != nil {
+	if err := ra.Do(context.Background(), roster.Actor{IsOwner: true}, roster.BeginDay{}); err != nil {
 		slog.Error("cannot update the people's titles; will retry", "err", err)
 		return
 	}
@@ -138,7 +138,11 @@ func (ra *RosterActor) close() {
 func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
 	result := make(chan error, 1)
 	go func() { // so that the caller need not wait for a stalled commit
+		affectsMeetings := ra.affectsMeetings(c)
 		err := ra.store.exclusively(ctx, func() error { return ra.execute(ctx, by, c) })
+		if affectsMeetings && err == nil {
+			ra.options.onOfficeChanged(context.WithoutCancel(ctx), by.Person)
+		}
 		if c, ok := c.(roster.RemovePerson); ok && err == nil {
 			ra.options.onPersonRemoved(c.Person)
 		}
@@ -150,6 +154,17 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
+	switch c := c.(type) {
+	case roster.ChangeOrg, roster.SetHall:
+		return true
+	case roster.SetPerson:
+		old, exists := ra.State().People[c.Person.ID]
+		return exists && (old.Honorific != c.Person.Honorific || old.Position != c.Person.Position || old.Unit != c.Person.Unit)
+	}
+	return false
 }
 
 func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Command) error {
@@ -167,8 +182,14 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 		}
 		change.append(LogEntry{At: now.UTC().Truncate(time.Millisecond), By: string(by.Person), Body: body})
 	}
+	batch := LogWriteBatch{Owner: rosterLogOwner}
+	for id, p := range change.after.People {
+		if p != before.People[id] {
+			batch.People = append(batch.People, p)
+		}
+	}
 	publish := func() { ra.publishState(change.after) }
-	if err := ra.store.commit(LogWriteBatch{Owner: rosterLogOwner}, []*streamChange[roster.State]{change}, publish); err != nil {
+	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
 	if ra.options.Observer != nil {

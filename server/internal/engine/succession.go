@@ -98,7 +98,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
 				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true, RemovedFromRoster: room.RemovedPersonIDs},
-					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: removed})
+					meeting.Reassign{Successor: meeting.Participant{}.WithDetailsOf(successor), Removed: removed})
 				actor.commit()
 			})
 		})

@@ -79,6 +79,10 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 		}
 	}
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
+	structure := t.registry.rosterActor.State().Org
+	for i := range tasks {
+		tasks[i] = tasks[i].WithUnitNames(structure)
+	}
 	if query.ForPublicReview {
 		tasks = t.keepForPublicReview(ctx, tasks, query)
 	}

@@ -92,13 +92,13 @@ func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Pe
 
 // fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector account.
 func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party) error {
-	people := reg.rosterActor.State().People
+	room := reg.rosterActor.State()
 	for _, p := range parties {
-		person, inRoster := people[p.Person]
+		person, inRoster := room.People[p.Person]
 		if !inRoster || person.Kind == roster.KindProjector {
 			return &meeting.Refusal{Code: meeting.NotFound, What: field}
 		}
-		*p = task.Party{Person: person.ID, Name: person.Name, Position: person.Position, Unit: person.Unit}
+		*p = task.PartyOf(room, person.ID)
 	}
 	return nil
 }

@@ -3,8 +3,11 @@ package engine
 import (
 	"cmp"
 	"context"
+	"log/slog"
 	"maps"
 	"slices"
+
+	"github.com/google/uuid"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -15,8 +18,7 @@ import (
 // preparers records who prepares the documents of a meeting's unrestricted items. Its lists are sorted.
 type preparers struct {
 	People []roster.PersonID `json:"people,omitempty"`
-	// Units holds the items' units, which are free text, in the form of org.NameKey.
-	Units []string `json:"units,omitempty"`
+	Units  []org.UnitID      `json:"units,omitempty"`
 }
 
 func preparersOf(s meeting.State) (out preparers) {
@@ -27,8 +29,8 @@ func preparersOf(s meeting.State) (out preparers) {
 		if from := s.Secretariat[id].SubmissionRequest.From; from != "" {
 			out.People = append(out.People, from)
 		}
-		if item.Details.Unit != "" {
-			out.Units = append(out.Units, org.NameKey(item.Details.Unit))
+		if item.Details.UnitID != "" {
+			out.Units = append(out.Units, item.Details.UnitID)
 		}
 	}
 	return preparers{sortedSet(out.People), sortedSet(out.Units)}
@@ -55,18 +57,13 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 	summaries := slices.Collect(maps.Values(reg.summaryByMeeting))
 	reg.mu.Unlock()
 	structure := reg.rosterActor.State().Org
-	unitsByName := map[string][]org.UnitID{}
-	for id, u := range structure.Units {
-		key := org.NameKey(u.Name)
-		unitsByName[key] = append(unitsByName[key], id)
-	}
 	out := []protocol.UnitMeeting{}
 	for _, s := range summaries {
 		_, takesPart := s.body.RolesByPerson[filter.Person]
 		if s.body.Discarded != "" || s.body.Purpose != string(filter.Purpose) || !filter.matches(s.body.MeetingSummary) || filter.Person != "" && !takesPart {
 			continue
 		}
-		m := s.withUnits(viewer, structure, unitsByName)
+		m := s.withUnits(viewer, structure)
 		if filter.matchesUnits(structure, m) {
 			out = append(out, m)
 		}
@@ -79,7 +76,7 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 
 // withUnits adds the attending and preparing units to a summary. They are not stored, because positions can be entered
 // after the meeting.
-func (s cachedMeetingSummary) withUnits(viewer string, structure org.State, unitsByName map[string][]org.UnitID) protocol.UnitMeeting {
+func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) protocol.UnitMeeting {
 	m := protocol.UnitMeeting{Invitations: maps.Clone(s.body.UnitInvitations), AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations))}
 	if m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary); !m.Visible {
 		m.MeetingSummary = s.body.MeetingSummary
@@ -92,11 +89,7 @@ func (s cachedMeetingSummary) withUnits(viewer string, structure org.State, unit
 	for _, person := range s.body.Preparers.People {
 		m.PreparingUnits = append(m.PreparingUnits, structure.UnitsOf(person, day)...)
 	}
-	for _, name := range s.body.Preparers.Units {
-		if units := unitsByName[name]; len(units) == 1 { // a name that several units share identifies none of them
-			m.PreparingUnits = append(m.PreparingUnits, units[0])
-		}
-	}
+	m.PreparingUnits = append(m.PreparingUnits, s.body.Preparers.Units...)
 	m.AttendingUnits, m.PreparingUnits = sortedSet(m.AttendingUnits), sortedSet(m.PreparingUnits)
 	return m
 }
@@ -184,9 +177,39 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
 		c.UsedUnits[s.body.HostUnit], c.UsedBodies[s.body.Body] = true, true
-		for unit := range s.body.UnitInvitations {
+		for _, unit := range slices.AppendSeq(slices.Clone(s.body.Preparers.Units), maps.Keys(s.body.UnitInvitations)) {
 			c.UsedUnits[unit] = true
 		}
 	}
 	return c
+}
+
+// followOffice sends meeting.FollowOffice to the drafts, and to the published meetings whose day has not passed. A meeting
+// that cannot be reached follows with the next change.
+func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
+	var ids []string
+	now := reg.Now()
+	reg.mu.Lock()
+	for id, s := range reg.summaryByMeeting {
+		phase, isPast := meeting.Phase(s.body.Phase), meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
+		if (phase == meeting.Draft || phase == meeting.Published && !isPast) && s.body.Discarded == "" && !meeting.Purpose(s.body.Purpose).IsShelf() {
+			ids = append(ids, id)
+		}
+	}
+	reg.mu.Unlock()
+	for _, id := range ids {
+		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
+			return actor.runOnActorGoroutine(ctx, func() {
+				room := reg.rosterActor.State()
+				sender := meeting.Actor{Person: by, IsServer: true, Roster: room, RemovedFromRoster: room.RemovedPersonIDs}
+				if events, _ := meeting.Decide(actor.state, sender, meeting.FollowOffice{}, now); len(events) > 0 { // spares a receipt
+					actor.issueServerCommand("office-"+uuid.NewString(), sender, meeting.FollowOffice{})
+					actor.commit()
+				}
+			})
+		})
+		if err != nil {
+			slog.Error("cannot update the positions in a meeting", "meeting", id, "err", err)
+		}
+	}
 }

@@ -20,7 +20,7 @@ import (
 func testOffice() Office {
 	s := roster.State{People: map[roster.PersonID]roster.Person{
 		"an":   {ID: "an", Kind: roster.KindPerson, Name: "Lê Văn An", Order: 1},
-		"binh": {ID: "binh", Kind: roster.KindPerson, Name: "=Bình", Order: 2},
+		"binh": {ID: "binh", Kind: roster.KindPerson, Name: "=Bình", Honorific: roster.Madam, Order: 2},
 		"wall": {ID: "wall", Kind: roster.KindProjector, Name: "Màn chiếu"},
 	}}
 	s.Org = org.Apply(s.Org, org.Change{
@@ -88,10 +88,11 @@ func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 	got := checkRows(t, testOffice(),
 		[]any{"+unit +person contact 0987654321 +position 2026-03-02..", "Vũ Thị Chi", "Chuyên viên", "UBND xã > Văn phòng > Văn thư", time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC), "", "cb1", 987654321},
 		[]any{"+position 2026-04-05..", "Vũ Thị Chi", "Tổ phó", "Phòng Kinh tế > Tổ 1", "5/4/2026", "", "cb1"},
-		[]any{"+person +position ..", "Vũ Thị Chi", "", "UBND xã"},
+		[]any{"ambiguous_person", "Vũ Thị Chi", "", "UBND xã"},
+		[]any{"+person +position ..", "Vũ Thị Chi", "", "UBND xã", "", "", "cb2"},
 		[]any{"", "vũ thị chi", "", "ubnd xã"},
 		[]any{"", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "2025-07-01"},
-		[]any{"overlap", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế"},
+		[]any{"overlap", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "1/1/2026"},
 		[]any{"contact 0911111111 -position +position 2025-07-01..2026-12-31", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "01/07/2025", "31/12/2026", "an", "0911 111 111"},
 		[]any{"ambiguous_person", "Lê Văn An", "", "Trạm y tế"},
 		[]any{"+person +position ..", "Lê Văn An", "", "UBND xã", "", "", "mới"},
@@ -152,7 +153,7 @@ func TestImportingAnExportChangesNothing(t *testing.T) { // [U8]
 		}
 	}
 	empty, _ := Office{Scope: org.Scope{Everything: true}}.previewFile(file.Bytes())
-	if r := empty.Rows[0]; r.Person.Name != "=Bình" || r.Person.Order != 2 || !r.NewPerson {
+	if r := empty.Rows[0]; r.Person.Name != "=Bình" || r.Person.Order != 2 || r.Person.Honorific != roster.Madam || !r.NewPerson {
 		t.Errorf("into an empty office: %+v", r)
 	}
 }
@@ -195,4 +196,18 @@ func BenchmarkExportAndPreview(b *testing.B) {
 	}
 	b.ReportMetric(float64(len(before)), "roster-bytes")
 	b.ReportMetric(float64(len(after)-len(before)), "org-bytes")
+}
+
+func TestImportGivesNobodyASecondAccount(t *testing.T) { // [U9]
+	checkRows(t, testOffice(),
+		[]any{"ambiguous_person", "Lê Văn An", "Trưởng trạm", "Trạm y tế", "", "", "CB007"},
+		[]any{"ambiguous_person", "Le Van An", "Trưởng phòng", "Phòng Kinh tế"},
+		[]any{"", "Đ/c Lê Văn An", "Trưởng phòng Kinh tế"},
+		[]any{"", "Lê Văn An", "Trưởng phòng", "Ủy ban nhân dân xã > Phòng Kinh tế", "", "", "mới"},
+		[]any{"+person +position ..", "Lê Văn Ân", "Trưởng phòng", "Phòng Kinh tế"},
+	)
+	row := checkRows(t, testOffice(), []any{"+position 2026-12-01..", "Ông Lê Văn An", "Chuyên viên", "Phòng Kinh tế"}).Rows[0]
+	if row.Succeeds.Title != "Trưởng phòng" || row.Honorific != roster.Sir {
+		t.Errorf("a new title: %+v", row)
+	}
 }

@@ -22,10 +22,12 @@ type planner struct {
 	Office
 	uses1904 bool
 	preview  protocol.ImportPreview
-	// The maps and counts include what earlier rows add. Names are in the form of org.NameKey.
+	// The maps and counts include what earlier rows add. Names are in the form of org.UnitKey.
 	unitsByName   map[string][]org.Unit
-	peopleByName  map[string][]roster.Person
-	newPeople     map[string]roster.Person // by the cell of the ID column
+	matcher       *roster.Matcher
+	hasCode       map[roster.PersonID]bool // a row gave them an ID
+	isListed      map[org.Position]bool
+	peopleByCode  map[string]roster.Person // by the cell of the ID column
 	positions     map[roster.PersonID][]org.Position
 	depthByUnit   map[org.UnitID]int // has only the units in scope
 	personCount   int
@@ -49,6 +51,7 @@ func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 		}
 		p.preview.Rows[i] = planned
 	}
+	p.planSuccessions()
 	return p.preview
 }
 
@@ -59,19 +62,19 @@ func shorten(cell string) string {
 
 func newPlanner(o Office) *planner {
 	structure := o.Roster.Org
-	p := &planner{Office: o, unitsByName: map[string][]org.Unit{}, peopleByName: map[string][]roster.Person{}, newPeople: map[string]roster.Person{},
+	p := &planner{Office: o, unitsByName: map[string][]org.Unit{}, matcher: roster.NewMatcher(structure, o.Roster.SortedPeople()),
+		hasCode: map[roster.PersonID]bool{}, isListed: map[org.Position]bool{}, peopleByCode: map[string]roster.Person{},
 		positions: map[roster.PersonID][]org.Position{}, depthByUnit: map[org.UnitID]int{}, personCount: len(o.Roster.People), positionCount: len(structure.Positions)}
 	for _, id := range append(structure.Descendants(""), "") {
 		if structure.MayManage(o.Scope, id) {
 			p.depthByUnit[id] = len(structure.Path(id))
 		}
 		if u, ok := structure.Units[id]; ok {
-			p.unitsByName[org.NameKey(u.Name)] = append(p.unitsByName[org.NameKey(u.Name)], u)
+			p.unitsByName[org.UnitKey(u.Name)] = append(p.unitsByName[org.UnitKey(u.Name)], u)
 		}
 	}
 	for id, person := range o.Roster.People {
 		if person.Kind == roster.KindPerson {
-			p.peopleByName[org.NameKey(person.Name)] = append(p.peopleByName[org.NameKey(person.Name)], person)
 			p.positions[id], p.lastOrder = slices.Clone(structure.PositionsOf(id)), max(p.lastOrder, person.Order)
 		}
 	}
@@ -93,17 +96,20 @@ func (p *planner) planRow(cells [columnCount]string) (row protocol.ImportRow, pr
 		return row, problem
 	}
 	for _, u := range newUnits {
-		p.unitsByName[org.NameKey(u.Name)] = append(p.unitsByName[org.NameKey(u.Name)], u)
+		p.unitsByName[org.UnitKey(u.Name)] = append(p.unitsByName[org.UnitKey(u.Name)], u)
 		p.depthByUnit[u.ID] = p.depthByUnit[u.Parent] + 1
 	}
 	p.preview.Units, row.NewUnit = append(p.preview.Units, newUnits...), len(newUnits) > 0
 	who := row.Person
+	if who.ID != "" {
+		p.matcher.Add(who, org.Post{Title: cells[titleColumn], Unit: unit})
+		p.peopleByCode[cells[idColumn]], p.hasCode[who.ID] = who, p.hasCode[who.ID] || cells[idColumn] != ""
+	}
 	if row.NewPerson {
-		p.peopleByName[org.NameKey(who.Name)] = append(p.peopleByName[org.NameKey(who.Name)], who)
-		p.newPeople[cells[idColumn]], p.lastOrder = who, max(p.lastOrder, who.Order)
+		p.lastOrder = max(p.lastOrder, who.Order)
 		p.personCount++
 	}
-	if row.Position.Unit != "" {
+	if row.Position.Person != "" {
 		p.positions[who.ID] = append(slices.DeleteFunc(p.positions[who.ID], func(x org.Position) bool { return x == row.Replaces }), row.Position)
 		p.positionCount++
 	}
@@ -157,7 +163,7 @@ func (p *planner) splitPath(path string) (names []string) {
 
 // isOneName reports whether parts of a path together name a unit. Keys ignore punctuation, so the separators are counted.
 func (p *planner) isOneName(parts []string) bool {
-	return slices.ContainsFunc(p.unitsByName[org.NameKey(strings.Join(parts, pathSeparator))], func(u org.Unit) bool {
+	return slices.ContainsFunc(p.unitsByName[org.UnitKey(strings.Join(parts, pathSeparator))], func(u org.Unit) bool {
 		return strings.Count(u.Name, pathSeparator) == len(parts)-1
 	})
 }
@@ -165,7 +171,7 @@ func (p *planner) isOneName(parts []string) bool {
 // findUnits returns the parent's units with a name. If there are none and anywhere is set, it returns all units with
 // that name. Dissolved units count only if there are no others.
 func (p *planner) findUnits(name string, parent org.UnitID, anywhere bool) []org.Unit {
-	all := p.unitsByName[org.NameKey(name)]
+	all := p.unitsByName[org.UnitKey(name)]
 	found := slices.DeleteFunc(slices.Clone(all), func(u org.Unit) bool { return u.Parent != parent })
 	if len(found) == 0 && anywhere {
 		found = slices.Clone(all)
@@ -204,7 +210,10 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	if !okFrom || !okUntil || !position.IsValid() {
 		return row, "dates"
 	}
-	if unit.ID != "" {
+	if onRoster && p.Scope.Everything && written.Honorific != row.Person.Honorific {
+		row.Honorific = written.Honorific
+	}
+	if unit.ID != "" || position.Title != "" {
 		row.Position, row.Replaces, problem = p.planPosition(position, onRoster)
 	}
 	return row, problem
@@ -214,7 +223,8 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person roster.Person, problem rowError) {
 	person = roster.Person{ID: roster.PersonID(uuid.NewString()), Kind: roster.KindPerson, Unit: unit.Name, Order: min(p.lastOrder+10, roster.MaxOrder)}
 	var ok bool
-	if person.Name, ok = text.CleanLine(cells[nameColumn], 1, roster.MaxName); !ok {
+	person.Name, person.Honorific = roster.ParseName(cells[nameColumn], cells[honorificColumn])
+	if person.Name, ok = text.CleanLine(person.Name, 1, roster.MaxName); !ok {
 		return person, "name"
 	}
 	if person.Position, ok = text.CleanLine(cells[titleColumn], 0, roster.MaxPosition); !ok {
@@ -229,48 +239,65 @@ func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person 
 	return person, ""
 }
 
-// findPerson returns the person whom a row names, or the zero value for a new person. Many people share a name, so a
-// row without a known ID must also agree in the unit. An unknown ID marks the rows of one new person.
+// findPerson returns the person whom a row names, or the zero value for a new person. An unknown ID marks the rows of one
+// person, and tells them from the namesakes in the workbook. Only an ID that begins with "mới" or "new" declares a
+// namesake of somebody on the roster, because a column of staff numbers is no decision.
 func (p *planner) findPerson(written roster.Person, id string, unit org.Unit) (roster.Person, rowError) {
-	if known := cmp.Or(p.Roster.People[roster.PersonID(id)], p.newPeople[id]); id != "" && known.ID != "" {
-		if org.NameKey(known.Name) != org.NameKey(written.Name) || known.Kind != roster.KindPerson {
+	post := org.Post{Title: written.Position, Unit: unit}
+	match := p.matcher.Match(written.Name, post)
+	if known := cmp.Or(p.Roster.People[roster.PersonID(id)], p.peopleByCode[id]); id != "" && known.ID != "" {
+		if !slices.Contains(match.Candidates, known) {
 			return known, "id"
 		}
 		return known, ""
 	}
-	var matches []roster.Person
-	hasNamesake := false
-	for _, other := range p.peopleByName[org.NameKey(written.Name)] {
-		_, onRoster := p.Roster.People[other.ID]
-		sameUnit := org.NameKey(other.Unit) == org.NameKey(unit.Name) && len(p.positions[other.ID]) == 0 ||
-			slices.ContainsFunc(p.positions[other.ID], func(x org.Position) bool { return x.Unit == unit.ID })
-		if sameUnit && (onRoster || id == "") {
-			matches = append(matches, other)
-		}
-		hasNamesake = hasNamesake || onRoster
+	isFree := func(who roster.Person) bool { return who.ID != "" && (id == "" || !p.hasCode[who.ID]) }
+	isNamesake := strings.HasPrefix(text.FoldedForm(id), "moi") || strings.HasPrefix(text.FoldedForm(id), "new")
+	if isNamesake { // they may have been added by an earlier import of the same workbook
+		match.Candidates = slices.DeleteFunc(match.Candidates, func(who roster.Person) bool { return !p.matcher.HasHeld(who.ID, post) })
 	}
 	switch {
-	case len(matches) == 1:
-		return matches[0], ""
-	case len(matches) > 1 || hasNamesake && id == "":
+	case isFree(match.Person) && slices.Contains(match.Candidates, match.Person):
+		return match.Person, ""
+	case slices.ContainsFunc(match.Candidates, isFree):
 		return roster.Person{}, "ambiguous_person"
 	}
 	return roster.Person{}, ""
 }
 
+// planSuccessions makes a new title without dates take the place of the person's present one in that unit from today
+// on, unless the workbook lists that one too.
+func (p *planner) planSuccessions() {
+	for i, row := range p.preview.Rows {
+		if row.Position.Person == "" || row.Position.Period != (org.Period{}) {
+			continue
+		}
+		for _, x := range p.Roster.Org.PositionsOn(row.Person.ID, p.Scope.Today) {
+			if x.Unit == row.Position.Unit && !p.isListed[x] {
+				p.preview.Rows[i].Succeeds, p.preview.Rows[i].Position.From, p.isListed[x] = x, p.Scope.Today, true
+				break
+			}
+		}
+	}
+}
+
 // planPosition returns the position to add, which is zero if the person already holds it, and the one that it replaces.
 func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced org.Position, problem rowError) {
-	held, path := p.positions[want.Person], p.path(want.Unit)
-	if slices.ContainsFunc(held, func(x org.Position) bool { // a dissolved unit may have the same path
-		return x.Title == want.Title && x.Period == want.Period && (x.Unit == want.Unit || path != "" && p.path(x.Unit) == path)
-	}) {
-		return add, replaced, ""
+	structure := p.Roster.Org
+	held, path := p.positions[want.Person], structure.PathText(want.Unit)
+	for _, x := range held {
+		sameUnit := x.Unit == want.Unit || want.Unit == "" || path != "" && structure.PathText(x.Unit) == path // it may be dissolved
+		samePeriod := x.Period == want.Period || want.Period == org.Period{} && x.Contains(p.Scope.Today)
+		if sameUnit && samePeriod && roster.Agrees(org.Post{Title: want.Title}, org.Post{Title: x.Title, Unit: structure.Units[x.Unit]}) {
+			p.isListed[x] = true
+			return add, replaced, ""
+		}
 	}
 	for _, x := range held {
 		switch {
 		case !x.ConflictsWith(want):
 		case x.From == want.From && want.Until != "" && slices.Contains(p.Roster.Org.PositionsOf(want.Person), x):
-			replaced = x
+			replaced, p.isListed[x] = x, true
 		default:
 			return add, replaced, "overlap"
 		}

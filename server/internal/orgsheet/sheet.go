@@ -40,6 +40,7 @@ const (
 	mailColumn
 	phoneColumn
 	idColumn
+	honorificColumn
 	columnCount
 )
 
@@ -57,6 +58,7 @@ var columns = [columnCount]struct {
 	{28, []string{"Thư điện tử", "Địa chỉ thư điện tử", "Email", "E-mail"}},
 	{14, []string{"Điện thoại", "Số điện thoại", "Di động", "SĐT", "Phone"}},
 	{38, []string{"Mã", "Mã cán bộ", "ID"}},
+	{10, []string{"Xưng hô", "Danh xưng", "Ông/Bà", "Giới tính", "Form of address"}},
 }
 
 const (
@@ -75,41 +77,35 @@ type Office struct {
 	Contacts map[roster.PersonID]roster.Contact
 }
 
-func (o Office) path(unit org.UnitID) string {
-	var names []string
-	for _, u := range o.Roster.Org.Path(unit) {
-		names = append(names, u.Name)
-	}
-	return strings.Join(names, " "+pathSeparator+" ")
-}
-
-// exportRows returns the positions by unit, a row for each unit without any, and last the people without a position.
+// exportRows returns the positions by unit, a row for each unit without any, and last the people outside the tree.
 func (o Office) exportRows() (rows [][]any) {
 	row := func(p roster.Person, title, unit string, period org.Period) []any {
 		c := o.Contacts[p.ID]
-		return []any{p.Name, title, unit, period.From, period.Until, p.Order, c.Mail, c.Phone, string(p.ID)}
+		return []any{p.Name, title, unit, period.From, period.Until, p.Order, c.Mail, c.Phone, string(p.ID), p.Honorific.Word()}
 	}
 	rowsByUnit := map[org.UnitID][][]any{}
-	var unplaced [][]any
 	for _, p := range o.Roster.SortedPeople() {
 		positions := o.Roster.Org.PositionsOf(p.ID)
 		for _, x := range positions {
-			rowsByUnit[x.Unit] = append(rowsByUnit[x.Unit], row(p, x.Title, o.path(x.Unit), x.Period))
+			rowsByUnit[x.Unit] = append(rowsByUnit[x.Unit], row(p, x.Title, o.Roster.Org.PathText(x.Unit), x.Period))
 		}
-		if len(positions) == 0 && o.Scope.Everything && p.Kind == roster.KindPerson {
-			unplaced = append(unplaced, row(p, p.Position, p.Unit, org.Period{}))
+		if len(positions) == 0 && p.Kind == roster.KindPerson {
+			rowsByUnit[""] = append(rowsByUnit[""], row(p, "", "", org.Period{}))
 		}
 	}
 	for _, unit := range o.Roster.Org.Descendants("") {
 		switch {
 		case !o.Roster.Org.MayManage(o.Scope, unit):
 		case len(rowsByUnit[unit]) == 0:
-			rows = append(rows, []any{nil, nil, o.path(unit)})
+			rows = append(rows, []any{nil, nil, o.Roster.Org.PathText(unit)})
 		default:
 			rows = append(rows, rowsByUnit[unit]...)
 		}
 	}
-	return append(rows, unplaced...)
+	if o.Scope.Everything {
+		rows = append(rows, rowsByUnit[""]...)
+	}
+	return rows
 }
 
 // Export writes the workbook. Text is never stored as a formula or a number.

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
@@ -33,8 +34,9 @@ type personFigures struct {
 
 // document is a document of a meeting. Whether it was late depends on the room's holidays, which can change.
 type document struct {
-	Unit     string    `json:"unit"`
-	Attached time.Time `json:"attached"`
+	Unit     string     `json:"unit"`
+	UnitID   org.UnitID `json:"unit_id,omitempty"`
+	Attached time.Time  `json:"attached"`
 }
 
 // figuresOf derives the figures from the record of a closed meeting, or of written opinions.
@@ -71,7 +73,7 @@ func figuresOf(m record.Meeting) *figures {
 
 func (f *figures) person(p record.Person) *personFigures {
 	if f.People[p.Person] == nil {
-		f.People[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.Position}, p.Order}
+		f.People[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.FullPosition()}, p.Order}
 	}
 	return f.People[p.Person]
 }
@@ -122,7 +124,7 @@ func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]
 	}
 	for _, d := range item.Documents {
 		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
-			f.Documents = append(f.Documents, document{item.Unit, first.At})
+			f.Documents = append(f.Documents, document{item.Unit, item.UnitID, first.At})
 			f.Totals.Pages += d.LatestVersion().Pages
 			f.Totals.PagesNotPrinted += d.LatestVersion().Pages * readers
 		}

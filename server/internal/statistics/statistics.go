@@ -55,7 +55,7 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 		return !manages || m.Phase == string(meeting.Draft) || q.Body != "" && m.Body != q.Body || q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
-	total := newSum(q, room.DaysOff, s.registry.Now())
+	total := newSum(q, room, s.registry.Now())
 	for _, m := range list {
 		if err := s.addIfInPeriod(ctx, total, m); err != nil {
 			return protocol.Statistics{}, fmt.Errorf("statistics of meeting %s: %w", m.ID, err)

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -18,16 +19,17 @@ const monthLayout = "2006-01"
 
 // sum adds up the figures of meetings, which must be added oldest first.
 type sum struct {
-	out      protocol.Statistics
-	calendar workday.Calendar
-	people   map[meeting.PersonID]*personFigures
-	units    map[string]*protocol.UnitFigures // by org.NameKey
-	tasks    []task.Task
+	out       protocol.Statistics
+	calendar  workday.Calendar
+	structure org.State // gives renamed units their present names
+	people    map[meeting.PersonID]*personFigures
+	units     map[string]*protocol.UnitFigures // by org.NameKey
+	tasks     []task.Task
 }
 
 // newSum starts the statistics for a valid query, with an empty entry for each month.
-func newSum(q protocol.StatisticsQuery, calendar workday.Calendar, now time.Time) *sum {
-	s := &sum{out: protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)}, calendar: calendar,
+func newSum(q protocol.StatisticsQuery, room roster.State, now time.Time) *sum {
+	s := &sum{out: protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)}, calendar: room.DaysOff, structure: room.Org,
 		people: map[meeting.PersonID]*personFigures{}, units: map[string]*protocol.UnitFigures{}}
 	month, _ := time.Parse(monthLayout, string(q.From[:len(monthLayout)]))
 	for last := string(min(q.Until, org.DateOf(now))); month.Format(monthLayout) <= last; month = month.AddDate(0, 1, 0) {
@@ -49,7 +51,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	}
 	for _, t := range tasks {
 		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
-			s.tasks = append(s.tasks, t)
+			s.tasks = append(s.tasks, t.WithUnitNames(s.structure))
 		}
 	}
 	if f.Totals.Meetings == 0 {
@@ -63,7 +65,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	}
 	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.Started, meeting.DocumentLeadDays(f.Kind)))
 	for _, d := range f.Documents {
-		counts := protocol.UnitFigures{Unit: d.Unit, Documents: 1}
+		counts := protocol.UnitFigures{Unit: cmp.Or(s.structure.Units[d.UnitID].Name, d.Unit), Documents: 1}
 		if org.DateOf(d.Attached) > deadline {
 			counts.LateDocuments = 1
 		}

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"phonghop/server/servertest"
@@ -176,4 +177,30 @@ func TestInvitedUnitIsMailedOnce(t *testing.T) { // [U6]
 	f.wantEmails(servertest.Guest)
 	restartAfter()
 	f.wantEmails(servertest.Guest)
+}
+
+func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
+	r := servertest.New(t)
+	admin, _ := newUnits(t, r)
+	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng A"}, http.StatusNoContent)
+	for id, days := range map[string]int{"past": -3, "next": 3} {
+		admin.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, Place: "phòng a", Starts: r.Now().AddDate(0, 0, days)}})
+		admin.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: "auditor", Roles: []meeting.Role{meeting.Chair}}})
+		admin.runCommand(id, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", UnitID: "audit"}})
+		admin.runCommand(id, meeting.Publish{})
+	}
+	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng B"}, http.StatusNoContent)
+	admin.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Kiểm tra"}}}, http.StatusNoContent)
+	admin.expectStatus("PUT", "/v1/people/auditor", roster.Person{Name: "Vũ Thị Chi", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"}, http.StatusOK)
+	for id, want := range map[string]string{"past": "Phòng A|Thanh tra||Thanh tra", "next": "Phòng B|Kiểm tra|bà|Giám đốc Sở Mới"} {
+		s, err := r.Services().Registry.UnfilteredOutline(t.Context(), id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := s.People["auditor"]
+		got := strings.Join([]string{s.Place, s.ItemDetails("i").Unit, p.Honorific.Word(), p.FullPosition()}, "|")
+		if got != want || s.Hall != "a" || !s.Rescheduled.At.IsZero() {
+			t.Errorf("%s: %s in %q, %+v", id, got, s.Hall, s.Rescheduled)
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
@@ -27,6 +28,9 @@ type ItemDetails struct {
 	Title    string   `json:"title"`
 	Unit     string   `json:"unit,omitempty"`
 	Reporter PersonID `json:"reporter,omitempty"`
+	// UnitID is the preparing unit, and Unit then has its name. It is empty for an agency outside the tree. A command may
+	// give either the ID, or the name or path.
+	UnitID org.UnitID `json:"unit_id,omitempty"`
 }
 
 // AgendaItem is the part of an item that all participants may see.
@@ -170,7 +174,7 @@ func (d *decision) addItem(c AddItem) error {
 		return newRefusal(Invalid, "id")
 	}
 	if old, ok := d.state.Items[c.ID]; ok {
-		details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
+		details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
 		if err != nil {
 			return err
 		}
@@ -189,7 +193,7 @@ func (d *decision) addItem(c AddItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
+	details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
@@ -214,12 +218,15 @@ func (d *decision) addItem(c AddItem) error {
 	return nil
 }
 
-func (d *decision) normalizeItemDetails(kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
+func (d *decision) normalizeItemDetails(id ItemID, kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
 	var err error
 	if b.Title, err = cleanLine("title", b.Title, 1, MaxTitle); err != nil {
 		return b, err
 	}
 	if b.Unit, err = cleanLine("unit", b.Unit, 0, roster.MaxUnit); err != nil {
+		return b, err
+	}
+	if b, err = d.withPreparingUnit(b, d.state.ItemDetails(id)); err != nil {
 		return b, err
 	}
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
@@ -272,7 +279,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if err != nil {
 		return err
 	}
-	details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
+	details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}

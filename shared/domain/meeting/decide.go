@@ -259,6 +259,9 @@ func (d *decision) decideServerCommand(c Command) error {
 	case ReportChairConnection:
 		d.reportChairConnection(c)
 		return nil
+	case FollowOffice:
+		d.followOffice()
+		return nil
 	case Reassign:
 		return d.reassignAfterPeopleRemoved(c)
 	case officialCommand:

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 )
 
@@ -31,6 +32,9 @@ type Description struct {
 	// set they can only be replaced.
 	Body     org.BodyID `json:"body,omitempty"`
 	HostUnit org.UnitID `json:"host_unit,omitempty"`
+	// Hall is the office's hall in which the meeting is held, and Place then has its name. It is empty for a place
+	// elsewhere. A command may give either the ID or the name.
+	Hall roster.HallID `json:"hall,omitempty"`
 }
 
 // Commands that create and publish a meeting. Only secretaries may send them.

@@ -21,12 +21,13 @@ const (
 )
 
 // Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
-// so later roster changes do not alter the record.
+// so later roster changes do not alter the record. Until the meeting is held, FollowOffice keeps positions current.
 type Participant struct {
-	Person   PersonID `json:"person"`
-	Name     string   `json:"name"`
-	Position string   `json:"position,omitempty"`
-	Unit     string   `json:"unit,omitempty"`
+	Person    PersonID         `json:"person"`
+	Name      string           `json:"name"`
+	Honorific roster.Honorific `json:"honorific,omitempty"`
+	Position  string           `json:"position,omitempty"`
+	Unit      string           `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int    `json:"order,omitempty"`
 	Roles []Role `json:"roles,omitempty"`
@@ -162,6 +163,9 @@ func (p Participant) normalize() (Participant, error) {
 	if p.Unit, err = cleanLine("unit", p.Unit, 0, roster.MaxUnit); err != nil {
 		return p, err
 	}
+	if !p.Honorific.IsValid() {
+		return p, newRefusal(Invalid, "honorific")
+	}
 	if p.Order < 0 || p.Order > roster.MaxOrder {
 		return p, newRefusal(Invalid, "order")
 	}
@@ -199,7 +203,7 @@ func (p Participant) checkRoles() error {
 }
 
 func (p Participant) equal(q Participant) bool {
-	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
+	return p.Person == q.Person && p.Name == q.Name && p.Honorific == q.Honorific && p.Position == q.Position && p.Unit == q.Unit &&
 		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
 		p.StandInFor == q.StandInFor && p.WholeMeetingGuest == q.WholeMeetingGuest && slices.Equal(p.Roles, q.Roles)
 }

@@ -37,7 +37,7 @@ type RescheduleRecord struct {
 func (s State) AwaitsSitting() bool { return s.Phase == Published || s.Phase == Adjourned }
 
 func (desc Description) hasSameSchedule(o Description) bool {
-	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && desc.Place == o.Place
+	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || desc.Hall != "" && desc.Hall == o.Hall)
 }
 
 func (d *decision) reschedule(c Reschedule) error {
@@ -49,7 +49,7 @@ func (d *decision) reschedule(c Reschedule) error {
 		return err
 	}
 	desc := d.state.Description
-	desc.Place, desc.Starts, desc.Ends = c.Place, c.Starts, c.Ends
+	desc.Hall, desc.Place, desc.Starts, desc.Ends = "", c.Place, c.Starts, c.Ends
 	return d.describe(desc, reason)
 }
 
@@ -67,6 +67,7 @@ func (d *decision) describe(desc Description, reason string) error {
 	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
 		d.emit("", RSVPGiven{Person: who})
 	}
+	d.movePositions(desc.Day(d.now))
 	d.releaseStandIns()
 	d.moveSubmissionDeadlines(desc.Starts)
 	d.moveAdvanceVoteDeadlines(desc.Starts)

@@ -11,7 +11,7 @@ import (
 type (
 	// ArrangeSeats sets the seating layout. People keep their seat numbers, unless ByPrecedence is true: then everyone
 	// is seated again by rank. If Seats is 0, there is one seat per participant. An empty Shape removes the plan.
-	// FromHall applies the saved seat map of the meeting's place instead, and the other fields are ignored.
+	// FromHall applies the saved seat map of the meeting's hall instead, and the other fields are ignored.
 	ArrangeSeats struct {
 		Shape        seating.Shape `json:"shape,omitempty"`
 		Seats        int           `json:"seats,omitempty"`
@@ -96,10 +96,10 @@ func (s State) PeopleInSeatOrder() []PersonID {
 	return out
 }
 
-// hallSeating returns the plan that the seat map of the meeting's place gives. Participants keep their saved seats, and
-// the others fill the free seats by precedence. ok is false if the place has no seat map.
+// hallSeating returns the plan that the seat map of the meeting's hall gives. Participants keep their saved seats, and
+// the others fill the free seats by precedence. ok is false if there is no seat map.
 func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
-	hall, ok := d.actor.Roster.SeatMap(d.state.Place)
+	hall := d.actor.Roster.Halls[d.withHall(d.state.Description).Hall].Plan
 	participants := d.state.PeopleByPrecedence()
 	unseated := slices.DeleteFunc(slices.Clone(participants), func(who PersonID) bool { return hall.SeatOf(who) > 0 })
 	people := make([]PersonID, hall.Seats)
@@ -110,7 +110,7 @@ func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
 			people[i], unseated = unseated[0], unseated[1:]
 		}
 	}
-	return seating.New(hall.Shape, hall.Seats, people), ok
+	return seating.New(hall.Shape, hall.Seats, people), hall.Shape != seating.NoSeatingPlan
 }
 
 func (d *decision) arrangeSeats(c ArrangeSeats) error {

@@ -79,14 +79,16 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 		return desc, newRefusal(BadState, "body")
 	case desc.HostUnit != old.HostUnit && structure.Units[desc.HostUnit].ID == "":
 		return desc, newRefusal(NotFound, "host_unit")
+	case desc.Hall != "" && desc.Hall != old.Hall && d.actor.Roster.Halls[desc.Hall].ID == "":
+		return desc, newRefusal(NotFound, "hall")
 	}
-	return desc.normalize()
+	return d.withHall(desc).normalize()
 }
 
 // participantOn returns a person on the roster as a participant without roles. ok is false if there is no such person.
 func (a Actor) participantOn(who PersonID, day org.Date) (p Participant, ok bool) {
 	r := a.Roster.PersonOn(who, day)
-	return Participant{Person: who, Name: r.Name, Position: r.Position, Unit: r.Unit, Order: r.Order}, r.ID != ""
+	return Participant{}.WithDetailsOf(r), r.ID != ""
 }
 
 // WithMembership returns the participant with the rights of a member of a standing body.

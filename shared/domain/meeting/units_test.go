@@ -15,8 +15,8 @@ import (
 
 // officeRoster is the roster of every test actor. The person "head" administers the finance department.
 var officeRoster = func() roster.State {
-	s := roster.State{People: map[roster.PersonID]roster.Person{}, Halls: map[string]seating.Plan{
-		"hội trường": {Shape: seating.Rows, Seats: 12, People: []meeting.PersonID{"absent", "", "", "", member}}}}
+	s := roster.State{People: map[roster.PersonID]roster.Person{}, Halls: map[roster.HallID]roster.Hall{
+		"main": {ID: "main", Name: "Hội trường", Plan: seating.Plan{Shape: seating.Rows, Seats: 12, People: []meeting.PersonID{"absent", "", "", "", member}}}}}
 	for _, id := range []meeting.PersonID{secretary, chair, viceChair, member, delegate, "head", "clerk", "auditor", "retired"} {
 		s.People[id] = roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}
 	}

@@ -61,6 +61,7 @@ func (d *decision) fillVacancy(c SetParticipant) error {
 	if err != nil || !takesPart || !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return closed
 	}
+	wanted.Honorific = old.Honorific
 	wanted.Name, wanted.Position, wanted.Unit, wanted.Order = old.Name, old.Position, old.Unit, old.Order
 	if wanted.equal(old) && (old.HasRole(Chair) || old.HasRole(Secretary)) {
 		return nil // a retry

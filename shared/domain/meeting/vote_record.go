@@ -34,7 +34,7 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 	}
 	for _, id := range sortedPeople(who) {
 		if p, ok := s.Person(id); ok {
-			r.People = append(r.People, Participant{Person: id, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order})
+			r.People = append(r.People, Participant{Person: id, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, Order: p.Order})
 		}
 	}
 	return r

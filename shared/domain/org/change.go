@@ -73,6 +73,9 @@ func Decide(s State, by Scope, c Change) (Change, error) {
 	if err != nil {
 		return Change{}, err
 	}
+	if by.Everything {
+		c.RemovedPositions = append(c.RemovedPositions, s.titlesGivenAUnit(c)...)
+	}
 	next := Apply(s, c)
 	if !s.permits(by, c, next) {
 		return Change{}, &Refusal{"not_allowed", "unit"}
@@ -123,6 +126,16 @@ func (s State) normalize(c Change) (out Change, err error) {
 	out.RemovedUnits = filter(c.RemovedUnits, func(id UnitID) bool { return s.Units[id].ID != "" })
 	out.RemovedBodies = filter(c.RemovedBodies, func(id BodyID) bool { return s.Bodies[id].ID != "" })
 	return out, nil
+}
+
+// titlesGivenAUnit returns the positions without a unit that a change replaces by the same title in a unit.
+func (s State) titlesGivenAUnit(c Change) (out []Position) {
+	for _, p := range c.Positions {
+		out = append(out, filter(s.PositionsOf(p.Person), func(old Position) bool {
+			return p.Unit != "" && old.Unit == "" && old.Title == p.Title && old.Overlaps(p.Period) && !slices.Contains(c.RemovedPositions, old)
+		})...)
+	}
+	return out
 }
 
 func (s State) has(p Position) bool { return slices.Contains(s.PositionsOf(p.Person), p) }
@@ -187,7 +200,7 @@ func (s State) checkUnits(c Change) error {
 	names := map[[2]string]bool{}
 	for _, id := range slices.Sorted(maps.Keys(s.Units)) {
 		u := s.Units[id]
-		name := [2]string{string(u.Parent), NameKey(u.Name)}
+		name := [2]string{string(u.Parent), UnitKey(u.Name)}
 		switch {
 		case len(s.Path(id)) > MaxUnitDepth:
 			return &Refusal{"too_many", "unit.levels"}
@@ -223,7 +236,7 @@ func (s State) checkPositions(c Change) error {
 	}
 	for _, p := range c.Positions {
 		switch {
-		case s.Units[p.Unit].ID == "":
+		case s.Units[p.Unit].ID == "" && (p.Unit != "" || p.Title == ""):
 			return &Refusal{"not_found", "position.unit"}
 		case !p.IsValid():
 			return &Refusal{"invalid", "period"}

@@ -1,6 +1,8 @@
 package org
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"slices"
 	"strings"
 
@@ -41,4 +43,79 @@ func (s State) UnitsNamed(name string) (out []UnitID) {
 	}
 	slices.Sort(out)
 	return out
+}
+
+// PathSeparator stands between the levels of a unit's path.
+const PathSeparator = " > "
+
+// PathText returns the names of a unit and the units above it, from the top down.
+func (s State) PathText(unit UnitID) string {
+	var names []string
+	for _, u := range s.Path(unit) {
+		names = append(names, u.Name)
+	}
+	return strings.Join(names, PathSeparator)
+}
+
+// UnitLabels returns a text for FindUnit for each unit that is not dissolved, in the order of the tree: its name, or its
+// path if another unit has that name.
+func (s State) UnitLabels() (out []string) {
+	units, count := filter(s.Descendants(""), func(id UnitID) bool { return !s.Units[id].Dissolved }), map[string]int{}
+	for _, id := range units {
+		count[UnitKey(s.Units[id].Name)]++
+	}
+	for _, id := range units {
+		label := s.Units[id].Name
+		if count[UnitKey(label)] > 1 {
+			label = s.PathText(id)
+		}
+		out = append(out, label)
+	}
+	return out
+}
+
+// FindUnit returns the unit with a name or path. ok is false if there is none, or more than one.
+func (s State) FindUnit(label string) (unit Unit, ok bool) {
+	unit, added, err := s.ResolveUnit(s.splitLabel(label))
+	if err != nil || len(added) > 0 {
+		return Unit{}, false
+	}
+	return unit, unit.ID != ""
+}
+
+func (s State) splitLabel(label string) []string {
+	if strings.Contains(label, PathSeparator) && len(s.UnitsNamed(label)) > 0 {
+		return []string{label}
+	}
+	return filter(strings.Split(label, PathSeparator), func(name string) bool { return NameKey(name) != "" })
+}
+
+// ResolveUnit returns the unit at the end of a path, and the units that must be added for it. The first name may be that
+// of a unit at any level. The error is a *Refusal if several units have that name and none is at the top level.
+func (s State) ResolveUnit(path []string) (unit Unit, added []Unit, err error) {
+	for level, name := range path {
+		named := s.UnitsNamed(name)
+		child := slices.IndexFunc(named, func(id UnitID) bool { return s.Units[id].Parent == unit.ID })
+		switch {
+		case child >= 0:
+			unit = s.Units[named[child]]
+		case level > 0 || len(named) == 0:
+			unit = Unit{ID: s.freeUnitID(unit.ID, name), Parent: unit.ID, Name: name}
+			added = append(added, unit)
+		case len(named) == 1:
+			unit = s.Units[named[0]]
+		default:
+			return Unit{}, nil, &Refusal{"ambiguous_unit", "unit"}
+		}
+	}
+	return unit, added, nil
+}
+
+// freeUnitID derives an unused ID from a unit's place in the tree, because the domain has no randomness.
+func (s State) freeUnitID(parent UnitID, name string) UnitID {
+	for sum := sha256.Sum256([]byte(string(parent) + "/" + name)); ; sum = sha256.Sum256(sum[:]) {
+		if id := UnitID("u-" + hex.EncodeToString(sum[:8])); s.Units[id].ID == "" {
+			return id
+		}
+	}
 }

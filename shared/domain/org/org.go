@@ -42,6 +42,12 @@ type Date string
 // DateOf returns the day of t in Vietnam.
 func DateOf(t time.Time) Date { return Date(t.In(workday.VietnamTimeZone).Format(time.DateOnly)) }
 
+// AddDays returns the day n days later. The date must be valid.
+func (d Date) AddDays(n int) Date {
+	t, _ := time.Parse(time.DateOnly, string(d))
+	return Date(t.AddDate(0, 0, n).Format(time.DateOnly))
+}
+
 // Period is a range of days that includes both ends. An empty end is open.
 type Period struct {
 	From  Date `json:"from,omitempty"`
@@ -85,8 +91,11 @@ type Unit struct {
 // Position places a person in a unit for a period. A person may hold several positions at once.
 type Position struct {
 	Person PersonID `json:"person"`
-	Unit   UnitID   `json:"unit"`
-	Title  string   `json:"title,omitempty"` // e.g. "Trưởng phòng"
+	// Unit is empty for a title that is held outside the tree, such as a guest's or a Party title.
+	Unit  UnitID `json:"unit,omitempty"`
+	Title string `json:"title,omitempty"` // e.g. "Trưởng phòng"
+	// Main puts the position before the person's other positions.
+	Main bool `json:"main,omitempty"`
 	Period
 }
 
@@ -163,7 +172,7 @@ func (s State) PositionsOf(person PersonID) []Position {
 // UnitsOf returns the units in which a person holds a position on a day, without the units above them.
 func (s State) UnitsOf(person PersonID, day Date) (out []UnitID) {
 	for _, p := range s.PositionsOf(person) {
-		if p.Contains(day) && !slices.Contains(out, p.Unit) {
+		if p.Unit != "" && p.Contains(day) && !slices.Contains(out, p.Unit) {
 			out = append(out, p.Unit)
 		}
 	}

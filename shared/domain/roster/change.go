@@ -39,7 +39,10 @@ type SetPerson struct {
 	// Returning allows the ID of a removed person to be used again. The server sets Returning only if the cluster's
 	// directory confirms that the person being added is the one who was removed.
 	Returning bool `json:"-"`
-	// Positions are the first positions of a new person. A unit's administrator must give at least one.
+	// FromOtherRoom means that Person.Unit belongs to another room's office, and so is not looked up in the tree.
+	FromOtherRoom bool `json:"-"`
+	// Positions are the first positions of a new person. Without any, org.State.Appoint resolves Person.Position and
+	// Person.Unit.
 	Positions []org.Position `json:"-"`
 }
 
@@ -83,6 +86,9 @@ func (PersonRemoved) Kind() string { return "person.removed" }
 // Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
 // the state that the command asks for.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
+	if c, ok := c.(SetCertificate); ok {
+		return decideSetCertificate(s, a, Certificate(c))
+	}
 	if !a.IsOwner && !s.People[a.Person].Has(requiredRole(c)) && !s.mayActForUnit(a, c) {
 		return nil, &Refusal{"not_allowed", "needs the role " + string(requiredRole(c))}
 	}
@@ -91,8 +97,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return decideSetRoomName(s, c)
 	case ChangeOrg:
 		return decideChangeOrg(s, a, c)
-	case UpdateShownPositions:
-		return s.updateShownPositions(s.Org, a.Today), nil
+	case BeginDay:
+		return s.advanceDay(a.Today, nil), nil
 	case LockPerson:
 		return decideLockPerson(s, a, c)
 	case EraseFile:
@@ -100,7 +106,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case SetHall:
 		return decideSetHall(s, c)
 	case SetPerson:
-		return decideSetPerson(s, c)
+		return decideSetPerson(s, a, c)
 	case SetEmblem:
 		return decideSetEmblem(s, c)
 	case SetProfile:
@@ -144,7 +150,7 @@ func decideSetRoomName(s State, c SetRoomName) ([]Event, error) {
 	return []Event{RoomNamed{name}}, nil
 }
 
-func decideSetPerson(s State, c SetPerson) ([]Event, error) {
+func decideSetPerson(s State, a Actor, c SetPerson) ([]Event, error) {
 	p, err := c.Person.Normalize()
 	if err != nil {
 		return nil, err
@@ -153,23 +159,20 @@ func decideSetPerson(s State, c SetPerson) ([]Event, error) {
 	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind != KindProjector {
 		p.Roles = old.Roles // the command names no roles
 	}
-	if old == p {
-		return nil, nil
-	}
 	if !exists {
 		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
 			return nil, err
 		}
-		placed, err := decideFirstPositions(s, p.ID, c.Positions)
-		if err != nil {
-			return nil, err
-		}
-		return append([]Event{PersonSet{p}}, placed...), nil
 	}
 	if !p.Admin && s.isLastAdmin(old) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
-	return []Event{PersonSet{p}}, nil
+	c.Person = p
+	placed, err := decidePositions(s, a, c)
+	if err != nil || old.WithoutPosition() == p.WithoutPosition() {
+		return placed, err
+	}
+	return append([]Event{PersonSet{p.WithoutPosition()}}, placed...), nil
 }
 
 // Normalize validates the person and returns their stored form. The error is a *Refusal.
@@ -186,6 +189,9 @@ func (p Person) Normalize() (Person, error) {
 	}
 	if p.Unit, err = cleanLine("person.unit", p.Unit, 0, MaxUnit); err != nil {
 		return p, err
+	}
+	if !p.Honorific.IsValid() {
+		return p, &Refusal{"invalid", "person.honorific"}
 	}
 	if p.Order < 0 || p.Order > MaxOrder {
 		return p, &Refusal{"invalid", "person.order"}
@@ -241,6 +247,7 @@ func Apply(s State, e Event) State {
 			s.People = map[PersonID]Person{}
 		}
 		s.People[e.Person.ID] = e.Person
+		s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
 		if s.RemovedPersonIDs[e.Person.ID] { // a returning person
 			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
 			delete(s.RemovedPersonIDs, e.Person.ID)
@@ -261,9 +268,14 @@ func Apply(s State, e Event) State {
 	case PersonLocked:
 		return s.withLock(e)
 	case OrgChanged:
-		s.Org = org.Apply(s.Org, e.Change)
+		return s.withOrgChange(e.Change)
+	case DayBegun:
+		s.Day = e.Day
+		return s.withDerivedPositions()
 	case FileErased:
 		return s.withErasedFile(e)
+	case CertificateSet:
+		s.Certificates = withEntry(s.Certificates, e.Fingerprint, Certificate(e))
 	case HallSet:
 		return s.withHall(e)
 	case GroupSet:

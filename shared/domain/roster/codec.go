@@ -3,6 +3,7 @@ package roster
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 )
 
 type envelope struct {
@@ -61,6 +62,10 @@ func DecodeEvent(b []byte) (Event, error) {
 		return decode[PersonLocked](e)
 	case FileErased{}.Kind():
 		return decode[FileErased](e)
+	case DayBegun{}.Kind():
+		return decode[DayBegun](e)
+	case CertificateSet{}.Kind():
+		return decode[CertificateSet](e)
 	case HallSet{}.Kind():
 		return decode[HallSet](e)
 	case RuleSet{}.Kind():
@@ -84,7 +89,13 @@ func decode[T Event](e envelope) (Event, error) {
 }
 
 // Snapshot encodes the state.
-func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
+func (s State) Snapshot() ([]byte, error) {
+	s.People = maps.Clone(s.People)
+	for id, p := range s.People {
+		s.People[id] = p.WithoutPosition()
+	}
+	return json.Marshal(s)
+}
 
 // ReducerVersion is the version of the logic in Apply. Increase it when State or Apply changes: snapshots of another version
 // are discarded.
@@ -94,5 +105,5 @@ const ReducerVersion = 8
 func Restore(b []byte) (State, error) {
 	var s State
 	err := json.Unmarshal(b, &s)
-	return s, err
+	return s.withDerivedPositions(), err
 }

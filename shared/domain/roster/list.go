@@ -13,9 +13,7 @@ type ListName string
 // Autocomplete lists.
 const (
 	ListOfMeetingKinds  ListName = "meetings"  // kinds of meeting
-	ListOfPlaces        ListName = "places"    // venues
 	ListOfPositions     ListName = "positions" // job titles
-	ListOfUnits         ListName = "units"     // units of people and of items
 	ListOfDocumentKinds ListName = "documents" // kinds of document
 	ListOfIssuers       ListName = "issuers"   // bodies that issue invitations and documents
 	// ListOfRecipients lists the recipients of notices and resolutions ("Nơi nhận"), in order.
@@ -24,7 +22,7 @@ const (
 
 // ListNames returns all list names in display order.
 func ListNames() []ListName {
-	return []ListName{ListOfMeetingKinds, ListOfPlaces, ListOfPositions, ListOfUnits, ListOfDocumentKinds, ListOfIssuers, ListOfRecipients}
+	return []ListName{ListOfMeetingKinds, ListOfPositions, ListOfDocumentKinds, ListOfIssuers, ListOfRecipients}
 }
 
 // Limits on a list.

@@ -49,15 +49,15 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 
 func TestSetList(t *testing.T) {
 	s := stateWithClerk()
-	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
-	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfPlaces], want) {
+	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
+	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfMeetingKinds], want) {
 		t.Fatalf("%d events, %q", n, s.AutocompleteLists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: s.AutocompleteLists[roster.ListOfPlaces]}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: s.AutocompleteLists[roster.ListOfMeetingKinds]}); n != 0 {
 		t.Error("the same list again is an event")
 	}
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits})
-	if l, ok := s.AutocompleteLists[roster.ListOfUnits]; !ok || len(l) > 0 {
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPositions})
+	if l, ok := s.AutocompleteLists[roster.ListOfPositions]; !ok || len(l) > 0 {
 		t.Errorf("a list without words: %q", s.AutocompleteLists)
 	}
 	snapshot, err := s.Snapshot()
@@ -67,12 +67,12 @@ func TestSetList(t *testing.T) {
 	if again, err := roster.Restore(snapshot); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("%+v came back as %+v, %v", s, again, err)
 	}
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits, Defaults: true})
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPositions, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Defaults: true})
 	if s.AutocompleteLists != nil {
 		t.Errorf("after the way back: %q", s.AutocompleteLists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Defaults: true}); n != 0 {
 		t.Error("back to where it is, is an event")
 	}
 }
@@ -87,21 +87,21 @@ func TestInvalidListsAreRefused(t *testing.T) {
 		set  roster.SetList
 		want string
 	}{
-		"a delegate":    {"an", roster.SetList{List: roster.ListOfUnits}, "not_allowed"},
-		"an unknown":    {"nobody", roster.SetList{List: roster.ListOfUnits}, "not_allowed"},
+		"a delegate":    {"an", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
+		"an unknown":    {"nobody", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
 		"no such list":  {"clerk", roster.SetList{List: "secrets"}, "invalid"},
-		"too many":      {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: many}, "too_many"},
-		"far too many":  {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: make([]string, 100*roster.MaxEntries)}, "too_many"},
-		"too long":      {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
-		"bytes no text": {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: []string{"\xff"}}, "invalid"},
+		"too many":      {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: many}, "too_many"},
+		"far too many":  {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: make([]string, 100*roster.MaxEntries)}, "too_many"},
+		"too long":      {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
+		"bytes no text": {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: []string{"\xff"}}, "invalid"},
 	} {
 		if _, err := roster.Decide(stateWithClerk(), roster.Actor{Person: c.who}, c.set); refusalCode(err) != c.want {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
-	full := roster.SetList{List: roster.ListOfUnits, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
-	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.AutocompleteLists[roster.ListOfUnits]) != roster.MaxEntries {
-		t.Errorf("%d entries of the most there may be", len(s.AutocompleteLists[roster.ListOfUnits]))
+	full := roster.SetList{List: roster.ListOfPositions, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
+	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.AutocompleteLists[roster.ListOfPositions]) != roster.MaxEntries {
+		t.Errorf("%d entries of the most there may be", len(s.AutocompleteLists[roster.ListOfPositions]))
 	}
 }
 

@@ -1,7 +1,6 @@
 package roster
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -24,15 +23,11 @@ type LockPerson struct {
 	On     bool
 }
 
-// UpdateShownPositions is the server's daily command to show the titles and units of the positions that apply today.
-type UpdateShownPositions struct{}
-
 // ErrAccountProtected refuses a unit's administrator an account that only somebody above them may manage.
 var ErrAccountProtected = &Refusal{"account_protected", "person"}
 
-func (UpdateShownPositions) isCommand() {}
-func (ChangeOrg) isCommand()            {}
-func (LockPerson) isCommand()           {}
+func (ChangeOrg) isCommand()  {}
+func (LockPerson) isCommand() {}
 
 // OrgChanged is the event that edits the units, positions and standing bodies.
 type OrgChanged struct{ org.Change }
@@ -93,22 +88,13 @@ func (s State) mayActForUnit(a Actor, c Command) bool {
 		if _, exists := s.People[c.Person.ID]; exists {
 			return s.MayManageAccount(a, c.Person.ID)
 		}
-		return len(c.Positions) > 0 && !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
+		if len(c.Positions) == 0 {
+			unit, _ := s.Org.FindUnit(c.Person.Unit)
+			return s.Org.MayManage(by, unit.ID)
+		}
+		return !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
 	}
 	return false
-}
-
-// decideFirstPositions returns the event that gives a new person their positions. mayActForUnit has checked the scope.
-func decideFirstPositions(s State, person PersonID, positions []org.Position) ([]Event, error) {
-	positions = slices.Clone(positions)
-	for i := range positions {
-		positions[i].Person = person
-	}
-	change, err := org.Decide(s.Org, org.Scope{Everything: true}, org.Change{Positions: positions})
-	if err != nil || change.IsEmpty() {
-		return nil, asRefusal(err)
-	}
-	return []Event{OrgChanged{change}}, nil
 }
 
 func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
@@ -126,7 +112,7 @@ func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
 	if err := s.checkReferences(change); err != nil {
 		return nil, err
 	}
-	return append([]Event{OrgChanged{change}}, s.updateShownPositions(org.Apply(s.Org, change), a.Today)...), nil
+	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
 }
 
 // joinsMeetings reports whether a change would give its sender, an administrator without the role Secretary, a way into
@@ -180,45 +166,6 @@ func (s State) checkReferences(c org.Change) error {
 	return nil
 }
 
-// updateShownPositions returns the events that keep Person.Position and Person.Unit in line with the structure next.
-func (s State) updateShownPositions(next org.State, today org.Date) (events []Event) {
-	for i, x := range next.Positions {
-		if p, ok := s.People[x.Person]; ok && (i == 0 || next.Positions[i-1].Person != p.ID) {
-			if updated := withShownPosition(p, s.Org, next, today); updated != p {
-				events = append(events, PersonSet{updated})
-			}
-		}
-	}
-	return events
-}
-
-// PersonOn returns a person with the title and unit that apply on a day.
-func (s State) PersonOn(person PersonID, day org.Date) Person {
-	return withShownPosition(s.People[person], s.Org, s.Org, day)
-}
-
-// withShownPosition gives p the title and unit of their newest position in next on a day. It does so only if p has no
-// title and unit, or has those of a position in old that does not apply on that day. Text that was typed by hand stays.
-// A renamed unit gets its new name.
-func withShownPosition(p Person, old, next org.State, day org.Date) Person {
-	isShownIn := func(structure org.State) func(org.Position) bool {
-		return func(x org.Position) bool {
-			return x.Title == p.Position && (structure.Units[x.Unit].Name == p.Unit || p.Unit == "" && p.Position != "")
-		}
-	}
-	known := old.PositionsOf(p.ID)
-	at := slices.IndexFunc(known, isShownIn(old))
-	if at >= 0 && p.Unit != "" {
-		p.Unit = cmp.Or(next.Units[known[at].Unit].Name, p.Unit)
-	}
-	current := slices.DeleteFunc(slices.Clone(next.PositionsOf(p.ID)), func(x org.Position) bool { return !x.Contains(day) })
-	if len(current) > 0 && !slices.ContainsFunc(current, isShownIn(next)) && (p.Position+p.Unit == "" || at >= 0) {
-		newest := current[len(current)-1]
-		p.Position, p.Unit = newest.Title, next.Units[newest.Unit].Name
-	}
-	return p
-}
-
 func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	p, ok := s.People[c.Person]
 	by, event := s.ScopeOf(a), PersonLocked{Person: c.Person, On: c.On}
@@ -247,8 +194,8 @@ func (s State) withLock(e PersonLocked) State {
 }
 
 // withEntry returns a copy of m with a value set, or removed if it is zero. An empty result is nil, as after Restore.
-func withEntry[V comparable](m map[PersonID]V, key PersonID, value V) map[PersonID]V {
-	out := map[PersonID]V{}
+func withEntry[K, V comparable](m map[K]V, key K, value V) map[K]V {
+	out := map[K]V{}
 	maps.Copy(out, m)
 	if out[key] = value; value == *new(V) {
 		delete(out, key)

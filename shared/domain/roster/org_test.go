@@ -81,7 +81,7 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		"rename a unit":    setUnit(org.Unit{ID: "audit", Parent: "finance", Name: "Kiểm tra"}),
 		"promote":          place(org.Position{Person: "clerk", Unit: "finance", Title: "Phó phòng"}),
 		"add a person":     newPerson(Person{ID: "new", Name: "Mới"}, "audit"),
-		"correct a name":   SetPerson{Person: Person{ID: "clerk", Name: "Sửa"}},
+		"correct a name":   SetPerson{Person: Person{ID: "clerk", Name: "Sửa", Position: "Chuyên viên", Unit: "Thanh tra"}},
 		"lock own staff":   LockPerson{"clerk", true},
 		"end own position": change(org.Change{RemovedPositions: []org.Position{{Person: "shared", Unit: "finance"}}}),
 	}
@@ -106,8 +106,10 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		"add an administrator":    newPerson(Person{ID: "new", Name: "Mới", Admin: true}, "audit"),
 		"add a projector":         newPerson(Person{ID: "new", Name: "Mới", Kind: KindProjector}, "audit"),
 		"grant room rights":       SetPerson{Person: Person{ID: "clerk", Name: "clerk", Admin: true}},
+		"transfer by text":        SetPerson{Person: Person{ID: "clerk", Name: "clerk", Unit: "Y tế"}},
+		"add a unit by text":      newPerson(Person{ID: "new", Name: "Mới", Unit: "Mới"}),
 		"remove a person":         RemovePerson{"clerk"},
-		"save a seat map":         SetHall{Place: "A", Plan: seating.Plan{Shape: seating.Round, Seats: 4}},
+		"save a seat map":         SetHall{ID: "a", Name: "A", Plan: &seating.Plan{Shape: seating.Round, Seats: 4}},
 	}
 	for _, who := range []PersonID{"admin", "head", "member", "shared", "left", "nurse", "unplaced"} {
 		refused["lock "+string(who)] = LockPerson{who, true}
@@ -154,7 +156,7 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 		{board(0), Refusal{"changed_since_read", "body.version"}},
 		{board(1, org.Membership{Person: "head"}, org.Membership{Person: "head", Role: org.Chairman}), Refusal{"id_already_used", "member"}},
 		{board(1, org.Membership{Person: "head", Role: org.Chairman, Period: org.Period{Until: testDay}}, org.Membership{Person: "clerk", Role: org.Chairman, Period: org.Period{From: testDay}}), Refusal{"id_already_used", "member.chairman"}},
-		{SetHall{Place: "A", Plan: seating.Plan{Shape: seating.Round, Seats: 61}}, Refusal{"invalid", "hall.plan"}},
+		{SetHall{ID: "a", Name: "A", Plan: &seating.Plan{Shape: seating.Round, Seats: 61}}, Refusal{"invalid", "hall.plan"}},
 	} {
 		if got := refusalOf(empty, "admin", test.c); got != test.want {
 			t.Errorf("%+v: got %v, want %v", test.c, got, test.want)
@@ -181,13 +183,9 @@ func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	if got := later.Org.UnitsOf("clerk", "2026-07-31"); !slices.Equal(got, []org.UnitID{"audit"}) {
 		t.Errorf("units on the last day: %v", got)
 	}
-	s = Apply(s, PersonSet{Person{ID: "clerk", Kind: KindPerson, Name: "clerk", Position: old.Title}}) // entered before there were units
-	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Trưởng phòng" {
-		t.Errorf("%+v", p)
-	}
-	s = Apply(s, PersonSet{Person{ID: "clerk", Kind: KindPerson, Name: "clerk", Position: "Typed by hand"}})
-	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Typed by hand" {
-		t.Errorf("%+v", p)
+	events, _ := Decide(later, Actor{IsOwner: true, Today: "2026-08-01"}, BeginDay{})
+	if len(events) != 1 || Apply(later, events[0]).People["clerk"].Unit != "Y tế" {
+		t.Errorf("on the first day: %+v", events)
 	}
 }
 
@@ -220,11 +218,15 @@ func TestBodyHasItsOwnRules(t *testing.T) { // [U5]
 
 func TestHallKeepsItsSeatMap(t *testing.T) { // [U7]
 	want := seating.Plan{Shape: seating.Round, Seats: 4, People: []PersonID{"", "head"}}
-	s := applyAs(t, office(t), "admin", SetHall{Place: "Hội trường  A", Plan: want})
-	if got, ok := s.SeatMap("HỘI TRƯỜNG A"); !ok || !got.Equal(want) {
+	s := applyAs(t, office(t), "admin", SetHall{ID: "a", Name: "Hội trường", Plan: &want})
+	s = applyAs(t, s, "admin", SetHall{ID: "a", Name: "Hội trường  A"})
+	if got := refusalOf(s, "admin", SetHall{ID: "b", Name: "hội trường a"}); got.Code != "id_already_used" {
+		t.Errorf("a second hall of that name: %v", got)
+	}
+	if got := s.HallNamed("HỘI TRƯỜNG A"); !got.Plan.Equal(want) {
 		t.Errorf("%+v", got)
 	}
-	if s = applyAs(t, s, "admin", SetHall{Place: "hội trường a"}); s.Halls != nil {
+	if s = applyAs(t, s, "admin", SetHall{ID: "a", Remove: true}); s.Halls != nil {
 		t.Errorf("%+v", s.Halls)
 	}
 }

@@ -1,5 +1,5 @@
 // Package roster holds the room-wide data: the room's name, its people, autocomplete lists, the committee's voting
-// rules, holiday schedules, saved groups of participants, units and standing bodies, and the seat maps of halls.
+// rules, holiday schedules, saved groups of participants, units and standing bodies, and halls.
 //
 // It is the state machine behind the "room" stream. It never holds secrets such as PINs or sessions: every signed-in
 // device can read it, and names and positions are shown before sign-in so that people can pick their own.
@@ -12,7 +12,6 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/security"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
@@ -42,11 +41,14 @@ const (
 
 // Person is a person's public entry on the roster.
 type Person struct {
-	ID       PersonID `json:"id"`
-	Kind     Kind     `json:"kind"`
-	Name     string   `json:"name"`
-	Position string   `json:"position,omitempty"`
-	Unit     string   `json:"unit,omitempty"`
+	ID        PersonID  `json:"id"`
+	Kind      Kind      `json:"kind"`
+	Name      string    `json:"name"`
+	Honorific Honorific `json:"honorific,omitempty"`
+	// Position and Unit are derived from State.Org for State.Day, and are in no event or snapshot. In SetPerson they ask
+	// for a position.
+	Position string `json:"position,omitempty"`
+	Unit     string `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int `json:"order,omitempty"`
 	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles.
@@ -74,14 +76,18 @@ type State struct {
 	Groups map[GroupID]Group `json:"groups,omitempty"`
 	// Org holds the units, positions and standing bodies.
 	Org org.State `json:"org,omitzero"`
+	// Day is the day for which People shows positions. It advances only when that makes a difference.
+	Day org.Date `json:"day,omitempty"`
 	// Locked is the set of people whose accounts are locked.
 	Locked map[PersonID]bool `json:"locked,omitempty"`
 	// LockedByUnit has the PersonLocked.Unit of the locks that a unit's administrator has set.
 	LockedByUnit map[PersonID]org.UnitID `json:"locked_by_unit,omitempty"`
 	// ErasedFiles is the set of the hashes of erased files. They can be neither read nor uploaded again.
 	ErasedFiles map[string]bool `json:"erased_files,omitempty"`
-	// Halls maps a hall's name, in the form of org.NameKey, to its seat map.
-	Halls map[string]seating.Plan `json:"halls,omitempty"`
+	// Halls are the office's own meeting rooms.
+	Halls map[HallID]Hall `json:"halls,omitempty"`
+	// Certificates holds the bindings of signing certificates, by fingerprint.
+	Certificates map[string]Certificate `json:"certificates,omitempty"`
 	// Profile is the room's security profile.
 	Profile security.Profile `json:"profile,omitempty"`
 }

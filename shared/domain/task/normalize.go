@@ -19,10 +19,10 @@ func cleanText(field, s string, minLen int) (string, error) {
 }
 
 func (p Party) normalize(field string) (Party, error) {
-	if !validID(string(p.Person)) {
+	if !validID(string(p.Person)) || p.UnitID != "" && !validID(string(p.UnitID)) {
 		return p, newRefusal(meeting.Invalid, field)
 	}
-	out := Party{Person: p.Person}
+	out := Party{Person: p.Person, UnitID: p.UnitID}
 	for _, f := range []struct {
 		to   *string
 		from string

@@ -9,10 +9,12 @@
 package task
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -46,8 +48,28 @@ type Party struct {
 	Name     string   `json:"name,omitempty"`
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
+	// UnitID is the unit of the tree that Unit names. The task stays with it if the person is transferred.
+	UnitID org.UnitID `json:"unit_id,omitempty"`
 	// RemovedAt is when the person was removed from the roster, or zero.
 	RemovedAt time.Time `json:"removed_at,omitzero"`
+}
+
+// PartyOf returns a person on the roster as a party, with their present position and unit.
+func PartyOf(room roster.State, person PersonID) Party {
+	p := room.People[person]
+	return Party{Person: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, UnitID: room.Org.PostOn(person, room.Day).Unit.ID}
+}
+
+// WithUnitNames returns the task with the present names of its parties' units.
+func (t Task) WithUnitNames(structure org.State) Task {
+	rename := func(p *Party) { p.Unit = cmp.Or(structure.Units[p.UnitID].Name, p.Unit) }
+	rename(&t.Assigner)
+	rename(&t.Assignee)
+	t.Helpers = slices.Clone(t.Helpers)
+	for i := range t.Helpers {
+		rename(&t.Helpers[i])
+	}
+	return t
 }
 
 // IsZero reports whether the party is unset.

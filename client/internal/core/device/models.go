@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -58,10 +59,11 @@ type RoomsView struct {
 
 // PersonRow is one row in a list of people.
 type PersonRow struct {
-	ID       meeting.PersonID
-	Name     string
-	Position string
-	Unit     string
+	ID        meeting.PersonID
+	Name      string
+	Honorific roster.Honorific
+	Position  string
+	Unit      string
 	// IsProjector is true for the room's projector account.
 	IsProjector bool
 	// IsAdmin is true for an administrator, who manages accounts and the server.
@@ -70,6 +72,19 @@ type PersonRow struct {
 	Roles roster.RoleList
 	// Precedence is the rank in the order of precedence; lower values come first.
 	Precedence int
+}
+
+// FullPosition returns the position with its unit.
+func (p PersonRow) FullPosition() string { return org.TitleWithUnit(p.Position, p.Unit) }
+
+// Person is the inverse of NewPersonRow.
+func (p PersonRow) Person() roster.Person {
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit,
+		Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
+	if p.IsProjector {
+		out.Kind, out.Admin, out.Roles = roster.KindProjector, false, ""
+	}
+	return out
 }
 
 // Has reports whether the person holds a role in the room.
@@ -109,5 +124,5 @@ type SignInView struct {
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
 }

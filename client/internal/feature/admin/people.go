@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -24,6 +25,8 @@ type PeopleView struct {
 	SuggestionLists map[roster.ListName][]string
 	// CanEdit is true if the user may edit people, and CanEditLists if they may edit suggestion lists and groups.
 	CanEdit, CanEditLists bool
+	Org                   org.State
+	Halls                 []roster.Hall // sorted by name
 	// Locked is the set of locked accounts.
 	Locked map[meeting.PersonID]bool
 }
@@ -32,6 +35,7 @@ type PeopleView struct {
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
 	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, CanEditLists: v.Me.IsSecretary(), Locked: v.Roster.Locked}
+	out.Org, out.Halls = v.Roster.Org, v.Roster.SortedHalls()
 	for _, p := range v.Roster.SortedPeople() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
@@ -73,6 +77,23 @@ func (v PeopleView) Person(id meeting.PersonID) (device.PersonRow, bool) {
 	return v.People[at], true
 }
 
+// Matcher returns a new matcher for the people on the roster.
+func (v PeopleView) Matcher() *roster.Matcher {
+	people := make([]roster.Person, len(v.People))
+	for i, p := range v.People {
+		people[i] = p.Person()
+	}
+	return roster.NewMatcher(v.Org, people)
+}
+
+// HallNames returns the names of the halls.
+func (v PeopleView) HallNames() (out []string) {
+	for _, h := range v.Halls {
+		out = append(out, h.Name)
+	}
+	return out
+}
+
 // SuggestionEntries returns the entries of a suggestion list. If the room has customised the list, it returns the
 // customised entries; otherwise it returns the built-in entries.
 func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
@@ -82,12 +103,8 @@ func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
 	switch list {
 	case roster.ListOfMeetingKinds:
 		return lists.Meetings()
-	case roster.ListOfPlaces:
-		return lists.Places()
 	case roster.ListOfPositions:
 		return lists.Positions()
-	case roster.ListOfUnits:
-		return lists.Units()
 	case roster.ListOfDocumentKinds:
 		return lists.Documents()
 	case roster.ListOfRecipients:

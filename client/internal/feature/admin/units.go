@@ -94,7 +94,7 @@ func (svc *RoomService) PreviewImport(file File, done func(protocol.ImportPrevie
 }
 
 // importBatchSize keeps a change with the longest names within the server's limit for a request.
-const importBatchSize = 64
+const importBatchSize = 40
 
 // ApplyImport applies a preview, except for its new people; see NewPeopleOf. After an error, it is safe to call it again.
 func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(error)) {
@@ -107,15 +107,21 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 		isNew[p.Person.ID] = true
 	}
 	rows := slices.DeleteFunc(slices.Clone(preview.Rows), func(r protocol.ImportRow) bool { return isNew[r.Person.ID] })
-	placed := slices.DeleteFunc(slices.Clone(rows), func(r protocol.ImportRow) bool { return r.Position.Unit == "" })
+	placed := slices.DeleteFunc(slices.Clone(rows), func(r protocol.ImportRow) bool { return r.Position.Person == "" })
 	for batch := range slices.Chunk(placed, importBatchSize) {
 		var c org.Change
 		for _, r := range batch {
 			c.Positions, c.RemovedPositions = append(c.Positions, r.Position), append(c.RemovedPositions, r.Replaces)
+			if r.Succeeds.Person != "" {
+				c.Positions, c.RemovedPositions = append(c.Positions, r.Succeeds.Before(r.Position.From)...), append(c.RemovedPositions, r.Succeeds)
+			}
 		}
 		changes = append(changes, c)
 	}
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		if err := svc.importHonorifics(ctx, s, rows); err != nil {
+			return err
+		}
 		for _, c := range changes {
 			if err := s.Send(ctx, protocol.ChangeOrg.With(c).Call, nil); err != nil {
 				return explainOrgError(err)
@@ -133,6 +139,20 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 	})
 }
 
+// importHonorifics must run before the positions change, because it sends each person's present position along.
+func (svc *RoomService) importHonorifics(ctx context.Context, s *session.Server, rows []protocol.ImportRow) error {
+	people := svc.device.SessionView().Roster.People
+	for _, r := range rows {
+		if p := people[r.Person.ID]; r.Honorific != "" && r.Honorific != p.Honorific {
+			p.Honorific = r.Honorific
+			if err := s.Send(ctx, protocol.SavePerson.With(p, string(p.ID)).Call, nil); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // NewPeopleOf returns the requests that add a preview's new people with all their positions. The PINs are empty.
 func NewPeopleOf(preview protocol.ImportPreview) (out []protocol.CreatePersonRequest) {
 	indexByPerson := map[roster.PersonID]int{}
@@ -141,7 +161,7 @@ func NewPeopleOf(preview protocol.ImportPreview) (out []protocol.CreatePersonReq
 			indexByPerson[r.Person.ID] = len(out)
 			out = append(out, protocol.CreatePersonRequest{Person: r.Person, Contact: r.Contact})
 		}
-		if i, ok := indexByPerson[r.Person.ID]; ok && r.Position.Unit != "" {
+		if i, ok := indexByPerson[r.Person.ID]; ok && r.Position.Person != "" {
 			out[i].Positions = append(out[i].Positions, r.Position)
 		}
 	}

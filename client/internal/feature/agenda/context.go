@@ -258,7 +258,7 @@ func (c MeetingContext) phaseTranslationKey() string {
 
 // PersonRowOf converts a participant to a PersonRow.
 func PersonRowOf(p meeting.Participant) device.PersonRow {
-	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.HasRole(meeting.Projector), Precedence: p.Order}
+	return device.PersonRow{ID: p.Person, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.HasRole(meeting.Projector), Precedence: p.Order}
 }
 
 // ParticipantsByPrecedence returns a meeting's participants sorted by precedence, name and ID.

@@ -28,7 +28,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
-		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.Position})
+		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.FullPosition()})
 	}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if p.HasRole(meeting.Chair) && p.Person != s.Presiding {

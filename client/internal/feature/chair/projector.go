@@ -159,12 +159,12 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 				guests++
 			}
 		case p.StandInFor != "":
-			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, StandInFor: c.PersonName(p.StandInFor)})
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition(), StandInFor: c.PersonName(p.StandInFor)})
 		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
 		case answer.Reply == meeting.SendsSubstitute:
 			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
 		default:
-			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position})
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition()})
 		}
 	}
 	return names, guests

@@ -1,6 +1,7 @@
 package rollcall
 
 import (
+	"cmp"
 	"strings"
 
 	"phonghop/client/internal/core/device"
@@ -35,8 +36,8 @@ type SeatsView struct {
 	Seats             []SeatRow
 	PeopleWithoutSeat []SeatRow // participants without a seat; their Number is 0
 	CanAssignSeats    bool
-	// Hall is the meeting's place and plan. It is set only if the user may save the plan as the seat map of that place.
-	Hall roster.SetHall
+	// Hall is the meeting's place and plan, without an ID if the place is no hall yet. It is set only if the user may save it.
+	Hall roster.Hall
 	// HallHasSeatMap is true if the meeting's place has a saved seat map.
 	HallHasSeatMap bool
 }
@@ -45,8 +46,12 @@ type SeatsView struct {
 func (svc *Service) Seats(meetingID string) SeatsView {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := BuildSeatsView(c)
-	if _, out.HallHasSeatMap = c.View.Roster.SeatMap(c.State.Place); c.View.Me.IsSecretary() {
-		out.Hall = roster.SetHall{Place: c.State.Place, Plan: c.State.Seating}
+	hall, ok := c.View.Roster.Halls[c.State.Hall]
+	if !ok {
+		hall = c.View.Roster.HallNamed(c.State.Place)
+	}
+	if out.HallHasSeatMap = hall.Plan.Shape != seating.NoSeatingPlan; c.View.Me.IsSecretary() {
+		out.Hall = roster.Hall{ID: hall.ID, Name: cmp.Or(hall.Name, c.State.Place), Plan: c.State.Seating}
 	}
 	return out
 }

@@ -154,7 +154,7 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 
 func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	me := s.view.Me.ID
-	r := TaskRow{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
+	r := TaskRow{Task: t.WithUnitNames(s.view.Roster.Org), IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
 	if t.IsFinished() {
 		return r
 	}

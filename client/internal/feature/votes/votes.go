@@ -167,9 +167,9 @@ func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 
 func (c meetingContext) jobTitleOf(person meeting.PersonID) string {
 	if p, ok := c.State.People[person]; ok {
-		return p.Position
+		return p.FullPosition()
 	}
-	return c.View.Roster.People[person].Position
+	return c.View.Roster.People[person].FullPosition()
 }
 
 // buildVoteResult converts a tally result to its view model.

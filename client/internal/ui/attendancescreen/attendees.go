@@ -71,7 +71,7 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		}
 		presence.OnChoose = func(i int) { v.record(presenceOptions[i].as, r.ID) }
 	}
-	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.Position, Color: theme.SecondaryTextColor}, presence, remarkCell(r)}}
+	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remarkCell(r)}}
 }
 
 func presenceCell(r rollcall.Attendee) table.Cell {

@@ -1,9 +1,11 @@
 package attendancescreen
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
@@ -103,7 +105,7 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 			if s.CanAssignSeats {
 				choose = func() { v.selectPerson(p) }
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.selectedPerson.ID}, choose))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Selected: p.ID == v.selectedPerson.ID}, choose))
 		}
 	}
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...), v.buildFooter())
@@ -143,11 +145,11 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 
 // hallButton returns the button that replaces the seat map of the meeting's place with plan, if the user may do so.
 func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.Plan) []fyne.CanvasObject {
-	hall := roster.SetHall{Place: v.seatsView.Hall.Place, Plan: plan}
-	if hall.Place == "" {
+	hall := roster.SetHall{ID: cmp.Or(v.seatsView.Hall.ID, roster.HallID(uuid.NewString())), Name: v.seatsView.Hall.Name, Plan: &plan}
+	if hall.Name == "" {
 		return nil
 	}
-	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Place), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
+	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Name), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
 	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
@@ -245,7 +247,7 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 	case v.seatsView.CanAssignSeats:
 		v.selectPerson(seat.Person)
 	default:
-		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
+		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.FullPosition(), widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
 	}
 }
 

@@ -195,13 +195,13 @@ func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 func TestSaveTheSeatMapOfTheHall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := fakeWithSeating(seating.UShape, 19, true)()
-		f.SeatsView.Hall.Place, f.SeatsView.Hall.Plan.Seats = "Hội trường", 19
+		f.SeatsView.Hall.ID, f.SeatsView.Hall.Name, f.SeatsView.Hall.Plan.Seats = "h", "Hội trường", 19
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		areaUnderTest(s).openSeatingPlan("m")
 		f.RecordedCommands = nil
 		s.Tap(i18n.T("seats.hall_save"))
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.Tap(i18n.T("common.yes"))
-		s.ExpectCommands("PUT /v1/halls {Place:Hội trường Plan:{Seats:19}}")
+		s.ExpectCommands("PUT /v1/halls {ID:h Name:Hội trường Plan:{Seats:19}}")
 	})
 }

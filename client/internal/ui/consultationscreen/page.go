@@ -189,7 +189,7 @@ func (v *page) buildMembers() []fyne.CanvasObject {
 	c, answered := v.view, 0
 	var rows []fyne.CanvasObject
 	for _, m := range c.Members {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.Position, Compact: true, Chips: v.memberChips(m)}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.FullPosition(), Compact: true, Chips: v.memberChips(m)}
 		var open func()
 		if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) > 0 {
 			data.ShowChevron, open = true, func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }

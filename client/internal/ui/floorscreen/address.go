@@ -1,18 +1,23 @@
 package floorscreen
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // addressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
-func addressedName(form meeting.FormOfAddress, name string) string {
+func addressedName(form meeting.FormOfAddress, p device.PersonRow) string {
 	switch form {
 	case meeting.SirMadam:
-		return i18n.T("address.sir_madam", name)
+		if p.Honorific == roster.NoHonorific {
+			return p.Name
+		}
+		return i18n.T(map[roster.Honorific]string{roster.Sir: "address.sir", roster.Madam: "address.madam"}[p.Honorific], p.Name)
 	case meeting.Deputy:
-		return i18n.T("address.deputy", name)
+		return i18n.T("address.deputy", p.Name)
 	default:
-		return i18n.T("address.comrade", name)
+		return i18n.T("address.comrade", p.Name)
 	}
 }

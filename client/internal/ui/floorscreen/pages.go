@@ -61,7 +61,7 @@ func (c *Section) openAddSpeakerPage() {
 	c.pushPage(func() (any, bool) { return c.service.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.service.SpeakerCandidates(c.meetingID) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true},
 				func() {
 					c.closePagesAndShowResult(c.submit(meeting.RequestFloor{Item: c.view.Item, Person: p.ID, Type: floor.NewPoint}))
 				}))

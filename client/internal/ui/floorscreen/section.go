@@ -125,7 +125,7 @@ func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
-		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
+		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonOutlined, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
 		if s.HasTimeLimit {
@@ -147,7 +147,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
-		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.Name)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	rows := v.Queue
@@ -176,7 +176,7 @@ func speakerDetails(w speakers.WaitingSpeaker) string {
 	if w.Topic != "" {
 		topic = i18n.T("floor.about", w.Topic)
 	}
-	return i18n.Join("\n", w.Position, topic, speakingStatsText(w.SpeakingStats))
+	return i18n.Join("\n", w.FullPosition(), topic, speakingStatsText(w.SpeakingStats))
 }
 
 // speakingStatsText describes how often and how long a person has spoken today.

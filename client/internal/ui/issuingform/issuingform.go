@@ -95,7 +95,7 @@ func (e *Editor) people() (out []org.PersonID) {
 }
 
 func (e *Editor) option(r org.Recipient) dropdown.Option {
-	return dropdown.Option{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).Position}
+	return dropdown.Option{Label: recipientName(e.room, r), Detail: e.room.PersonOn(r.Person, org.DateOf(e.form.Now())).FullPosition()}
 }
 
 func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {

@@ -116,8 +116,8 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 	}
 	for _, p := range v.conclusionView.Speakers {
 		name := p.Name
-		if p.Position != "" {
-			name += ", " + p.Position
+		if p.FullPosition() != "" {
+			name += ", " + p.FullPosition()
 		}
 		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonOutlined, func() { v.insertSentence(name) }))
 	}

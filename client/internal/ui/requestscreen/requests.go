@@ -131,7 +131,7 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(datefmt.Time(c.RequestedAt.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
+		widget.NewText(display.JoinWithDots(datefmt.Time(c.RequestedAt.Local()), seat, c.Requester.FullPosition(), seen), widget.StyleSecondary)}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}

@@ -114,7 +114,7 @@ func (v *overviewPage) speakerList() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	for i, w := range f.Queue[:min(len(f.Queue), v.listed)] {
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: i18n.Join("\n", w.Position, w.Topic), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: i18n.Join("\n", w.FullPosition(), w.Topic), Compact: true}
 		if w.Kind != floor.NewPoint {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
 		}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 // RoomName is the name of the meeting room.
@@ -39,6 +40,9 @@ type Person struct {
 	// Name, Position and Unit are written as on a name plate; the projector has
 	// neither position nor unit.
 	Name, Position, Unit string
+	// PartyTitle is held beside Position, and is named first.
+	PartyTitle string
+	Honorific  roster.Honorific
 	// ListOrder is the person's position in lists of people. The values start at 1 and have no gaps or duplicates.
 	ListOrder int
 	// IsCommitteeMember is true for committee members, who may vote.

@@ -3,6 +3,7 @@ package sample
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -41,6 +42,10 @@ func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error)
 		return nil, err
 	}
 	for _, m := range demodata.Meetings(day) {
+		hall := roster.SetHall{ID: cmp.Or(s.Registry.Roster().State().HallNamed(m.Place).ID, roster.HallID("hall-"+m.Key)), Name: m.Place}
+		if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, hall); err != nil {
+			return nil, fmt.Errorf("sample hall: %w", err)
+		}
 		if err := createMeeting(ctx, s, m, files); err != nil {
 			return nil, fmt.Errorf("sample meeting %s: %w", m.Key, err)
 		}
@@ -52,6 +57,10 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 	if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: demodata.RoomName}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
+	units := org.Change{Units: demodata.Office.Propose(org.State{}).Units}
+	if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: units}); err != nil {
+		return nil, fmt.Errorf("sample units: %w", err)
+	}
 	var out []Person
 	for _, p := range demodata.People() {
 		kind := roster.KindPerson
@@ -59,13 +68,13 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 			kind = roster.KindProjector
 		}
 		err := s.AddPerson(ctx, roster.Person{
-			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Position: p.Position, Unit: p.Unit,
+			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit,
 			Order: p.ListOrder, Admin: p.Role == demodata.RoleSecretary,
 		}, p.PIN)
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
 		}
-		out = append(out, Person{p.Key, p.Name, p.Position, string(p.Role), p.PIN})
+		out = append(out, Person{p.Key, p.Name, org.TitleWithUnit(p.Position, p.Unit), string(p.Role), p.PIN})
 	}
 	return out, nil
 }
@@ -81,6 +90,9 @@ func addOffice(ctx context.Context, s *app.Services) error {
 	council.Rules = []string{string(demodata.CouncilRule.ID)}
 	for _, p := range demodata.People() {
 		member := org.Membership{Person: roster.PersonID(p.Key)}
+		if p.PartyTitle != "" {
+			change.Positions = append(change.Positions, org.Position{Person: member.Person, Title: p.PartyTitle, Main: true})
+		}
 		if p.IsCommitteeMember && member.Person != demodata.Office.Chairman {
 			committee.Members = append(committee.Members, member)
 		}

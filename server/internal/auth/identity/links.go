@@ -37,13 +37,15 @@ func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error)
 
 // listAccounts returns the directory's accounts, and a row for each link that none of them has.
 func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.State, contacts map[roster.PersonID]roster.Contact) (out []protocol.DirectoryAccount) {
-	personByAccount, unlinkedByKey := map[string]roster.PersonID{}, map[string][]roster.Person{}
+	personByAccount, unlinkedByMail := map[string]roster.PersonID{}, map[string][]roster.Person{}
+	matcher, isUnlinked := roster.NewMatcher(state.Org, state.SortedPeople()), map[roster.PersonID]bool{}
 	for _, p := range state.SortedPeople() {
 		if id := links[p.ID].Account; id != "" {
 			personByAccount[id] = p.ID
 		} else if p.Kind == roster.KindPerson {
-			for _, key := range matchKeys(p.Name, contacts[p.ID].Mail) {
-				unlinkedByKey[key] = append(unlinkedByKey[key], p)
+			isUnlinked[p.ID] = true
+			if mail := strings.ToLower(contacts[p.ID].Mail); mail != "" {
+				unlinkedByMail[mail] = append(unlinkedByMail[mail], p)
 			}
 		}
 	}
@@ -52,12 +54,9 @@ func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.
 		if row.Person = personByAccount[e.ID]; row.Person != "" {
 			delete(links, row.Person)
 		} else {
-			for _, key := range matchKeys(e.Name, e.contact.Mail) {
-				for _, p := range unlinkedByKey[key] {
-					if len(row.Candidates) < maxCandidates && !slices.Contains(row.Candidates, p) {
-						row.Candidates = append(row.Candidates, p)
-					}
-				}
+			found := slices.Concat(unlinkedByMail[strings.ToLower(e.contact.Mail)], matcher.Match(e.Name, org.Post{}).Candidates)
+			if row.Candidates, row.HasNamesake = candidatesFor(found, isUnlinked); !e.Disabled && !row.HasNamesake {
+				matcher.Add(roster.Person{ID: roster.PersonID("account " + e.ID), Name: e.Name}, org.Post{})
 			}
 		}
 		out = append(out, row)
@@ -71,12 +70,16 @@ func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.
 	return out
 }
 
-// matchKeys returns the keys by which an account is matched with people. Directories often hold names without accents.
-func matchKeys(name, mail string) []string {
-	if mail == "" {
-		return []string{text.LowerWithoutAccents(name)}
+// candidatesFor returns the unlinked people among found, each once, and whether anybody else is among them.
+func candidatesFor(found []roster.Person, isUnlinked map[roster.PersonID]bool) (out []roster.Person, hasNamesake bool) {
+	for _, p := range found {
+		if !isUnlinked[p.ID] {
+			hasNamesake = true
+		} else if len(out) < maxCandidates && !slices.Contains(out, p) {
+			out = append(out, p)
+		}
 	}
-	return []string{strings.ToLower(mail), text.LowerWithoutAccents(name)}
+	return out, hasNamesake
 }
 
 // ChangeLinks imports, links or unlinks people on behalf of an administrator. It applies the changes in order and stops
@@ -201,42 +204,21 @@ func (s *Service) storeNewLink(ctx context.Context, person roster.PersonID, l li
 // addPerson adds an account's person, last in the order of precedence and without any rights, and their missing units.
 func (s *Service) addPerson(ctx context.Context, id roster.PersonID, e entry, by roster.PersonID) error {
 	state, actor := s.config.Roster.State(), roster.Actor{Person: by}
-	add := roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Name: e.Name, Position: e.Position}}
+	add := roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Position: e.Position}}
+	add.Person.Name, add.Person.Honorific = roster.ParseName(e.Name, "")
 	for _, p := range state.People {
 		add.Person.Order = min(max(add.Person.Order, p.Order+orderStep), roster.MaxOrder)
 	}
-	unit, newUnits := resolveUnit(state.Org, e.UnitPath)
+	unit, newUnits, _ := state.Org.ResolveUnit(e.UnitPath) // an ambiguous name gives no unit
 	if len(newUnits) > 0 {
 		if err := s.config.Roster.Do(ctx, actor, roster.ChangeOrg{Change: org.Change{Units: newUnits}}); err != nil {
 			return err
 		}
 	}
 	if unit.ID != "" {
-		add.Person.Unit, add.Positions = unit.Name, []org.Position{{Unit: unit.ID, Title: e.Position}}
+		add.Positions = []org.Position{{Unit: unit.ID, Title: e.Position}}
 	}
 	return s.config.Roster.Do(ctx, actor, add)
-}
-
-// resolveUnit returns the unit at the end of a path, and the units that must be added for it. The first name may match
-// a unit at any level if it is unique, because a department attribute has no path.
-func resolveUnit(structure org.State, path []string) (unit org.Unit, added []org.Unit) {
-	for level, name := range path {
-		var namesakes []org.Unit
-		for _, u := range structure.Units {
-			if !u.Dissolved && org.NameKey(u.Name) == org.NameKey(name) {
-				namesakes = append(namesakes, u)
-			}
-		}
-		if i := slices.IndexFunc(namesakes, func(u org.Unit) bool { return u.Parent == unit.ID }); i >= 0 {
-			unit = namesakes[i]
-		} else if level == 0 && len(namesakes) == 1 {
-			unit = namesakes[0]
-		} else {
-			unit = org.Unit{ID: org.UnitID(uuid.NewString()), Parent: unit.ID, Name: name}
-			added = append(added, unit)
-		}
-	}
-	return unit, added
 }
 
 // completeContact fills in the contact details that a person lacks.

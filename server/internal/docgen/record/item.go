@@ -240,7 +240,7 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 
 func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
 	h, details := b.item(id), b.state.ItemDetails(id)
-	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, Restricted: b.state.Items[id].Restricted,
+	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, UnitID: details.UnitID, Restricted: b.state.Items[id].Restricted,
 		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittingNumbers, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
 	if len(h.sittingNumbers) == 0 {
 		out.Audience = b.state.Items[id].Audience

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // Person is a participant with the name, position and roles that they had at the time in question. The zero value
@@ -128,6 +129,7 @@ const (
 type Item struct {
 	ID                  meeting.ItemID
 	Number, Title, Unit string
+	UnitID              org.UnitID // empty for an agency outside the tree
 	// Restricted is true if only some participants may see the item. Except in the item's separate minutes, documents
 	// may mention such an item only by its number.
 	Restricted bool

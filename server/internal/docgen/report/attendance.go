@@ -52,7 +52,7 @@ func (a Attendance) rows() (out []attendanceRow) {
 		for i := range notes {
 			notes[i] = capitalize(notes[i])
 		}
-		out = append(out, attendanceRow{p.Name, p.Position, a.formatTime(p.Arrived), a.formatTime(p.Left), strings.Join(notes, "; ")})
+		out = append(out, attendanceRow{p.Name, p.FullPosition(), a.formatTime(p.Arrived), a.formatTime(p.Left), strings.Join(notes, "; ")})
 	}
 	return out
 }

@@ -149,7 +149,7 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 		if len(m.Answer.Ballots) > 0 {
 			received = datefmt.Stamp(m.Answer.At.In(s.Zone))
 		}
-		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), m.Name, m.Position, received, s.consultedMemberNotes(m)})
+		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), m.Name, m.FullPosition(), received, s.consultedMemberNotes(m)})
 	}
 	return table
 }
@@ -187,7 +187,7 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), PlaceAndDate: s.placeAndDate(m.Answer.At)},
 		Kind: "PHIẾU GHI Ý KIẾN", Subject: []string{s.Meeting.Title}, Recipients: []string{"Thư ký tổng hợp ý kiến"},
 		Right: decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name}}
-	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.Position)+"."),
+	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.FullPosition())+"."),
 		decree30.Paragraph("Trả lời phiếu lấy ý kiến gửi lúc " + s.formatDateTime(c.Sent) + ".")}, s.consultationDocuments()...)
 	for n, v := range c.Questions {
 		b := m.Answer.Ballots[n]

@@ -10,7 +10,6 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
@@ -149,7 +148,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
 	})
 	for n, p := range people {
-		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+withPosition(s.capitalizedNameWithHonorific(p), unitUnlessImplied(p))+listPunctuation(n, len(people)+len(plan.Units))))
+		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+s.capitalizedNameWithHonorific(p)+listPunctuation(n, len(people)+len(plan.Units))))
 	}
 	for n, u := range plan.Units {
 		invitees = append(invitees, paragraphPart("unit "+string(u.ID), "- Đại diện "+u.Name+listPunctuation(n, len(plan.Units))))
@@ -167,22 +166,6 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),
 	})
 	return out, nil
-}
-
-// unitUnlessImplied returns the name of a person's unit, or "" if the person's position already names the unit. A
-// position names the unit if it contains the unit's name or ends with the first words of that name. For example, "Phó
-// Chủ tịch UBND thành phố" names the unit "UBND thành phố Hải Lam".
-func unitUnlessImplied(p meeting.Participant) string {
-	position, words := lowerSameLength(p.Position), strings.Fields(lowerSameLength(p.Unit))
-	if strings.Contains(position, strings.Join(words, " ")) {
-		return ""
-	}
-	for n := len(words) - 1; n > 1; n-- {
-		if strings.HasSuffix(position, " "+strings.Join(words[:n], " ")) {
-			return ""
-		}
-	}
-	return p.Unit
 }
 
 // plannedTime formats the planned start and end of the meeting.

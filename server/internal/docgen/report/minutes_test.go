@@ -123,17 +123,3 @@ func TestResolveIssuer(t *testing.T) {
 		}
 	}
 }
-
-func TestUnitUnlessImplied(t *testing.T) {
-	for _, c := range []struct{ position, unit, want string }{
-		{"Phó Chủ tịch UBND thành phố", "UBND thành phố Hải Lam", ""},
-		{"Giám đốc Sở Tài chính", "Sở Tài chính", ""},
-		{"Giám đốc", "Sở Tài chính", "Sở Tài chính"},
-		{"Chuyên viên Sở", "Sở Tài chính", "Sở Tài chính"},
-		{"Chủ tịch", "", ""},
-	} {
-		if got := unitUnlessImplied(meeting.Participant{Position: c.position, Unit: c.unit}); got != c.want {
-			t.Errorf("%s, %s: %q", c.position, c.unit, got)
-		}
-	}
-}

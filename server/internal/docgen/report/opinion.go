@@ -85,11 +85,8 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 	p := o.People[who]
 	d.Text("Họ và tên: **" + sanitize(o.name(who)) + "**")
-	position := sanitize(p.Position)
-	if p.Unit != "" && position != "" {
-		position += ", "
-	}
-	if position += sanitize(p.Unit); position == "" {
+	position := sanitize(p.FullPosition())
+	if position == "" {
 		position = unknownPlacePlaceholder + unknownPlacePlaceholder
 	}
 	d.Text("Chức vụ: " + position)
@@ -239,16 +236,9 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 			when = datefmt.Stamp(at.In(o.Zone))
 		}
 		p := o.People[who]
-		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), sanitizeCell(o.name(who)), sanitizeCell(joinNonEmpty(p.Position, p.Unit)), sanitizeCell(choice), sanitizeCell(remark), when, ""}}
+		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), sanitizeCell(o.name(who)), sanitizeCell(p.FullPosition()), sanitizeCell(choice), sanitizeCell(remark), when, ""}}
 	}
 	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{{Title: "STT", Width: 12, Align: "C"}, {Title: "Họ và tên", Width: 40},
 		{Title: "Chức vụ, đơn vị", Width: 46}, {Title: "Ý kiến", Width: 28}, {Title: "Lý do, nội dung ý kiến", Width: 72}, {Title: "Thời điểm", Width: 24},
 		{Title: "Tiếp thu, giải trình", Width: 40}}}, rows)
-}
-
-func joinNonEmpty(a, b string) string {
-	if a != "" && b != "" {
-		return a + ", " + b
-	}
-	return a + b
 }

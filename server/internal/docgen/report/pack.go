@@ -108,7 +108,7 @@ func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 	for _, isMember := range []bool{true, false} {
 		for _, p := range s.Meeting.People {
 			if p.Member == isMember {
-				rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), sanitizeCell(p.Name), sanitizeCell(p.Position), map[bool]string{true: "x"}[p.Member], "", ""}})
+				rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), sanitizeCell(p.Name), sanitizeCell(p.FullPosition()), map[bool]string{true: "x"}[p.Member], "", ""}})
 			}
 		}
 	}

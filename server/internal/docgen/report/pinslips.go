@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/shared/discovery"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/typeset"
 )
 
@@ -66,7 +67,7 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	}
 	line(sanitize(s.Room), "", 8, wide, 1)
 	line(sanitize(p.Name), "B", 13, wide, 2)
-	line(sanitize(strings.Join(nonEmpty(p.Position, p.Unit), ", ")), "", 9, wide, 2)
+	line(sanitize(org.TitleWithUnit(p.Position, p.Unit)), "", 9, wide, 2)
 	beside := y + slipPINTop
 	d.DrawImage("join", x+slipWidth-slipPadding-slipQRSize, beside, slipQRSize, slipQRSize)
 	top = beside
@@ -76,15 +77,6 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	for _, text := range []string{"1. Nối vào mạng của phòng họp.", "2. Quét mã QR, hoặc mở https://" + s.Address, "3. Chọn tên, nhập mã PIN.", "Mã phòng họp: " + s.Code} {
 		line(sanitize(text), "", 7.5, narrow, 2)
 	}
-}
-
-func nonEmpty(texts ...string) (out []string) {
-	for _, t := range texts {
-		if t != "" {
-			out = append(out, t)
-		}
-	}
-	return out
 }
 
 // wrapToWidth wraps text into at most limit lines of the given width, ending with an ellipsis if it is too long.

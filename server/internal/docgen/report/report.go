@@ -58,7 +58,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 		if !s.nameablePersonFilter()(p) {
 			return Person{}
 		}
-		return Person{p.Name, p.Position}
+		return Person{p.Name, p.FullPosition()}
 	}
 	out := Vote{Issuer: s.resolveIssuer(), Town: townName(s.resolveIssuer(), s.Meeting.Place), Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
@@ -216,7 +216,7 @@ func (v Vote) CSV(w io.Writer) error {
 		row("")
 		row(v.Translate("vote.paper.name"), v.Translate("vote.paper.position"), v.Translate("vote.paper.choice"), v.Translate("vote.remark_of"))
 		for _, who := range all {
-			row(v.name(who), v.People[who].Position, v.choiceText(who), v.ballot(who).Remark)
+			row(v.name(who), v.People[who].FullPosition(), v.choiceText(who), v.ballot(who).Remark)
 		}
 	}
 	if v.Digest != "" {

@@ -98,18 +98,18 @@ func (s MeetingData) documentTime() time.Time {
 
 // nameWithHonorific returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn
 // Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person. Guests are never addressed as comrades, and only
-// members as deputies. "ông (bà)" covers both genders, which the roster does not record.
+// members as deputies. Everybody else gets their recorded form of address, or none.
 func (s MeetingData) nameWithHonorific(p record.Person) string {
-	title := "ông (bà) "
+	name := p.Honorific.Before(p.Name)
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
 	case p.Name == "":
 		return ""
 	case form == meeting.Comrade && !p.IsGuest():
-		title = "đồng chí "
+		name = "đồng chí " + p.Name
 	case form == meeting.Deputy && p.Member:
-		title = "đại biểu "
+		name = "đại biểu " + p.Name
 	}
-	return title + withPosition(p.Name, p.Position)
+	return withPosition(name, p.FullPosition())
 }
 
 // capitalizedNameWithHonorific returns the same text as the addressed method, but capitalized for the start of a

@@ -94,7 +94,7 @@ func (s Statistics) scope() []string {
 	if s.UnitName != "" {
 		text += " do " + s.UnitName + " hoặc đơn vị trực thuộc chủ trì,"
 	}
-	out := []string{text + " kết thúc " + s.periodText() + " mà ông (bà) " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."}
+	out := []string{text + " kết thúc " + s.periodText() + " mà " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."}
 	if s.Unfinished > 0 {
 		out = append(out, sentence("Không tính %s phiên họp đã khai mạc nhưng chưa bế mạc trên hệ thống.", s.Unfinished))
 	}

@@ -196,7 +196,7 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 		if remark := v.ballot(who).Remark; remark != "" {
 			choice += ". Ý kiến: " + remark
 		}
-		table.Rows = append(table.Rows, []string{strconv.Itoa(i + 1), v.name(who), v.People[who].Position, choice})
+		table.Rows = append(table.Rows, []string{strconv.Itoa(i + 1), v.name(who), v.People[who].FullPosition(), choice})
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}
 }

@@ -84,7 +84,7 @@ func (s Service) sendOnce(ctx context.Context, out mailqueue.Mailing, people []m
 	room := s.Registry.Roster().State()
 	for _, who := range people {
 		if p, address := room.People[who], contacts[who].Mail; address != "" {
-			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
+			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out.Emails = append(out.Emails, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address},
 				Subject: subject, Text: greeting + "\n\n" + text + "\n\n" + room.Name})
 		}

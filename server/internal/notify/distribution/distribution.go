@@ -150,7 +150,7 @@ func (s Service) emails(ctx context.Context, state meeting.State, v meeting.Offi
 	room := s.Registry.Roster().State()
 	for _, p := range room.SortedPeople() {
 		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).IsReader {
-			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.Position, ", ")
+			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
 				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})
 		}

@@ -161,10 +161,10 @@ func (inv Invitation) postponementText(planned time.Time) string {
 }
 
 func nameWithPosition(p meeting.Participant) string {
-	if p.Position == "" {
+	if p.FullPosition() == "" {
 		return p.Name
 	}
-	return p.Name + ", " + p.Position
+	return p.Name + ", " + p.FullPosition()
 }
 
 func (e Revision) withFallbackIfUnscheduled(other Revision) Revision {

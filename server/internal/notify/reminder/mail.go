@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -72,7 +73,7 @@ func formatSubject(batch MorningBatch, digest task.ReminderDigest) string {
 func formatBody(room string, to roster.Person, batch MorningBatch, digest task.ReminderDigest) string {
 	name := to.Name
 	if to.Position != "" {
-		name += ", " + to.Position
+		name += ", " + org.TitleWithUnit(to.Position, to.Unit)
 	}
 	out := []string{"Kính gửi: " + name, ""}
 	for _, r := range digest.Reminders {

@@ -56,6 +56,9 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 			return err
 		}
 	}
+	if err := c.queueDirectoryEntries(batch, b.People); err != nil {
+		return err
+	}
 	if err := c.queueReceipts(batch, b.Owner, b.Receipts); err != nil {
 		return err
 	}

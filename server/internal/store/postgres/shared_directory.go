@@ -203,3 +203,19 @@ func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.LogEntry) error {
 	}
 	return nil
 }
+
+// queueDirectoryEntries queues the SQL that updates the entries of this room's own people. Events lack their positions.
+func (c *txn) queueDirectoryEntries(batch *pgx.Batch, people []roster.Person) error {
+	shared := c.writer.db.room.SharedDirectory
+	if shared == nil {
+		return nil
+	}
+	for _, p := range people {
+		entryJSON, searchWords, err := directoryEntry(p)
+		if err != nil {
+			return err
+		}
+		batch.Queue(`UPDATE phonghop.person SET body = $3, search_words = $4 WHERE room = $1 AND id = $2`, shared.room, p.ID, entryJSON, searchWords)
+	}
+	return nil
+}

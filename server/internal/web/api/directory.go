@@ -75,7 +75,7 @@ func (h *PeopleHandler) addFromDirectory(r httpx.Request, requested roster.Perso
 	if requested.Order != 0 {
 		p.Order = requested.Order
 	}
-	return h.savePerson(r, roster.SetPerson{Person: p, Returning: true})
+	return h.savePerson(r, roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true})
 }
 
 // reservePersonID reserves a person ID in the cluster, so that two rooms never give one ID to different people.

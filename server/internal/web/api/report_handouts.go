@@ -53,7 +53,7 @@ func (h *ReportHandler) serveSeatCards(r httpx.Request) error {
 	}
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
-		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
+		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.FullPosition(),
 			Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}})})
 	}
 	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)

@@ -44,7 +44,7 @@ func (h *StatisticsHandler) serveReport(r httpx.Request) error {
 		return err
 	}
 	structure := h.Reports.Registry.Roster().State().Org
-	data := report.Statistics{Statistics: figures, Office: h.Reports.toMeetingReportData(record.Meeting{}), Requester: r.Caller.Person.Name,
+	data := report.Statistics{Statistics: figures, Office: h.Reports.toMeetingReportData(record.Meeting{}), Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
 		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}
 	write := data.XLSX
 	switch format {

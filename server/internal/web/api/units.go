@@ -29,7 +29,7 @@ func (h *PeopleHandler) registerUnits(r *httpx.Router) {
 }
 
 func (h *RoomHandler) registerUnits(r *httpx.Router) {
-	httpx.Handle(r, protocol.SaveHall, h.setHall, httpx.Route{Summary: "Save a hall's seat map"})
+	httpx.Handle(r, protocol.SaveHall, h.setHall, httpx.Route{Summary: "Save or remove a hall"})
 }
 
 // administersRoomOrUnit reports whether the caller is an administrator of the room or of any unit.

@@ -4,7 +4,7 @@ var signInPage = newPageTemplate("sign-in", `<body><main><h1>{{.Title}}</h1><p>{
 {{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}{{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}
 <form method="post" action="/read/sign-in" autocomplete="off">
 <label for="person">{{.T "noscript.who"}}</label>{{if .NamesHidden}}<input id="person" name="name" required maxlength="120" value="{{.TypedName}}">{{else}}<select id="person" name="person" required>{{$chosen := .Selected}}<option value=""></option>
-{{range .People}}<option value="{{.ID}}"{{if eq .ID $chosen}} selected{{end}}>{{.Name}}{{with .Position}}, {{.}}{{end}}</option>
+{{range .People}}<option value="{{.ID}}"{{if eq .ID $chosen}} selected{{end}}>{{.Name}}{{with .FullPosition}}, {{.}}{{end}}</option>
 {{end}}</select>{{end}}
 <label for="pin">{{.T "signin.pin"}}</label><input id="pin" name="pin" type="password" autocomplete="off" required maxlength="128">
 {{if .AsksNewPIN}}<label for="new_pin">{{.T "signin.new_pin"}}</label><input id="new_pin" name="new_pin" type="password" autocomplete="new-password" required maxlength="128">

@@ -170,7 +170,7 @@ func (s *Screen) filters() []fyne.CanvasObject {
 	}
 	ids, people := []string{""}, []dropdown.Option{{Label: i18n.T("sign_ins.everybody")}}
 	for _, p := range s.service.People().People {
-		ids, people = append(ids, string(p.ID)), append(people, dropdown.Option{Label: p.Name, Detail: p.Position})
+		ids, people = append(ids, string(p.ID)), append(people, dropdown.Option{Label: p.Name, Detail: p.FullPosition()})
 	}
 	return []fyne.CanvasObject{
 		dropdown.New(i18n.T("audit.topic"), topicOptions, s.topic, func(i int) { s.topic = i; s.reload() }),

@@ -96,6 +96,7 @@ func (r *Fake) setPerson(p roster.Person) {
 		if q.ID == p.ID {
 			q.Name, q.Position, q.Unit, q.Precedence, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
 			q.Roles = p.WithRoles(p.HeldRoles()...).Roles
+			q.Honorific = p.Honorific
 			r.Roster.People[n] = q
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	desks "phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 )
@@ -188,9 +189,13 @@ func meetingsView() agenda.MeetingsView {
 		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", SampleMeetingStartTime.AddDate(0, -1, 0))}}
 }
 
+var sampleDepartments = org.Apply(org.State{}, org.Change{Units: []org.Unit{
+	{ID: "finance", Name: "Sở Tài chính"}, {ID: "building", Name: "Sở Xây dựng"}, {ID: "health", Name: "Sở Y tế"}, {ID: "home", Name: "Sở Nội vụ"},
+}})
+
 // SampleRosterView returns four people and a projector account.
 func SampleRosterView() admin.PeopleView {
-	return admin.PeopleView{RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, CanEditLists: true, People: []device.PersonRow{
+	return admin.PeopleView{Org: sampleDepartments, RoomName: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, CanEditLists: true, People: []device.PersonRow{
 		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Precedence: 1},
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
 		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Precedence: 50, IsAdmin: true},

@@ -40,7 +40,7 @@ func TestGeneratePIN(t *testing.T) {
 
 func TestRankByUsage(t *testing.T) {
 	people := []device.PersonRow{{Unit: "Sở A"}, {Unit: "Sở Y tế"}, {Unit: "Sở Y tế"}, {}}
-	if got := FieldValuesByFrequency(people, UnitOf, []string{"Sở Nội vụ", "Sở A"}); !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
+	if got := FieldValuesByFrequency(people, func(p device.PersonRow) string { return p.Unit }, []string{"Sở Nội vụ", "Sở A"}); !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
 		t.Errorf("%q", got)
 	}
 }

@@ -75,8 +75,5 @@ func FieldValuesByFrequency(people []device.PersonRow, field func(device.PersonR
 	return out
 }
 
-// UnitOf returns a person's unit, for FieldValuesByFrequency.
-func UnitOf(p device.PersonRow) string { return p.Unit }
-
 // JobTitleOf returns a person's position, for FieldValuesByFrequency.
 func JobTitleOf(p device.PersonRow) string { return p.Position }

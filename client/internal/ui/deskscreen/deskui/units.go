@@ -2,11 +2,11 @@ package deskui
 
 import (
 	"slices"
-	"strings"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -54,13 +54,22 @@ func ActiveUnits(s org.State, keep org.UnitID) []org.UnitID {
 	return slices.DeleteFunc(s.Descendants(""), func(id org.UnitID) bool { return s.Units[id].Dissolved && id != keep })
 }
 
-// UnitPath returns the names of a unit and the units above it, from the top down.
-func UnitPath(s org.State, unit org.UnitID) string {
-	var names []string
-	for _, u := range s.Path(unit) {
-		names = append(names, u.Name)
+// ChooseUnitFromTree makes an input offer the units of the tree, and accept only those and its first value.
+func ChooseUnitFromTree(f *form.Form, in *form.Input, s org.State, first string) {
+	f.AddSuggestions(in, s.UnitLabels())
+	in.Validate = func(typed string) string {
+		if _, ok := s.FindUnit(typed); !ok && typed != first {
+			return i18n.T("units.choose")
+		}
+		return ""
 	}
-	return strings.Join(names, " > ")
+}
+
+// NewHonorificDropDown creates the choice of a person's form of address.
+func NewHonorificDropDown(selected roster.Honorific) *IDDropDown[roster.Honorific] {
+	keys := map[roster.Honorific]string{roster.NoHonorific: "units.not_chosen", roster.Sir: "desk.honorific_sir", roster.Madam: "desk.honorific_madam"}
+	return NewIDDropDown(i18n.T("desk.honorific"), []roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam}, selected,
+		func(h roster.Honorific) dropdown.Option { return dropdown.Option{Label: i18n.T(keys[h])} })
 }
 
 // UnitOption returns a function that gives the menu option of a unit. The empty ID gets noneLabel.
@@ -69,7 +78,7 @@ func UnitOption(s org.State, noneLabel string) func(org.UnitID) dropdown.Option 
 		if id == "" {
 			return dropdown.Option{Label: noneLabel}
 		}
-		return dropdown.Option{Label: s.Units[id].Name, Detail: UnitPath(s, s.Units[id].Parent)}
+		return dropdown.Option{Label: s.Units[id].Name, Detail: s.PathText(s.Units[id].Parent)}
 	}
 }
 

@@ -52,7 +52,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		x.restrictedParentItem = &p
 	}
 	x.minutes.Validate = validateMinutes
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfUnits), ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfIssuers))))
+	deskui.ChooseUnitFromTree(f, x.unit, ed.services.RoomAdmin.People().Org, values.Unit)
 	x.kind = dropdown.New(i18n.T("desk.item_kind"), dropdown.Labels(itemKindLabels()...), max(slices.Index(itemKinds, values.Kind), 0), func(int) { f.ScheduleAutosave() })
 	restricted := []int{}
 	if values.Restricted {

@@ -47,7 +47,7 @@ func (p *pages) openAccounts() {
 			if i < maxAccountsListed {
 				objects = append(objects, widget.NewCard(accountCard(a), func() { p.openAccount(a.ID) }))
 			}
-			if a.Person == "" && !a.Disabled && len(a.Candidates) == 0 {
+			if a.Person == "" && !a.Disabled && len(a.Candidates) == 0 && !a.HasNamesake {
 				additions = append(additions, protocol.IdentityLink{Account: a.ID})
 			}
 		}
@@ -85,7 +85,7 @@ func accountCard(a protocol.DirectoryAccount) widget.CardData {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.disabled"), widget.ChipNotice))
 	case a.Person != "":
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.linked"), widget.ChipNeutral))
-	case len(a.Candidates) > 0:
+	case len(a.Candidates) > 0 || a.HasNamesake:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.has_candidate"), widget.ChipNotice))
 	}
 	return data
@@ -108,6 +108,9 @@ func (p *pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("identity.linked"), "", nil), secondary(i18n.T("identity.unlink_help")),
 			row(widget.NewButton(i18n.T("identity.unlink"), widget.ButtonDestructive, func() { p.changeLinks(protocol.IdentityLink{Person: a.Person}) })))
 	case !a.Disabled:
+		if a.HasNamesake {
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("identity.namesake"), "", nil))
+		}
 		for _, c := range a.Candidates {
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.Position, c.Unit)), widget.StyleBody),
 				row(button("identity.link", icons.Check, func() { p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID}) })))

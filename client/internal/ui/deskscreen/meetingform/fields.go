@@ -62,7 +62,7 @@ func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFie
 		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfPlaces))
+	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().HallNames())
 	f.ConfigureAsDateInput(x.firstDay)
 	f.ConfigureAsDateInput(x.lastDay)
 	f.ConfigureAsTimeInput(x.startTime)

@@ -149,7 +149,8 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 		if !slices.Equal(b.Fake.Roster.SuggestionEntries(roster.ListOfMeetingKinds), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}, roster.ListOfPlaces: {}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}}
+		b.Fake.Roster.Halls = []roster.Hall{{ID: "b", Name: "Phòng họp B"}}
 		b.UI.forms.OpenNewMeetingForm(nil)
 		b.TextFieldAt(1).Focusable().FocusGained()
 		b.TextFieldAt(1).SetText("họp")
@@ -158,8 +159,8 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 		}
 		b.TextFieldAt(2).Focusable().FocusGained()
 		b.TextFieldAt(2).SetText("phòng")
-		if b.ShowsText("Phòng họp số 1") {
-			t.Error("an empty list gives suggestions")
+		if !b.ShowsText("Phòng họp B") {
+			t.Error("the hall is not offered")
 		}
 	})
 }

@@ -3,11 +3,13 @@ package participants
 import (
 	"slices"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // saveParticipant saves a participant. The committee has only one Chairman, so a new Chairman replaces the previous
@@ -22,8 +24,8 @@ func (pp *Pages) saveParticipant(want meeting.Participant) error {
 	return pp.meeting.Submit(meeting.SetParticipant{Participant: want})
 }
 
-// withPreset returns people from the roster as participants with a preset's roles. A member whose job title is that of
-// the committee's Chairman becomes the Chairman if the meeting has none, and then also its chair if it has none.
+// withPreset returns people from the roster as participants with a preset's roles. A member for whom isChairman holds
+// becomes the Chairman if the meeting has none, and then also its chair if it has none.
 func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Participant) {
 	_, hasChairman := pp.findCommitteeChairman()
 	hasChair := slices.ContainsFunc(pp.meeting.View.People, func(p admin.ParticipantRow) bool { return p.HasRole(meeting.Chair) })
@@ -35,7 +37,7 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 		if person.IsProjector {
 			p = meeting.Participant{Person: person.ID, Roles: []meeting.Role{meeting.Projector}}
 		}
-		if p.Member && !hasChairman && isChairmanPosition(person.Position) {
+		if p.Member && !hasChairman && pp.isChairman(person) {
 			p.Chairman, hasChairman = true, true
 			if !hasChair {
 				p.Roles = []meeting.Role{meeting.Chair}
@@ -44,6 +46,22 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 		out = append(out, p)
 	}
 	return out
+}
+
+// isChairman reports whether a person is the recorded chairman of the meeting's body. Only in an office that has no
+// bodies yet does the position suggest one.
+func (pp *Pages) isChairman(person device.PersonRow) bool {
+	structure, m := pp.services.RoomAdmin.People().Org, pp.meeting.View.Form
+	if len(structure.Bodies) == 0 {
+		return isChairmanPosition(person.FullPosition())
+	}
+	day := pp.services.RoomAdmin.Org().Me.Today
+	if !m.Starts.IsZero() {
+		day = org.DateOf(m.Starts)
+	}
+	return slices.ContainsFunc(structure.MembersOn(structure.IssuingBody(m.Body).ID, day), func(x org.Membership) bool {
+		return x.Person == person.ID && x.Role == org.Chairman
+	})
 }
 
 // addParticipants adds those of the people who are not in the meeting yet, as one undo step.

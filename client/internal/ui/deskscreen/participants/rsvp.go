@@ -1,15 +1,18 @@
 package participants
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -17,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -231,23 +235,53 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
 	name := f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
 	position := f.AddInput(i18n.T("rsvp.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
-	pin := deskui.GeneratePIN()
+	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	f.Save = func() error {
-		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
-		for _, known := range pp.meeting.View.NonParticipants {
-			if known.Name == p.Name && known.Position == p.Position && known.Unit == p.Unit {
-				p.ID, p.Order = known.ID, known.Precedence
-				f.Close()
-				pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
-				return nil
-			}
-		}
-		p.ID = pp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin}, f.BeginRequest(func() {
-			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
-			deskui.ShowPIN(h, p.Name, pin)
-		}))
+		p := roster.Person{Kind: roster.KindPerson, Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
+		p.Name, p.Honorific = roster.ParseName(name.Value(), "")
+		p.Honorific = cmp.Or(honorific.Selected(), p.Honorific)
+		pp.addStandIn(f, name.Field, row.ID, p)
 		return nil
 	}
 	f.Open(i18n.T("rsvp.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("rsvp.account_for", row.Name), widget.StyleHeading),
-		name.Field, position.Field, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
+		name.Field, position.Field, honorific.Field, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
+}
+
+// addStandIn adds a stand-in with their account, or with a new one in the absentee's unit. If it is not certain which,
+// it asks in a menu below anchor.
+func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee meeting.PersonID, p roster.Person) {
+	room := pp.services.RoomAdmin.People()
+	post := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
+	if unit := room.Org.PostOn(absentee, org.DateOf(f.Now())).Unit; unit.ID != "" {
+		post.Unit, p.Unit = unit, room.Org.PathText(unit.ID)
+	}
+	add := func(account roster.Person) {
+		pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, absentee, account))
+	}
+	use := func(account roster.Person) {
+		switch taking, _ := pp.meeting.Participant(account.ID); {
+		case taking.Person != "":
+			f.ShowSaveError(device.NewError("stand_in_takes_part"))
+		case account.ID != "":
+			f.Close()
+			add(account)
+		default:
+			pin := deskui.GeneratePIN()
+			p.ID = pp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin}, f.BeginRequest(func() {
+				add(p)
+				deskui.ShowPIN(pp.host, p.Name, pin)
+			}))
+		}
+	}
+	found := room.Matcher().Match(p.Name, post)
+	if found.Person.ID != "" || len(found.Candidates) == 0 {
+		use(found.Person)
+		return
+	}
+	people := append(slices.Clone(found.Candidates), roster.Person{Name: i18n.T("desk.paste_namesake")})
+	menu := dropdown.Menu{OnPicked: func(i int) { use(people[i]) }}
+	for _, c := range people {
+		menu.Options = append(menu.Options, dropdown.Option{Label: c.Name, Detail: c.FullPosition()})
+	}
+	menu.ShowBelow(anchor)
 }

@@ -32,13 +32,18 @@ func (rp *Pages) OpenPeopleImportPage() {
 	entry.Wrapping = fyne.TextWrapOff
 	list, footer := pane.NewComponent(), pane.NewComponent()
 	page := pane.Page{InitialFocus: entry}
+	choices := map[string]roster.PersonID{}
+	choose := func(row string, who roster.PersonID) {
+		choices[row] = who
+		page.Refresh()
+	}
 	refresh := func() bool {
-		rows := parseTable(entry.Text, rp.roster().People)
-		built := list.RebuildIfChanged(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
+		rows := parseTable(entry.Text, rp.roster(), choices)
+		built := list.RebuildIfChanged(rows, func() fyne.CanvasObject { return buildImportPreview(rows, choose) })
 		built = footer.RebuildIfChanged(rows, func() fyne.CanvasObject {
 			fit := validRows(rows)
-			label := i18n.N("desk.paste_add", len(fit)-countContactUpdates(fit))
-			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
+			label := i18n.N("desk.paste_add", len(fit)-countUpdates(fit))
+			if n := countUpdates(fit); n > 0 && n == len(fit) {
 				label = i18n.N("desk.paste_reach", n)
 			}
 			add := widget.NewButton(label, widget.ButtonFilled, func() {
@@ -72,9 +77,8 @@ func validRows(rows []importRow) []importRow {
 	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorTranslationKey != "" })
 }
 
-// countContactUpdates returns the number of imported rows that describe people already on the roster. For such a row,
-// the import only updates the contact details.
-func countContactUpdates(rows []importRow) (n int) {
+// countUpdates returns the number of imported rows that describe people already on the roster.
+func countUpdates(rows []importRow) (n int) {
 	for _, r := range rows {
 		if r.person.ID != "" {
 			n++
@@ -84,12 +88,15 @@ func countContactUpdates(rows []importRow) (n int) {
 }
 
 // buildImportPreview shows the rows parsed from a pasted table.
-func buildImportPreview(rows []importRow) fyne.CanvasObject {
+func buildImportPreview(rows []importRow, choose func(row string, who roster.PersonID)) fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
 	var cells []table.Row
-	for n, r := range rows[:min(len(rows), deskui.MaxListRows)] {
+	for n, r := range rows {
+		if n >= deskui.MaxListRows && r.errorTranslationKey != "desk.paste_choose" {
+			continue
+		}
 		note := table.Cell{}
 		switch {
 		case r.errorTranslationKey != "":
@@ -97,16 +104,29 @@ func buildImportPreview(rows []importRow) fyne.CanvasObject {
 		case r.person.ID != "":
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
 		}
-		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Name},
-			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit)}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, note}})
+		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
+			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit)}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, withCandidates(note, r, choose)}})
 	}
 	preview := table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
 	preview.SetRows(cells)
-	if len(rows) > deskui.MaxListRows {
-		return widget.Column(8, preview, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
+	if len(rows) > len(cells) {
+		return widget.Column(8, preview, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-len(cells))), widget.StyleSecondary))
 	}
 	return preview
+}
+
+// withCandidates makes a row's note the choice between the people whom the row may name, and a new namesake.
+func withCandidates(note table.Cell, r importRow, choose func(row string, who roster.PersonID)) table.Cell {
+	if len(r.candidates) == 0 {
+		return note
+	}
+	people := append(slices.Clone(r.candidates), roster.Person{ID: namesake, Name: i18n.T("desk.paste_namesake")})
+	for _, p := range people {
+		note.Options, note.OptionDetails = append(note.Options, p.Name), append(note.OptionDetails, p.FullPosition())
+	}
+	note.Text, note.OnChoose = cmp.Or(note.Text, i18n.T("desk.paste_namesake")), func(i int) { choose(r.key, people[i].ID) }
+	return note
 }
 
 // importedPerson is a person being imported, with a generated PIN. The PIN is not used for people already on the
@@ -189,7 +209,7 @@ func (x *rosterImport) importNext() {
 		})
 	default: // keep the details that the table leaves empty
 		had := rp.contactsByPerson[p.person.ID]
-		rp.setContact(p.person.ID, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}, onResult)
+		rp.saveProfile(profile{p.person, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}}, onResult)
 	}
 }
 

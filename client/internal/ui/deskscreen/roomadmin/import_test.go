@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -44,19 +45,22 @@ func TestParseTable(t *testing.T) {
 		}
 		return strings.Join(out, "; ")
 	}
-	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20}, {Name: "Màn hình", IsProjector: true, Precedence: 900}}
+	known := []device.PersonRow{{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20}, {Name: "Màn hình", IsProjector: true, Precedence: 900}}
 	for pasted, want := range map[string]string{
 		"":          "",
 		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
 		"Vũ Mai\tTrưởng phòng\tSở Y tế\t7\r\nAn\r\n": "Vũ Mai|Trưởng phòng|Sở Y tế|7|; An|||40|",
 		"3\tVũ Mai\tTrưởng phòng":                    "Vũ Mai|Trưởng phòng||3|",
 		"Đơn vị\tTên\nSở Y tế\tMai":                  "Mai||Sở Y tế|30|",
-		"An\tx\nAn\tx\nan\tX":                        "An|x||30|; An|x||40|known; an|X||50|known",
+		"An\tx\nAn\tx\nan\tX":                        "An|x||30|; An|x||40|twice; an|X||50|twice",
+		"Bà Lê Thu Hà\tPhó Giám đốc\tsở tài chính":   "Lê Thu Hà|Phó Giám đốc|sở tài chính|20|",
+		"Đ/c Lê Thu Hà\tGiám đốc Sở Tài chính":       "Lê Thu Hà|Giám đốc Sở Tài chính||30|known",
+		"Le Thu Ha\nLê Thu Hạ":                       "Le Thu Ha|||30|choose; Lê Thu Hạ|||40|",
 		"\"Mai\tx\nAn":                               "\"Mai|x||30|; An|||40|",
 		"An\t\t\t-5\nBa\t\t\t9999999\nCa\t\t\tmười":  "An|||30|; Ba|||40|; Ca|||50|",
-		"\t\t\t\n \t":                                "",
+		"\t\t\t\n \t": "",
 	} {
-		if got := show(parseTable(pasted, known)); got != want {
+		if got := show(parseTable(pasted, admin.PeopleView{People: known}, nil)); got != want {
 			t.Errorf("%q:\n%s, want\n%s", pasted, got, want)
 		}
 	}
@@ -65,17 +69,17 @@ func TestParseTable(t *testing.T) {
 		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                      {Mail: "an@hailam.vn", Phone: "0912345678"},
 		"An\tx\ty\t5\tghi chú":                                         {},
 	} {
-		if rows := parseTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
+		if rows := parseTable(pasted, admin.PeopleView{People: known}, nil); len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
-	if rows := parseTable("Tên\tEmail\nAn\tan@", known); rows[0].errorTranslationKey != "desk.paste_contact" {
+	if rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil); rows[0].errorTranslationKey != "desk.paste_contact" {
 		t.Errorf("an invalid address gives %+v", rows)
 	}
-	if rows := parseTable(strings.Repeat("An\n", 1000), nil); len(rows) != maxPastedRows {
+	if rows := parseTable(strings.Repeat("An\n", 1000), admin.PeopleView{}, nil); len(rows) != maxPastedRows {
 		t.Errorf("%d people", len(rows))
 	}
-	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].errorTranslationKey != "desk.paste_too_long" {
+	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), admin.PeopleView{}, nil); len(rows) != 1 || rows[0].errorTranslationKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
 	}
 }
@@ -85,7 +89,7 @@ func FuzzParseTable(f *testing.F) {
 	f.Add(sampleTable)
 	f.Add("\"a\t\"\"\nb\x00\t\xff")
 	f.Fuzz(func(t *testing.T, pasted string) {
-		for _, r := range parseTable(pasted, nil) {
+		for _, r := range parseTable(pasted, admin.PeopleView{}, nil) {
 			p := r.person
 			if p.Name == "" || p.Order < 1 || p.Order > roster.MaxOrder {
 				t.Errorf("%+v", p)
@@ -177,6 +181,25 @@ func TestImportUpdatesContacts(t *testing.T) {
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())
+		}
+	})
+}
+
+func TestPastedNamesakeWaitsForAChoice(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		const row = "Bà Lê Thu Hà\tGiám đốc\tSở Y tế"
+		b.UI.OpenPeopleImportPage()
+		findPasteField(b).SetText(row)
+		if !b.ShowsText(i18n.N("desk.paste_add", 0)) {
+			t.Error("the row is added without a choice")
+		}
+		for option, want := range []roster.PersonID{"ha", ""} {
+			choices := map[string]roster.PersonID{}
+			withCandidates(table.Cell{}, parseTable(row, b.Fake.Roster, nil)[0], func(key string, who roster.PersonID) { choices[key] = who }).OnChoose(option)
+			got := validRows(parseTable(row, b.Fake.Roster, choices))
+			if len(got) != 1 || got[0].person.ID != want || got[0].person.Unit != "Sở Y tế" || got[0].person.Honorific != roster.Madam {
+				t.Errorf("option %d: %+v", option, got)
+			}
 		}
 	})
 }

@@ -1,12 +1,14 @@
 package roomadmin
 
 import (
+	"cmp"
 	"encoding/csv"
-	"slices"
+	"fmt"
 	"strconv"
 	"strings"
 
-	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
@@ -19,14 +21,17 @@ const (
 
 // importRow is a parsed row of a pasted table.
 type importRow struct {
-	person  roster.Person // has an ID if already on the roster; then only the contact details are imported
+	person  roster.Person // has an ID if already on the roster
 	contact roster.Contact
+	// candidates are the people whom the row may name. key identifies the row for the choice among them.
+	candidates []roster.Person
+	key        string
 	// errorTranslationKey is the i18n key of the reason why the row cannot be imported, or "".
 	errorTranslationKey string
 }
 
 // columnIndexes holds the column of each field in a table, or -1 if it is absent.
-type columnIndexes struct{ name, position, unit, sortOrder, mail, phone int }
+type columnIndexes struct{ name, position, unit, sortOrder, mail, phone, honorific int }
 
 // columnIndexAccessorsByHeading maps a column heading, in lower case without accents (see text.LowerWithoutAccents),
 // to a function. The function returns the field of columnIndexes that stores that column's index.
@@ -34,6 +39,7 @@ var columnIndexAccessorsByHeading = map[string]func(*columnIndexes) *int{
 	"ho va ten": nameColumnIndex, "ho ten": nameColumnIndex, "ten": nameColumnIndex, "name": nameColumnIndex, "full name": nameColumnIndex,
 	"chuc vu": jobTitleColumnIndex, "chuc danh": jobTitleColumnIndex, "position": jobTitleColumnIndex,
 	"don vi": unitColumnIndex, "co quan": unitColumnIndex, "co quan, don vi": unitColumnIndex, "don vi cong tac": unitColumnIndex, "phong ban": unitColumnIndex, "unit": unitColumnIndex,
+	"xung ho": honorificColumnIndex, "danh xung": honorificColumnIndex, "ong/ba": honorificColumnIndex, "gioi tinh": honorificColumnIndex, "form of address": honorificColumnIndex,
 	"thu tu": sortOrderColumnIndex, "stt": sortOrderColumnIndex, "tt": sortOrderColumnIndex, "order": sortOrderColumnIndex, "no": sortOrderColumnIndex,
 	"thu dien tu": emailColumnIndex, "dia chi thu dien tu": emailColumnIndex, "email": emailColumnIndex, "e-mail": emailColumnIndex, "mail": emailColumnIndex, "mail address": emailColumnIndex,
 	"dien thoai": phoneColumnIndex, "so dien thoai": phoneColumnIndex, "di dong": phoneColumnIndex, "sdt": phoneColumnIndex, "phone": phoneColumnIndex, "telephone": phoneColumnIndex,
@@ -42,6 +48,8 @@ var columnIndexAccessorsByHeading = map[string]func(*columnIndexes) *int{
 func nameColumnIndex(c *columnIndexes) *int { return &c.name }
 
 func jobTitleColumnIndex(c *columnIndexes) *int { return &c.position }
+
+func honorificColumnIndex(c *columnIndexes) *int { return &c.honorific }
 
 func unitColumnIndex(c *columnIndexes) *int { return &c.unit }
 
@@ -55,7 +63,7 @@ func phoneColumnIndex(c *columnIndexes) *int { return &c.phone }
 // header, the columns are name, position, unit, sort order, e-mail and phone. If the first cell is a number, the sort
 // order is the first column instead. People without a sort order are placed after the people already on the roster, in
 // table order.
-func parseTable(pasted string, existing []device.PersonRow) []importRow {
+func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.PersonID) []importRow {
 	rows := splitCells(pasted)
 	if len(rows) == 0 {
 		return nil
@@ -64,18 +72,19 @@ func parseTable(pasted string, existing []device.PersonRow) []importRow {
 	if named {
 		rows = rows[1:]
 	} else {
-		at = columnIndexes{0, 1, 2, 3, 4, 5}
+		at = columnIndexes{0, 1, 2, 3, 4, 5, -1}
 		if _, err := strconv.Atoi(cellAt(rows[0], 0)); err == nil {
-			at = columnIndexes{1, 2, 3, 0, 4, 5}
+			at = columnIndexes{1, 2, 3, 0, 4, 5, -1}
 		}
 	}
 	last := 0
-	for _, p := range existing {
+	for _, p := range room.People {
 		if !p.IsProjector {
 			last = max(last, p.Precedence)
 		}
 	}
 	var out []importRow
+	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}}
 	for _, row := range rows {
 		if len(out) == maxPastedRows {
 			break
@@ -85,7 +94,7 @@ func parseTable(pasted string, existing []device.PersonRow) []importRow {
 				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 			}
 			if x.errorTranslationKey == "" {
-				x.matchExistingPerson(existing, out)
+				matcher.match(&x, len(out))
 			}
 			out = append(out, x)
 		}
@@ -118,7 +127,7 @@ func cellAt(row []string, n int) string {
 }
 
 func parseHeader(row []string) (columnIndexes, bool) {
-	at := columnIndexes{-1, -1, -1, -1, -1, -1}
+	at := columnIndexes{-1, -1, -1, -1, -1, -1, -1}
 	for n := range row {
 		if of := columnIndexAccessorsByHeading[strings.Trim(text.LowerWithoutAccents(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
 			*of(&at) = n
@@ -141,6 +150,7 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 		return line
 	}
 	x.person.Name, x.person.Position, x.person.Unit = take(columns.name, roster.MaxName), take(columns.position, roster.MaxPosition), take(columns.unit, roster.MaxUnit)
+	x.person.Name, x.person.Honorific = roster.ParseName(x.person.Name, cellAt(row, columns.honorific))
 	if n, err := strconv.Atoi(cellAt(row, columns.sortOrder)); err == nil && n > 0 && n <= roster.MaxOrder {
 		x.person.Order = n
 	}
@@ -154,18 +164,57 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 	return x, x.person.Name != ""
 }
 
-// matchExistingPerson checks whether the row repeats a person who is on the roster or earlier in the table, by
-// comparing name, position and unit. A repeated person is not added again. If the person is on the roster, the row only
-// updates the contact details.
-func (x *importRow) matchExistingPerson(existing []device.PersonRow, earlierRows []importRow) {
-	key := func(parts ...string) string { return text.LowerWithoutAccents(strings.Join(parts, "\t")) }
-	me := key(x.person.Name, x.person.Position, x.person.Unit)
-	n := slices.IndexFunc(existing, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
-	twice := slices.ContainsFunc(earlierRows, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
+// namesake is the choice that a row names none of its candidates. It is not a valid ID.
+const namesake roster.PersonID = "+"
+
+// rowMatcher compares the rows of one table with the roster and with each other.
+type rowMatcher struct {
+	*roster.Matcher
+	room admin.PeopleView
+	// choices holds the user's decisions by importRow.key.
+	choices map[string]roster.PersonID
+	units   map[string]org.Unit
+	isTaken map[roster.PersonID]bool
+}
+
+func (m *rowMatcher) post(p roster.Person) org.Post {
+	unit, ok := m.units[p.Unit]
+	if !ok {
+		if unit, ok = m.room.Org.FindUnit(p.Unit); !ok {
+			unit.Name = p.Unit
+		}
+		m.units[p.Unit] = unit
+	}
+	return org.Post{Title: p.Position, Unit: unit}
+}
+
+// match decides whether the row with an index adds a person, updates one, changes nothing or waits for a choice.
+func (m *rowMatcher) match(x *importRow, index int) {
+	post := m.post(x.person)
+	found := m.Match(x.person.Name, post)
+	x.key, x.candidates = fmt.Sprint(index, " ", x.person.Name), found.Candidates
+	chosen := cmp.Or(m.choices[x.key], found.Person.ID)
+	known, onRoster := m.room.Person(chosen)
 	switch {
-	case n >= 0 && !twice && x.contact != roster.Contact{}:
-		x.person.ID, x.person.Order = existing[n].ID, existing[n].Precedence
-	case n >= 0 || twice:
-		x.errorTranslationKey = "desk.paste_known"
+	case len(x.candidates) == 0 || chosen == namesake:
+		added := x.person
+		added.ID = roster.PersonID(x.key)
+		m.Add(added, post)
+	case chosen == "":
+		x.errorTranslationKey = "desk.paste_choose"
+	case !onRoster || m.isTaken[chosen]:
+		x.errorTranslationKey = "desk.paste_twice"
+	default:
+		m.isTaken[chosen] = true
+		want := known.Person()
+		want.Honorific = cmp.Or(x.person.Honorific, want.Honorific)
+		if !m.HasHeld(chosen, post) { // an old list does not undo a transfer
+			want.Position, want.Unit = cmp.Or(x.person.Position, want.Position), cmp.Or(x.person.Unit, want.Unit)
+		}
+		if want == known.Person() && x.contact == (roster.Contact{}) {
+			x.errorTranslationKey = "desk.paste_known"
+		} else {
+			x.person = want
+		}
 	}
 }

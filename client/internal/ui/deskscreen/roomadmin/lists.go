@@ -44,6 +44,7 @@ func (rp *Pages) OpenSuggestionLists() {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: suggestionListTitle(list), Subtitle: suggestionListSummary(v, list), ShowChevron: true},
 				func() { rp.openSuggestionList(list) }))
 		}
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: i18n.T("halls.title"), ShowChevron: true}, rp.openHalls))
 		return pane.FormLayout(i18n.T("lists.title"), rp.host.Back, nil, objects...)
 	})
 }

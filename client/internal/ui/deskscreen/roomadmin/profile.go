@@ -70,7 +70,7 @@ func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done fu
 
 func (rp *Pages) findPersonWithContact(id meeting.PersonID) (profile, bool) {
 	p, ok := rp.roster().Person(id)
-	return profile{rosterPersonFromRow(p), rp.contactsByPerson[id]}, ok
+	return profile{p.Person(), rp.contactsByPerson[id]}, ok
 }
 
 // contact returns the normalised contact details from the fields.
@@ -106,6 +106,7 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 	shown := mergePerson(edited, base.person, current.person, true)
 	x.accountKind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
 	x.roles.show(shown)
+	x.honorific.Select(shown.Honorific)
 	if x.updateVisibility(contactsLoaded) {
 		x.form.Refresh()
 	}
@@ -114,7 +115,7 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 // editPerson opens the autosaving form of a person on the roster.
 func (rp *Pages) editPerson(p device.PersonRow) {
 	x := newPersonFields(rp, p)
-	e := &formEditTracker[profile]{pages: rp, base: profile{rosterPersonFromRow(p), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
+	e := &formEditTracker[profile]{pages: rp, base: profile{p.Person(), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
 		current:  func() (profile, bool) { return rp.findPersonWithContact(p.ID) },
 		set:      rp.saveProfile,
 		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) }}
@@ -130,6 +131,7 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 
 func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Person {
 	form.MergeField(&current.Name, from.Name, to.Name, ifUnchanged)
+	form.MergeField(&current.Honorific, from.Honorific, to.Honorific, ifUnchanged)
 	form.MergeField(&current.Position, from.Position, to.Position, ifUnchanged)
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)

@@ -74,6 +74,7 @@ type personFields struct {
 	form                          *form.Form
 	name, position, unit          *form.Input
 	sortOrder                     *form.Input
+	honorific                     *deskui.IDDropDown[roster.Honorific]
 	accountKind                   *form.OptionGroup
 	roles                         *roleField
 	mail, phone                   *form.Input
@@ -96,9 +97,15 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	}
 	people := rp.roster().People
 	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().SuggestionEntries(roster.ListOfUnits)))
+	if p.ID == "" {
+		f.AddSuggestions(x.unit, rp.roster().Org.UnitLabels())
+	} else { // the form saves while the user types, and half a name must not become a unit
+		deskui.ChooseUnitFromTree(f, x.unit, rp.roster().Org, p.Unit)
+	}
+	x.honorific = deskui.NewHonorificDropDown(p.Honorific)
+	x.honorific.OnChanged = f.ScheduleAutosave
 	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
-	x.roles = newRoleField(rosterPersonFromRow(p), func() {
+	x.roles = newRoleField(p.Person(), func() {
 		f.Refresh()
 		f.ScheduleAutosave()
 	})
@@ -111,7 +118,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.Refresh()
 		f.ScheduleAutosave()
 	}
-	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.roles.selected()} }
+	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.roles.selected(), x.honorific.Selected()} }
 	return x
 }
 
@@ -126,12 +133,13 @@ func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.sortOrder.Field, x.contactSection, x.accountKind.Object(i18n.T("desk.account")), x.rightsSection}
+	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.honorific.Field, x.sortOrder.Field, x.contactSection, x.accountKind.Object(i18n.T("desk.account")), x.rightsSection}
 }
 
 func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.sortOrder.Value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order}.WithRoles(x.roles.selected()...)
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Honorific: x.honorific.Selected(),
+		Position: x.position.Value(), Unit: x.unit.Value(), Order: order}.WithRoles(x.roles.selected()...)
 	if x.accountKind.SelectedIndex() == 1 {
 		p.Kind, p.Admin, p.Roles = roster.KindProjector, false, ""
 	}
@@ -143,15 +151,6 @@ func formatSortOrder(order int) string {
 		return ""
 	}
 	return strconv.Itoa(order)
-}
-
-// rosterPersonFromRow converts a list row to a roster.Person.
-func rosterPersonFromRow(p device.PersonRow) roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
-	if p.IsProjector {
-		out.Kind, out.Admin, out.Roles = roster.KindProjector, false, ""
-	}
-	return out
 }
 
 func (rp *Pages) addToRoster() {

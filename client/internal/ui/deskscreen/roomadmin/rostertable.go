@@ -151,7 +151,7 @@ func (x *rosterPage) updateTable(v admin.PeopleView) fyne.CanvasObject {
 
 // cells returns a person's cells, with the pending edits applied.
 func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
-	p := profile{rosterPersonFromRow(row), x.contactsByPerson[row.ID]}
+	p := profile{row.Person(), x.contactsByPerson[row.ID]}
 	for _, e := range x.pendingEdits {
 		if e.person == row.ID {
 			e.apply(&p)
@@ -299,8 +299,7 @@ func personIDs(rowIDs []string) []meeting.PersonID {
 }
 
 func (x *rosterPage) chooseUnit(anchor fyne.CanvasObject, rowIDs []string) {
-	v := x.roster()
-	units := deskui.FieldValuesByFrequency(v.People, deskui.UnitOf, v.SuggestionEntries(roster.ListOfUnits))
+	units := x.roster().Org.UnitLabels()
 	dropdown.Menu{Options: dropdown.Labels(units...), OnPicked: func(i int) {
 		for _, id := range personIDs(rowIDs) {
 			x.edit(id, func(p *profile) { p.person.Unit = units[i] })

@@ -89,7 +89,7 @@ func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
 			for _, person := range people {
 				next := org.Membership{Person: person, Period: org.Period{From: v.Me.Today}}
 				for _, m := range held[person] {
-					next.From = max(next.From, dayAfter(m.Until))
+					next.From = max(next.From, m.Until.AddDays(1))
 				}
 				b.Members = append(b.Members, next)
 			}

@@ -38,7 +38,7 @@ func (up *Pages) openUnit(id org.UnitID) {
 		if v.MayManage("") {
 			buttons = append(buttons, button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
 		}
-		summary := deskui.UnitPath(v.Room.Org, id)
+		summary := v.Room.Org.PathText(id)
 		if names := deskui.PersonNames(v.Room, u.Admins); names != "" {
 			summary += "\n" + i18n.T("units.admins") + ": " + names
 		}
@@ -55,7 +55,7 @@ func (p *page) chooseAdmins(v admin.OrgView, u org.Unit) {
 	})
 }
 
-// placePeople gives the chosen people a position with their present title. For a person who has or had a position, it
+// placePeople gives the chosen people a position with their present title. For a person who is or was in a unit, it
 // starts today. Otherwise it has no start, so that earlier meetings also count for the unit.
 func (p *page) placePeople(v admin.OrgView, unit org.UnitID) {
 	structure := v.Room.Org
@@ -63,8 +63,11 @@ func (p *page) placePeople(v admin.OrgView, unit org.UnitID) {
 	deskui.PickPeople(p.host, i18n.T("units.place"), v.Room, offer, nil, func(people []meeting.PersonID) {
 		var positions []org.Position
 		for _, id := range people {
-			position := org.Position{Person: id, Unit: unit, Title: v.Room.People[id].Position}
-			if len(structure.PositionsOf(id)) > 0 {
+			position := org.Position{Person: id, Unit: unit}
+			if held := structure.PositionsOn(id, v.Me.Today); len(held) == 1 {
+				position.Title = held[0].Title
+			}
+			if slices.ContainsFunc(structure.PositionsOf(id), func(x org.Position) bool { return x.Unit != "" }) {
 				position.From = v.Me.Today
 			}
 			positions = append(positions, position)
@@ -170,14 +173,16 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 	f := form.New(p.host, "position", string(shown.Person), string(shown.Unit), string(shown.From))
 	title := f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), shown.Title, false, org.MaxText)
 	dates, readPeriod := addPeriodInputs(f, shown.Period)
+	main := form.NewOptionGroup(true, []string{i18n.T("units.main_position")}, map[bool]int{true: 0, false: -1}[shown.Main])
+	f.NonTextControlValues = func() any { return main.SelectedIndex() }
 	removal := org.Change{RemovedPositions: []org.Position{stored}}
 	f.Save = func() error {
 		change := removal
-		change.Positions = []org.Position{{Person: shown.Person, Unit: shown.Unit, Title: title.Value(), Period: readPeriod()}}
+		change.Positions = []org.Position{{Person: shown.Person, Unit: shown.Unit, Title: title.Value(), Main: main.SelectedIndex() == 0, Period: readPeriod()}}
 		p.service.ChangeOrg(change, f.BeginRequest(nil))
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(name, widget.StyleHeading), title.Object(), dates}
+	objects := []fyne.CanvasObject{widget.NewText(name, widget.StyleHeading), title.Object(), dates, main.Object(i18n.T("units.several_positions"))}
 	if stored.Unit != "" {
 		objects = append(objects, p.deleteButton(f, i18n.JoinWithDots(name, stored.Title), func() org.Change { return removal }))
 		if v.Room.MayManageAccount(v.Me, shown.Person) && shown.Person != v.Me.Person {
@@ -208,22 +213,18 @@ func (up *Pages) addPerson(v admin.OrgView, u org.Unit) {
 	title := f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), "", false, org.MaxText)
 	dates, readPeriod := addPeriodInputs(f, org.Period{From: v.Me.Today})
 	mail, phone := deskui.AddContactInputs(f, roster.Contact{})
+	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	person, pin := roster.Person{Kind: roster.KindPerson, Unit: u.Name}, deskui.GeneratePIN()
 	for _, other := range v.Room.People {
 		person.Order = max(person.Order, min(other.Order+10, roster.MaxOrder))
 	}
 	f.Save = func() error {
-		person.Name, person.Position = name.Value(), title.Value()
+		person.Name, person.Honorific, person.Position = name.Value(), honorific.Selected(), title.Value()
 		request := protocol.CreatePersonRequest{Person: person, PIN: pin, Contact: roster.Contact{Mail: mail.Value(), Phone: phone.Value()},
 			Positions: []org.Position{{Unit: u.ID, Title: person.Position, Period: readPeriod()}}}
 		// A retry reuses the ID and the PIN, because the response may have been lost.
 		person.ID = up.service.CreatePerson(request, f.BeginRequest(func() { deskui.ShowPIN(up.host, person.Name, pin) }))
 		return nil
 	}
-	f.Open(i18n.T("units.new_person"), i18n.T("common.add"), name.Object(), title.Object(), dates, mail.Field, phone.Field)
-}
-
-func dayAfter(day org.Date) org.Date {
-	t, _ := time.Parse(time.DateOnly, string(day)) // the server has validated it
-	return org.Date(t.AddDate(0, 0, 1).Format(time.DateOnly))
+	f.Open(i18n.T("units.new_person"), i18n.T("common.add"), name.Object(), honorific.Field, title.Object(), dates, mail.Field, phone.Field)
 }

@@ -94,8 +94,10 @@ func rowEffects(r protocol.ImportRow) string {
 	}
 	add(r.NewUnit, "units.add")
 	add(r.NewPerson, "units.new_person")
-	add(!r.NewPerson && r.Position.Unit != "" && r.Replaces.Unit == "", "units.new_position")
-	add(r.Replaces.Unit != "", "units.new_last_day")
+	add(!r.NewPerson && r.Position.Person != "" && r.Replaces.Person == "", "units.new_position")
+	add(r.Replaces.Person != "", "units.new_last_day")
+	add(r.Succeeds.Person != "", "units.ends_position")
+	add(r.Honorific != "", "desk.honorific")
 	add(!r.NewPerson && r.Contact != roster.Contact{}, "units.new_contact")
 	return i18n.JoinWithDots(effects...)
 }

@@ -53,7 +53,7 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 		if !existed {
 			return append([]audit.Entry{personEntry(protocol.AuditPersonAdded, e.Person, "")}, rights...)
 		}
-		if old.WithRoles() == e.Person.WithRoles() {
+		if old.WithRoles().WithoutPosition() == e.Person.WithRoles() {
 			return rights
 		}
 		setting.Title = e.Person.Name
@@ -67,6 +67,11 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 			action = protocol.AuditPersonLocked
 		}
 		return []audit.Entry{personEntry(action, before.People[e.Person], "")}
+	case roster.DayBegun:
+		return nil
+	case roster.CertificateSet:
+		return []audit.Entry{{Action: rightAction(!e.Revoked), Object: string(e.Person) + string(e.Unit),
+			Title: before.People[e.Person].Name + before.Org.Units[e.Unit].Name, Detail: "certificate " + e.Fingerprint + " " + e.Subject}}
 	case roster.OrgChanged:
 		return append(unitAdminEntries(before, roster.Apply(before, e), e), setting)
 	}

@@ -1,0 +1,95 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+// FollowOffice is the server's command to bring the copies in a meeting that is still to be held in line with the
+// roster: the participants' forms of address and positions, and the names of the hall and of units.
+type FollowOffice struct{}
+
+// Kind implements Command.
+func (FollowOffice) Kind() string { return "office.follow" }
+
+// WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn.
+func (p Participant) WithDetailsOf(r roster.Person) Participant {
+	p.Person, p.Name, p.Order = r.ID, r.Name, r.Order
+	return p.withPositionOf(r)
+}
+
+func (p Participant) withPositionOf(r roster.Person) Participant {
+	p.Honorific, p.Position, p.Unit = r.Honorific, r.Position, r.Unit
+	return p
+}
+
+// FullPosition returns the position with its unit, as documents print it.
+func (p Participant) FullPosition() string { return org.TitleWithUnit(p.Position, p.Unit) }
+
+func (d *decision) followOffice() {
+	s, room, day := d.state, d.actor.Roster, d.state.Day(d.now)
+	if s.Phase != Draft && (s.Phase != Published || s.Purpose == ForOpinions) || s.IsCancelled() {
+		return
+	}
+	if desc := d.withHall(s.Description); !desc.equal(s.Description) {
+		d.emit("", Described{Description: desc})
+	}
+	for _, who := range slices.Sorted(maps.Keys(s.People)) {
+		if p, r := s.People[who], room.PersonOn(who, day); r.ID != "" && !p.equal(p.withPositionOf(r)) {
+			d.emit("", ParticipantSet{p.withPositionOf(r)})
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(s.InvitedUnits)) {
+		if u, name := s.InvitedUnits[id], room.Org.Units[id].Name; name != "" && name != u.Name {
+			u.Name = name
+			d.emit("", UnitInvited{id, u})
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(s.Items)) {
+		if now, _ := d.withPreparingUnit(s.ItemDetails(id), s.ItemDetails(id)); now != s.ItemDetails(id) {
+			// An item whose reporter has left is refused, and gets the name with its next edit.
+			_ = d.changeItem(ChangeItem{ID: id, Type: s.Items[id].Kind, Minutes: s.Items[id].Minutes, Details: now})
+		}
+	}
+}
+
+// movePositions gives the participants their positions on the meeting's new day, unless a sitting has been held.
+func (d *decision) movePositions(day org.Date) {
+	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
+		if r := d.actor.Roster.PersonOn(who, day); len(d.state.Sittings) == 0 && r != d.actor.Roster.PersonOn(who, d.state.Day(d.now)) {
+			d.emit("", ParticipantSet{d.state.People[who].withPositionOf(r)})
+		}
+	}
+}
+
+// withHall makes Hall and Place agree. A new ID takes precedence over a new name.
+func (d *decision) withHall(desc Description) Description {
+	old, room := d.state.Description, d.actor.Roster
+	hall := room.HallNamed(desc.Place)
+	if desc.Hall != "" && (desc.Hall != old.Hall || desc.Place == "") {
+		hall = room.Halls[desc.Hall]
+	} else if kept, ok := room.Halls[old.Hall]; ok && desc.Place == old.Place {
+		hall = kept
+	}
+	desc.Hall, desc.Place = hall.ID, cmp.Or(hall.Name, desc.Place)
+	return desc
+}
+
+// withPreparingUnit makes UnitID and Unit agree. A new ID takes precedence over a new name.
+func (d *decision) withPreparingUnit(b, old ItemDetails) (ItemDetails, error) {
+	structure := d.actor.Roster.Org
+	unit, ok := structure.Units[old.UnitID]
+	if b.UnitID != "" && (b.UnitID != old.UnitID || b.Unit == "") {
+		if unit, ok = structure.Units[b.UnitID]; !ok {
+			return b, newRefusal(NotFound, "unit")
+		}
+	} else if !ok || b.Unit != old.Unit {
+		unit, _ = structure.FindUnit(b.Unit)
+	}
+	b.UnitID, b.Unit = unit.ID, cmp.Or(unit.Name, b.Unit)
+	return b, nil
+}

@@ -1,0 +1,187 @@
+package org
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Post is what a person's positions amount to on one day.
+type Post struct {
+	// Title is the title of the only position. Several are joined, each with its unit, as far as they fit MaxText.
+	Title string
+	// Unit is the unit of the first position that has one, or the zero Unit.
+	Unit Unit
+}
+
+// PositionsOn returns the positions that a person holds on a day: the main ones, the others by seniority, and last those
+// without a title.
+func (s State) PositionsOn(person PersonID, day Date) []Position {
+	held := filter(s.PositionsOf(person), func(p Position) bool { return p.Contains(day) })
+	rank := func(p Position) int {
+		switch {
+		case p.Title == "":
+			return 2
+		case p.Main:
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(held, func(a, b Position) int { return rank(a) - rank(b) })
+	return held
+}
+
+// PostOn returns a person's title and unit on a day. Every screen, reply and document derives them from here.
+func (s State) PostOn(person PersonID, day Date) (out Post) {
+	held := s.PositionsOn(person, day)
+	for i, p := range held {
+		if out.Unit.ID == "" {
+			out.Unit = s.Units[p.Unit]
+		}
+		switch {
+		case i == 0 && (len(held) == 1 || held[1].Title == ""):
+			out.Title = p.Title
+		case i == 0:
+			out.Title = s.fullTitle(p)
+		case p.Title != "":
+			if joined := out.Title + ", " + s.fullTitle(p); utf8.RuneCountInString(joined) <= MaxText {
+				out.Title = joined
+			}
+		}
+	}
+	return out
+}
+
+func (s State) fullTitle(p Position) string { return boundedTitle(p.Title, s.Units[p.Unit].Name) }
+
+// boundedTitle is like TitleWithUnit, but leaves out a unit that does not fit MaxText.
+func boundedTitle(title, unit string) string {
+	if full := TitleWithUnit(title, unit); utf8.RuneCountInString(full) <= MaxText {
+		return full
+	}
+	return title
+}
+
+// TitleWithUnit returns a position as documents print it, with its unit exactly once: "Chủ tịch Ủy ban MTTQ xã",
+// "Trưởng phòng Kinh tế", "Trưởng phòng, Sở Y tế". Either argument may be empty.
+func TitleWithUnit(title, unit string) string {
+	if title == "" || unit == "" {
+		return title + unit
+	}
+	key := " " + UnitKey(title) + " "
+	has := func(words ...string) bool { return strings.Contains(key, " "+strings.Join(words, " ")+" ") }
+	words, unitKey := strings.Fields(unit), strings.Fields(UnitKey(unit))
+	if has(unitKey...) {
+		return title
+	}
+	for n := 1; n < len(words); n++ { // the title may end with the first words of the unit
+		if head := strings.Join(words[:len(words)-n], " "); strings.HasSuffix(key, " "+UnitKey(head)+" ") {
+			return title + strings.TrimPrefix(strings.Join(words, " "), strings.TrimRight(head, ",-– "))
+		}
+	}
+	const sharedWords = 4 // as in "ủy ban nhân dân": the title names the unit in other words
+	for i := 0; i+sharedWords <= len(unitKey); i++ {
+		if has(unitKey[i : i+sharedWords]...) {
+			return title
+		}
+	}
+	if has("phòng") || has("ban") || has("sở") || has("xã") || has("phường") { // the title names another unit
+		return title + ", " + unit
+	}
+	return title + " " + unit
+}
+
+// Appoint returns the change that gives a person a title and a unit from today on. Both are text as PostOn gives it; the
+// unit may also be a path, and is added if the tree lacks it. Positions that the title still lists are kept, and the
+// others end. The error is that of ResolveUnit.
+func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Change, error) {
+	now, held := s.PostOn(person, today), s.PositionsOn(person, today)
+	unit, added := now.Unit, []Unit(nil)
+	if UnitKey(unitLabel) != UnitKey(unit.Name) {
+		var err error
+		if unit, added, err = s.ResolveUnit(s.splitLabel(unitLabel)); err != nil {
+			return Change{}, err
+		}
+	}
+	if title == now.Title && unit.ID == now.Unit.ID {
+		return Change{}, nil
+	}
+	next := Position{Person: person, Unit: unit.ID, Title: title}
+	if len(held) > 1 {
+		next, held = s.withoutKept(next, held, now.Unit.ID)
+	}
+	c := s.succeed(held, next, today)
+	c.Units = added
+	return c, nil
+}
+
+// withoutKept takes the positions that stay out of a joined title. It returns the rest, and the positions that end.
+func (s State) withoutKept(next Position, held []Position, shownUnit UnitID) (Position, []Position) {
+	var ended []Position
+	asked, rest := next, ", "+next.Title+", "
+	for _, p := range held {
+		part, moves := ", "+s.fullTitle(p)+", ", p.Unit == shownUnit && p.Unit != asked.Unit
+		switch {
+		case p.Title == "" && p.Unit != shownUnit:
+		case moves || !strings.Contains(rest, part):
+			rest, ended = strings.Replace(rest, part, ", "+p.Title+", ", 1), append(ended, p)
+		default:
+			if rest = strings.Replace(rest, part, ", ", 1); p.Unit == asked.Unit {
+				next.Unit = ""
+			}
+		}
+	}
+	if next.Unit == "" && len(ended) == 1 && ended[0].Unit != shownUnit && rest != ", " {
+		next.Unit = ended[0].Unit // a further position was retitled
+	}
+	next.Title = strings.Trim(rest, ", ")
+	next.Main = len(ended) < len(held) && strings.HasPrefix(asked.Title, next.Title)
+	return next, ended
+}
+
+// AppointOutside is like Appoint for a unit of another office, which becomes part of the title. Positions in the tree stay.
+func (s State) AppointOutside(person PersonID, title, unit string, today Date) Change {
+	next := Position{Person: person, Title: boundedTitle(title, unit)}
+	held := s.PositionsOn(person, today)
+	if next.Title != "" && slices.ContainsFunc(held, func(p Position) bool { return p.Title == next.Title }) {
+		return Change{}
+	}
+	return s.succeed(filter(held, func(p Position) bool { return p.Unit == "" }), next, today)
+}
+
+// succeed returns the change that ends positions yesterday and begins next today, unless next is blank. A person's first
+// position has no first day. Completing or respelling a position keeps its period, and a change can be undone on its day.
+func (s State) succeed(ended []Position, next Position, today Date) Change {
+	c := Change{RemovedPositions: ended}
+	if len(ended) == 1 {
+		old := ended[0]
+		if (old.Unit == "" || old.Unit == next.Unit) && (old.Title == "" || NameKey(old.Title) == NameKey(next.Title)) && old.From != today {
+			next.Period, next.Main = old.Period, old.Main
+			return Change{RemovedPositions: ended, Positions: []Position{next}}
+		}
+		next.Until = old.Until
+	}
+	for _, p := range ended {
+		c.Positions = append(c.Positions, p.Before(today)...)
+	}
+	if next.Title == "" && next.Unit == "" {
+		return c
+	}
+	for _, p := range s.PositionsOf(next.Person) {
+		if next.From = today; p.Until == today.AddDays(-1) && p.Unit == next.Unit && p.Title == next.Title {
+			next.From, c.RemovedPositions = p.From, append(c.RemovedPositions, p)
+			break
+		}
+	}
+	c.Positions = append(c.Positions, next)
+	return c
+}
+
+// Before returns what remains of a position that is given up on a day within its period: nothing, if that is its first day.
+func (p Position) Before(day Date) []Position {
+	if p.From >= day {
+		return nil
+	}
+	p.Until = day.AddDays(-1)
+	return []Position{p}
+}

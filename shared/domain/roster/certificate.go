@@ -1,0 +1,102 @@
+package roster
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/text"
+)
+
+// Limits on certificates, including revoked ones.
+const (
+	MaxCertificates          = 10_000
+	MaxCertificatesPerHolder = 20 // an administrator may exceed it
+)
+
+// Certificate binds a signing certificate to an account or, for a seal, to a unit that issues documents.
+type Certificate struct {
+	// Fingerprint is the result of FingerprintOf.
+	Fingerprint string `json:"fingerprint"`
+	// Subject is the name in the certificate, of at most org.MaxText runes. It is shown, and decides nothing.
+	Subject string `json:"subject,omitempty"`
+	// Exactly one of Person and Unit is set.
+	Person PersonID   `json:"person,omitempty"`
+	Unit   org.UnitID `json:"unit,omitempty"`
+	// Revoked ends the binding. Signatures that were accepted before stay valid.
+	Revoked bool `json:"revoked,omitempty"`
+	// By is who confirmed or revoked the binding, and Day is when. Decide sets them.
+	By  PersonID `json:"by,omitempty"`
+	Day org.Date `json:"day,omitempty"`
+}
+
+// FingerprintOf returns the SHA-256 of a DER certificate in lower-case hexadecimal.
+func FingerprintOf(der []byte) string {
+	sum := sha256.Sum256(der)
+	return hex.EncodeToString(sum[:])
+}
+
+// SetCertificate is the command to confirm or revoke a binding; see State.MayBind. A certificate has one holder at a
+// time. A revoked one can be bound again only by whoever revoked it, or by an administrator.
+type SetCertificate Certificate
+
+func (SetCertificate) isCommand() {}
+
+// CertificateSet is the event that confirms or revokes a binding.
+type CertificateSet Certificate
+
+// Kind implements Event.
+func (CertificateSet) Kind() string { return "certificate.set" }
+
+// IsHeldBy reports whether the binding is in force for a person or a unit. The other argument must be empty.
+func (c Certificate) IsHeldBy(person PersonID, unit org.UnitID) bool {
+	return c.Fingerprint != "" && !c.Revoked && c.Person == person && c.Unit == unit
+}
+
+// MayBind reports whether a person may confirm or, with c.Revoked, revoke a binding. An account's certificates are managed
+// by its owner and by administrators. A seal is confirmed by a room secretary, and revoked also by an administrator.
+func (s State) MayBind(by PersonID, c Certificate) bool {
+	p := s.People[by]
+	if c.Unit != "" {
+		return p.IsSecretary() || p.IsAdmin() && c.Revoked
+	}
+	return p.IsAdmin() || p.Kind == KindPerson && c.Person == by
+}
+
+func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
+	old, exists := s.Certificates[c.Fingerprint]
+	sum, _ := hex.DecodeString(c.Fingerprint) // an error shows in the comparison below
+	isAdmin, sameHolder := s.ScopeOf(a).Everything, old.Person == c.Person && old.Unit == c.Unit
+	subject, ok := text.CleanLine(cmp.Or(old.Subject, c.Subject), 0, org.MaxText)
+	switch {
+	case !ok || len(sum) != sha256.Size || hex.EncodeToString(sum) != c.Fingerprint || (c.Person == "") == (c.Unit == ""):
+		return nil, &Refusal{"invalid", "certificate"}
+	case !a.IsOwner && !s.MayBind(a.Person, c):
+		return nil, &Refusal{"not_allowed", "certificate"}
+	case sameHolder && old.Revoked == c.Revoked:
+		return nil, nil
+	case c.Revoked && !sameHolder:
+		return nil, &Refusal{"not_found", "certificate"}
+	case c.Revoked:
+	case exists && !old.Revoked:
+		return nil, &Refusal{"certificate_reused", "certificate"}
+	case exists && !isAdmin && old.By != a.Person:
+		return nil, &Refusal{"certificate_withdrawn", "certificate"}
+	case s.People[c.Person].Kind != KindPerson && !s.Org.Units[c.Unit].IsIssuer():
+		return nil, &Refusal{"not_found", "holder"}
+	case !exists && (len(s.Certificates) >= MaxCertificates || !isAdmin && s.countCertificatesLike(c) >= MaxCertificatesPerHolder):
+		return nil, &Refusal{"too_many", "certificates"}
+	}
+	c.Subject, c.By, c.Day = subject, a.Person, a.Today
+	return []Event{CertificateSet(c)}, nil
+}
+
+func (s State) countCertificatesLike(c Certificate) (n int) {
+	for _, other := range s.Certificates {
+		if other.Person == c.Person && other.Unit == c.Unit {
+			n++
+		}
+	}
+	return n
+}

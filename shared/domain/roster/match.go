@@ -1,0 +1,101 @@
+package roster
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/text"
+)
+
+// Matcher finds the people whom the rows of a pasted or imported list name, so that nobody gets a second account.
+type Matcher struct {
+	byFoldedName map[string][]Person
+	posts        map[PersonID][]org.Post
+}
+
+// Match is the result for one row. A row without candidates names a new person.
+type Match struct {
+	// Person is set if the row certainly names this person. Otherwise the user must choose a candidate, or declare a namesake.
+	Person Person
+	// Candidates have the same name, or the same letters if one of the two names is written without accents.
+	Candidates []Person
+}
+
+// NewMatcher returns a matcher for people with their past, present and future positions. It ignores projectors.
+func NewMatcher(structure org.State, people []Person) *Matcher {
+	m := &Matcher{map[string][]Person{}, map[PersonID][]org.Post{}}
+	for _, p := range people {
+		if p.Kind == KindProjector {
+			continue
+		}
+		shown := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
+		for _, x := range structure.PositionsOf(p.ID) {
+			unit := structure.Units[x.Unit]
+			if m.Add(p, org.Post{Title: x.Title, Unit: unit}); unit.Name == p.Unit {
+				shown.Unit = unit
+			}
+		}
+		m.Add(p, shown)
+	}
+	return m
+}
+
+// Add makes a person, or a further post of theirs, known for the following rows. The person must have an ID.
+func (m *Matcher) Add(p Person, post org.Post) {
+	if m.posts[p.ID] == nil {
+		key := text.FoldedForm(PersonKey(p.Name))
+		m.byFoldedName[key] = append(m.byFoldedName[key], p)
+	}
+	m.posts[p.ID] = append(m.posts[p.ID], post)
+}
+
+// PersonKey returns the form in which people's names are compared: org.NameKey without a form of address.
+func PersonKey(name string) string {
+	bare, _ := ParseName(name, "")
+	return org.NameKey(bare)
+}
+
+// Match looks up a row. The post's unit has only a name if it is not in the tree. The match is certain if exactly one
+// person of that name has or had the post, or else a position in its unit.
+func (m *Matcher) Match(name string, post org.Post) (out Match) {
+	key := PersonKey(name)
+	folded := text.FoldedForm(key)
+	var inPost, inUnit []Person
+	for _, p := range m.byFoldedName[folded] {
+		other := PersonKey(p.Name)
+		if other == key || other == folded || key == folded {
+			out.Candidates = append(out.Candidates, p)
+		}
+		if other == key && m.HasHeld(p.ID, post) {
+			inPost = append(inPost, p)
+		}
+		if other == key && slices.ContainsFunc(m.posts[p.ID], func(held org.Post) bool { return isSameUnit(held.Unit, post.Unit) }) {
+			inUnit = append(inUnit, p)
+		}
+	}
+	if len(inPost) == 1 {
+		out.Person = inPost[0]
+	} else if len(inUnit) == 1 {
+		out.Person = inUnit[0]
+	}
+	return out
+}
+
+// HasHeld reports whether a post agrees with one that a person has at any time.
+func (m *Matcher) HasHeld(person PersonID, post org.Post) bool {
+	return slices.ContainsFunc(m.posts[person], func(held org.Post) bool { return Agrees(post, held) })
+}
+
+// Agrees reports whether a row's post says nothing other than a held one. The row may leave out the title or the unit,
+// and either title may include the unit.
+func Agrees(row, held org.Post) bool {
+	full := func(title string) string { return org.UnitKey(org.TitleWithUnit(title, held.Unit.Name)) }
+	return (row.Unit.Name == "" || isSameUnit(row.Unit, held.Unit)) && (row.Title == "" || full(row.Title) == full(held.Title))
+}
+
+func isSameUnit(a, b org.Unit) bool {
+	if a.ID != "" && b.ID != "" {
+		return a.ID == b.ID
+	}
+	return a.Name != "" && org.UnitKey(a.Name) == org.UnitKey(b.Name)
+}

@@ -1,0 +1,97 @@
+package roster
+
+import (
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/org"
+)
+
+// BeginDay is the server's daily command to show the positions that apply today.
+type BeginDay struct{}
+
+func (BeginDay) isCommand() {}
+
+// DayBegun is the event that sets State.Day.
+type DayBegun struct {
+	Day org.Date `json:"day"`
+}
+
+// Kind implements Event.
+func (DayBegun) Kind() string { return "day.begun" }
+
+// PersonOn returns a person with the title and unit that apply on a day, or the zero Person for an unknown ID.
+func (s State) PersonOn(person PersonID, day org.Date) Person {
+	p := s.People[person]
+	post := s.Org.PostOn(p.ID, day)
+	p.Position, p.Unit = post.Title, post.Unit.Name
+	return p
+}
+
+// FullPosition returns the position with its unit, as documents print it.
+func (p Person) FullPosition() string { return org.TitleWithUnit(p.Position, p.Unit) }
+
+// WithoutPosition returns the person without the derived fields, as events and snapshots have it.
+func (p Person) WithoutPosition() Person {
+	p.Position, p.Unit = "", ""
+	return p
+}
+
+// withDerivedPositions derives everybody's position and unit again.
+func (s State) withDerivedPositions() State {
+	s.People = maps.Clone(s.People)
+	for id := range s.People {
+		s.People[id] = s.PersonOn(id, s.Day)
+	}
+	return s
+}
+
+// withOrgChange applies a change. Unless it edits units, it affects only the people whom it names.
+func (s State) withOrgChange(c org.Change) State {
+	if s.Org = org.Apply(s.Org, c); len(c.Units) > 0 {
+		return s.withDerivedPositions()
+	}
+	s.People = maps.Clone(s.People)
+	for _, x := range slices.Concat(c.Positions, c.RemovedPositions) {
+		if p := s.PersonOn(x.Person, s.Day); p.ID != "" {
+			s.People[p.ID] = p
+		}
+	}
+	return s
+}
+
+// advanceDay returns DayBegun if a stored or added position has begun or ended since s.Day.
+func (s State) advanceDay(today org.Date, added []org.Position) []Event {
+	differs := func(p org.Position) bool { return p.Contains(today) != p.Contains(s.Day) }
+	if slices.ContainsFunc(added, differs) || slices.ContainsFunc(s.Org.Positions, differs) {
+		return []Event{DayBegun{today}}
+	}
+	return nil
+}
+
+// decidePositions returns the events that give a person the positions that a normalized command asks for.
+func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) {
+	p, by := c.Person, s.ScopeOf(a)
+	old, exists := s.People[p.ID]
+	var change org.Change
+	switch {
+	case p.Kind == KindProjector, exists && (len(c.Positions) > 0 || p.Position == old.Position && p.Unit == old.Unit):
+		return nil, nil
+	case len(c.Positions) > 0:
+		for _, x := range c.Positions {
+			x.Person = p.ID
+			change.Positions = append(change.Positions, x)
+		}
+	case c.FromOtherRoom:
+		change = s.Org.AppointOutside(p.ID, p.Position, p.Unit, a.Today)
+	default:
+		if change, err = s.Org.Appoint(p.ID, p.Position, p.Unit, a.Today); err != nil {
+			return nil, asRefusal(err)
+		}
+	}
+	by.Everything = by.Everything || !exists // mayActForUnit has checked the units of a new person
+	if change, err = org.Decide(s.Org, by, change); err != nil || change.IsEmpty() {
+		return nil, asRefusal(err)
+	}
+	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
+}

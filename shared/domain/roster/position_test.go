@@ -1,0 +1,82 @@
+package roster
+
+import (
+	"bytes"
+	"fmt"
+	"testing"
+
+	"phonghop/shared/domain/org"
+)
+
+func TestTextBecomesADatedPosition(t *testing.T) { // [U2]
+	s := office(t)
+	set := func(title, unit, want string, positions int) {
+		t.Helper()
+		s = applyAs(t, s, "admin", SetPerson{Person: Person{ID: "an", Name: "An", Position: title, Unit: unit}})
+		if got, held := s.People["an"].FullPosition(), s.Org.PositionsOf("an"); got != want || len(held) != positions {
+			t.Fatalf("%s, %s: %q from %+v", title, unit, got, held)
+		}
+	}
+	set("Chủ tịch", "", "Chủ tịch", 1)
+	set("Chủ tịch", "UBND xã", "Chủ tịch UBND xã", 1)
+	set("Giám", "y tế", "Giám Y tế", 2)
+	set("Giám đốc", "Y tế > Trạm 1", "Giám đốc Trạm 1", 2)
+	if got := s.PersonOn("an", testDay.AddDays(-1)).FullPosition(); got != "Chủ tịch UBND xã" {
+		t.Errorf("yesterday: %q", got)
+	}
+	set("Chủ tịch", "Ủy ban nhân dân xã", "Chủ tịch UBND xã", 1)
+	s = applyAs(t, s, "admin", place(org.Position{Person: "an", Title: "Phó Bí thư", Main: true}))
+	set("Bí thư, Chủ tịch UBND xã", "UBND xã", "Bí thư, Chủ tịch UBND xã", 3)
+	if data, _ := s.Snapshot(); bytes.Count(data, []byte("UBND xã")) != 1 || bytes.Count(data, []byte("Chủ tịch")) != 1 {
+		t.Errorf("a title or unit is not stored exactly once: %s", data)
+	}
+	s = applyAs(t, s, "admin", setUnit(org.Unit{ID: "second", Parent: "health", Name: "Thanh tra"}))
+	if got := refusalOf(s, "admin", SetPerson{Person: Person{ID: "an", Name: "An", Unit: "Thanh tra"}}); got.Code != "ambiguous_unit" {
+		t.Error(got)
+	}
+	s = applyAs(t, s, "admin", SetPerson{Person: Person{ID: "far", Name: "Xa", Position: "Giám đốc", Unit: "Y tế"}, FromOtherRoom: true})
+	if p := s.People["far"]; p.Position != "Giám đốc Y tế" || p.Unit != "" {
+		t.Errorf("from another room: %+v", p)
+	}
+}
+
+func TestFullPositionNamesTheUnitOnce(t *testing.T) {
+	for _, c := range [][3]string{
+		{"Chủ tịch", "Ủy ban MTTQ xã", "Chủ tịch Ủy ban MTTQ xã"},
+		{"Chủ tịch MTTQ xã", "Ủy ban MTTQ xã", "Chủ tịch MTTQ xã"},
+		{"Giám đốc Sở Y tế", "Sở Y tế", "Giám đốc Sở Y tế"},
+		{"Trưởng phòng", "Phòng Kinh tế", "Trưởng phòng Kinh tế"},
+		{"Trưởng phòng Văn hóa", "Phòng Văn hóa - Xã hội", "Trưởng phòng Văn hóa - Xã hội"},
+		{"Trưởng phòng", "Sở Y tế", "Trưởng phòng, Sở Y tế"},
+		{"Chánh Văn phòng", "Văn phòng HĐND và UBND", "Chánh Văn phòng HĐND và UBND"},
+		{"Phó Bí thư, Chủ tịch UBND xã", "Ủy ban nhân dân xã Tân Minh", "Phó Bí thư, Chủ tịch UBND xã Tân Minh"},
+		{"", "Sở Y tế", "Sở Y tế"},
+	} {
+		if got := (Person{Position: c[0], Unit: c[1]}).FullPosition(); got != c[2] || org.TitleWithUnit(got, c[1]) != got {
+			t.Errorf("%q: %q", c, got)
+		}
+	}
+}
+
+func TestMatcher(t *testing.T) { // [U9]
+	m := NewMatcher(org.State{}, []Person{{ID: "hung", Name: "Lê Văn Hùng", Position: "Chủ tịch", Unit: "UBND xã"},
+		{ID: "a", Name: "Vũ Hoà", Position: "Y sĩ", Unit: "Trạm"}, {ID: "b", Name: "Vũ Hòa", Position: "Bác sĩ", Unit: "Trạm"}})
+	for row, want := range map[[3]string]string{
+		{"Ông LÊ VĂN HÙNG"}:                                       "hung/1",
+		{"Đ/c Lê Văn Hùng", "Chủ tịch UBND xã"}:                   "hung/1",
+		{"Đồng chí Lê Văn Hùng", "Ủy viên", "Ủy ban nhân dân xã"}: "hung/1",
+		{"Lê Văn Hùng", "Chủ tịch", "HĐND xã"}:                    "/1",
+		{"Le Van Hung", "Chủ tịch", "UBND xã"}:                    "/1",
+		{"Lê Văn Hưng", "Chủ tịch", "UBND xã"}:                    "/0",
+		{"Vũ Hòa", "", "Trạm"}:                                    "/2",
+		{"Bà Vũ Hòa", "Y sĩ"}:                                     "a/2",
+	} {
+		got := m.Match(row[0], org.Post{Title: row[1], Unit: org.Unit{Name: row[2]}})
+		if fmt.Sprint(got.Person.ID, "/", len(got.Candidates)) != want {
+			t.Errorf("%q: %+v", row, got)
+		}
+	}
+	if name, h := ParseName("Ông Thị Lan", "Nữ"); name != "Ông Thị Lan" || h != Madam {
+		t.Errorf("the family name Ông: %s, %s", name, h)
+	}
+}
