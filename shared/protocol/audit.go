@@ -119,6 +119,8 @@ const (
 
 	AuditRightGranted       = "right_granted"
 	AuditRightRevoked       = "right_revoked"
+	AuditCertificateBound   = "certificate_bound"
+	AuditCertificateUnbound = "certificate_unbound"
 	AuditPersonAdded        = "person_added"
 	AuditPersonRemoved      = "person_removed"
 	AuditPersonLocked       = "person_locked"

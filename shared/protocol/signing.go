@@ -35,6 +35,7 @@ const (
 	CodeCertificateRevoked   = "certificate_revoked"   // according to the room's revocation lists
 	CodeCertificateReused    = "certificate_reused"    // its holder is not the person or office that signs in this role
 	CodeCertificateWithdrawn = "certificate_withdrawn" // its binding was revoked
+	CodeCertificateUnbound   = "certificate_unbound"   // nobody has confirmed whose it is
 	CodeSignatureImage       = "signature_image"       // not a usable PNG or JPEG file
 	CodeSignatureMissing     = "signature_missing"     // the uploaded file has no new signature
 	CodeSignatureInvalid     = "signature_invalid"     // a signature does not verify

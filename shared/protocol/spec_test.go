@@ -100,6 +100,8 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"DocumentActivities":   reflect.TypeFor[protocol.DocumentActivities](),
 	"SignIns":              reflect.TypeFor[protocol.SignInLog](),
 	"OrgChange":            reflect.TypeFor[org.Change](),
+	"SetCertificate":       reflect.TypeFor[roster.SetCertificate](),
+	"Bindings":             reflect.TypeFor[protocol.Bindings](),
 	"Hall":                 reflect.TypeFor[roster.SetHall](),
 	"AccountLock":          reflect.TypeFor[protocol.AccountLock](),
 	"ImportPreview":        reflect.TypeFor[protocol.ImportPreview](),

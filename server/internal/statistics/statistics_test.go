@@ -153,7 +153,7 @@ func TestRestrictedItemAddsNothing(t *testing.T) {
 	if got.RestrictedItems != 1 || got.Votes.Open() != 0 || got.Total.Pages != 0 || len(got.Units) != 0 {
 		t.Errorf("got %+v", got)
 	}
-	assertEqual(t, "the chair", got.People[0], protocol.PersonFigures{Person: "chair", Name: "CHAIR", Sittings: 1, Attended: 1})
+	assertEqual(t, "the chair", got.People[0], protocol.PersonFigures{Person: "chair", Name: "CHAIR", Position: "Phòng chair", Sittings: 1, Attended: 1})
 }
 
 func TestOnlySecretariesAndChairsGetFigures(t *testing.T) {

@@ -114,7 +114,7 @@ func (p *roleFixture) advanceMeetingToPhase(to meeting.Phase) {
 func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
 	t.Helper()
 	method, path, _ := strings.Cut(strings.TrimSuffix(row.route, "{$}")+row.query, " ")
-	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "places",
+	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "positions",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{kind}", "official/minutes", "{kind}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)

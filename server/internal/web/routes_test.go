@@ -159,6 +159,8 @@ var routeCases = []routeCase{
 	route(protocol.PreviewOrgImport, "U9", allowAdminsOnly).withBody("no workbook"),
 	route(protocol.LockAccount, "U4", allowAdminsOnly).withBody("{}"),
 	route(protocol.ListUnitMeetings, "U10", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // no unit exists
+	route(protocol.ListBindings, "U13", allowAnySignedIn),
+	route(protocol.SaveBinding, "U13", allowAdminsOnly).withBody(`{"person":"nobody","fingerprint":"x"}`),
 	route(protocol.SaveHall, "U7", allowAdminsOnly).withBody("{}"),
 	route(protocol.SaveVotingRule, "T5", allowAdminsOnly).withBody("{}"),
 	route(protocol.DeleteVotingRule, "T5", allowAdminsOnly),

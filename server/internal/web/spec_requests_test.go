@@ -46,7 +46,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	if err != nil {
 		t.Fatal(err)
 	}
-	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "places", "{rule}", "r-1", "{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028")
+	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "positions", "{rule}", "r-1", "{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028")
 	requests := 0
 	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(string(spec), -1) {
 		route, body, want := m[1], m[2], m[3]

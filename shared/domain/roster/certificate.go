@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
+	"strings"
 
 	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
@@ -70,10 +72,10 @@ func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	isAdmin, sameHolder := s.ScopeOf(a).Everything, old.Person == c.Person && old.Unit == c.Unit
 	subject, ok := text.CleanLine(cmp.Or(old.Subject, c.Subject), 0, org.MaxText)
 	switch {
-	case !ok || len(sum) != sha256.Size || hex.EncodeToString(sum) != c.Fingerprint || (c.Person == "") == (c.Unit == ""):
-		return nil, &Refusal{"invalid", "certificate"}
 	case !a.IsOwner && !s.MayBind(a.Person, c):
 		return nil, &Refusal{"not_allowed", "certificate"}
+	case !ok || len(sum) != sha256.Size || hex.EncodeToString(sum) != c.Fingerprint || (c.Person == "") == (c.Unit == ""):
+		return nil, &Refusal{"invalid", "certificate"}
 	case sameHolder && old.Revoked == c.Revoked:
 		return nil, nil
 	case c.Revoked && !sameHolder:
@@ -99,4 +101,16 @@ func (s State) countCertificatesLike(c Certificate) (n int) {
 		}
 	}
 	return n
+}
+
+// SubjectResembles reports whether the name in a certificate looks like a person's. It ignores a title that punctuation
+// separates, and accents only if one name has none. It may suggest or warn, but never decide.
+func SubjectResembles(subject, name string) bool {
+	isPartOf := func(name, other string) bool {
+		key, parts := PersonKey(name), strings.FieldsFunc(other, func(r rune) bool { return strings.ContainsRune(".,;:-–_/(<", r) })
+		return key != "" && slices.ContainsFunc(append(parts, other), func(part string) bool {
+			return PersonKey(part) == key || PersonKey(part) == text.FoldedForm(key) || text.FoldedForm(part) == key
+		})
+	}
+	return isPartOf(name, subject) || isPartOf(subject, name)
 }

@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/org"
 )
 
-func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U20]
+func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U13]
 	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "health", Name: "Y tế", Letterhead: org.Letterhead{Name: []string{"Y tế"}, Place: "A"}}))
 	key, seal := FingerprintOf([]byte("key")), FingerprintOf([]byte("seal"))
 	for i, step := range []struct {
@@ -36,6 +36,14 @@ func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U20]
 			if c := s.Certificates[step.c.Fingerprint]; c.By != step.by || c.IsHeldBy(step.c.Person, step.c.Unit) == step.c.Revoked {
 				t.Errorf("step %d: %+v", i, c)
 			}
+		}
+	}
+}
+
+func TestSubjectResembles(t *testing.T) {
+	for subject, want := range map[string]bool{"LE HUNG": true, "Lê Hùng (Chủ tịch)": true, "Lê Hưng": false, "Lê Hùng Anh": false, "": false} {
+		if SubjectResembles(subject, "Lê Hùng") != want {
+			t.Errorf("%q: want %t", subject, want)
 		}
 	}
 }

@@ -85,7 +85,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 func (a *App) connectScreenCallbacks(services Services) {
 	s := a.Shell
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
-	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings}
+	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home,
 		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits, OpenReadingListEntry: a.openReadingListEntry,
 		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection,

@@ -202,6 +202,6 @@ func TestSaveTheSeatMapOfTheHall(t *testing.T) {
 		s.Tap(i18n.T("seats.hall_save"))
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.Tap(i18n.T("common.yes"))
-		s.ExpectCommands("PUT /v1/halls {ID:h Name:Hội trường Plan:{Seats:19}}")
+		s.ExpectCommands("PUT /v1/halls {ID:h Name:Hội trường Plan:&{ 19 []}}")
 	})
 }

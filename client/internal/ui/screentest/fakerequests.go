@@ -19,6 +19,12 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 		request.Respond(protocol.ReportTemplates{Templates: f.TemplateRows}, nil)
 	case *protocol.NumberRegister:
 		request.Respond(f.Official.register(request.Query("year")))
+	case *protocol.Bindings:
+		if request.Is(protocol.ListBindings) {
+			request.Respond(f.Bindings, nil)
+		} else {
+			request.Respond(f.Bindings, f.recordCommand("%s", request))
+		}
 	case *protocol.TaskStats:
 		request.Respond(protocol.TaskStats{Stats: SampleTaskStats}, f.CommandErr)
 	case *protocol.TaskCalendar:

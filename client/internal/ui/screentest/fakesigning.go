@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/feature/signing"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // FakeSigning is the part of Fake for digital signing.
@@ -12,6 +13,7 @@ type FakeSigning struct {
 	AvailableSigningMethods []signing.Method
 	RememberedChoice        signing.Choice
 	TokenCertificates       []signing.Certificate
+	Bindings                protocol.Bindings
 	// FinishSigning completes the last call of Sign.
 	FinishSigning func(error)
 }
@@ -25,7 +27,7 @@ func (f *Fake) FindCertificates(done func([]signing.Certificate)) { done(f.Token
 // SuggestCertificate takes the signer and the roster from f.Official.
 func (f *Fake) SuggestCertificate(found []signing.Certificate, role official.SignerRole) signing.Certificate {
 	o := &f.Official
-	return signing.MatchCertificate(found, role, o.Roster.People[o.User].Name, o.Roster, SampleMeetingTime)
+	return signing.MatchCertificate(found, role, o.User, o.Roster, SampleMeetingTime)
 }
 
 func (f *Fake) LoadImage(open func() (io.ReadCloser, error), done func([]byte, error)) {

@@ -19,6 +19,7 @@ type Area struct {
 	// These callbacks open screens that other packages implement. Package app sets the callbacks.
 	OpenServerConsole func() // nil if that console is not available
 	OpenAuditLog      func() // nil if that screen is not available
+	OpenBindings      func()
 	OpenExports       func() // nil if the device cannot save files
 }
 

@@ -75,6 +75,9 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	} else {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, help,
 			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonOutlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
+		if !v.currentUser.IsProjector {
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("bindings.title"), widget.ButtonOutlined, v.OpenBindings).WithIcon(icons.ShieldCheck)))
+		}
 		if v.OpenExports != nil && !v.currentUser.IsProjector {
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("export.all"), widget.ButtonOutlined, v.OpenExports).WithIcon(icons.Download)))
 		}

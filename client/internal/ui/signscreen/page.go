@@ -24,6 +24,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // signPage asks how to sign, and for the PIN. It starts with the person's last choice and with the PIN field focused.
@@ -258,12 +259,39 @@ func (v *signPage) sign() {
 		return
 	}
 	v.secret.SetText("")
+	v.signWith(secret)
+}
+
+// offerBinding asks the signer to confirm the certificate with which they have just tried to sign, and then signs again.
+func (v *signPage) offerBinding(secret string) {
+	pane.Fetch(v.Shell.Host, protocol.ListBindings.At(), func(all protocol.Bindings, _ error) { // the refusal is already shown
+		i := slices.IndexFunc(all.Bindings, func(b protocol.Binding) bool { return b.Own })
+		if i < 0 || v.closed {
+			return
+		}
+		ask, request := nextChange(all.Bindings[i])
+		v.Shell.Confirm(ask, func() {
+			v.Shell.Host.Send(request.Call, func(err error) {
+				if err != nil {
+					v.showProblem(err)
+				} else if !v.closed {
+					v.signWith(secret)
+				}
+			})
+		})
+	})
+}
+
+func (v *signPage) signWith(secret string) {
 	v.Shell.Window.Canvas().Unfocus()
 	v.change(func() { v.state.signing, v.state.problem = true, "" })
 	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
 		mainthread.DoAfterTap(func() {
 			if err != nil {
 				v.showProblem(err)
+				if code := session.CodeOf(err); code == protocol.CodeCertificateUnbound || code == signing.CodeSignServiceFailed {
+					v.offerBinding(secret)
+				}
 				return
 			}
 			if v.Shell.TopView() == shell.View(v) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -14,6 +15,7 @@ import (
 	"phonghop/client/internal/feature/signing"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/official"
@@ -162,9 +164,54 @@ func screenCases() []screentest.Case {
 	largeText := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Scale: 2}}
 	return []screentest.Case{
 		{"sign-token", desktop(chairChoice, chairCertificate), screentest.VietnameseOptions(1), desktopSize, openAs(official.ChairSigner)},
+		{"bindings-phone", withBindings, screentest.VietnameseOptions(1), screentest.PhoneSize, openBindings},
 		{"sign-no-token", desktop(signing.Choice{}), screentest.VietnameseOptions(1), desktopSize, openAs(official.SecretarySigner)},
 		{"seal-wrong-pin-en", desktop(sealChoice, chairCertificate, officeCertificate), screentest.EnglishOptions(theme.Dark), desktopSize, wrongPIN},
 		{"sign-file-200", desktop(signing.Choice{Method: signing.KeyFile, FilePath: "/keys/hung.p12"}), largeText, desktopSize, openAs(official.ChairSigner)},
 		{"sign-service-phone", browser, screentest.VietnameseOptions(1), screentest.PhoneSize, openAs(official.ChairSigner)},
 	}
+}
+
+func withBindings() *screentest.Fake {
+	f := desktop(chairChoice, chairCertificate)()
+	f.Bindings.Bindings = []protocol.Binding{
+		{Certificate: roster.Certificate{Fingerprint: "5e01", Subject: "Nguyễn Văn Hưng", Person: "hung", Day: "2026-11-02"},
+			HolderName: "Nguyễn Văn Hùng", ByName: "Nguyễn Văn Hùng", Proposed: true, Own: true},
+		{Certificate: roster.Certificate{Fingerprint: "a7c2", Subject: "UBND xã", Unit: "committee", Day: "2026-07-01"},
+			HolderName: "UBND xã Tân Minh", ByName: "Trần Thu Vân"},
+	}
+	return f
+}
+
+func openBindings(s *screentest.Harness) {
+	screentest.ScreensOf[*Area](s).OpenBindings()
+	s.RunQueuedWork()
+}
+
+func TestFirstSignatureAsksForTheBindingAndSignsAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const signs = `sign abc as chair with token hung, secret "1", image true`
+		s := start(t, withBindings)
+		enterSecret(s, "1")
+		finish(s, device.NewError(protocol.CodeCertificateUnbound))
+		s.ExpectCommands(signs)
+		if !s.DialogShowsText(i18n.T("bindings.name_differs")) {
+			t.Error("no warning that Hưng is not Hùng")
+		}
+		time.Sleep(2 * widget.DoubleTapGuardDelay)
+		s.TapDialogButton(i18n.T("bindings.confirm"))
+		s.RunQueuedWork()
+		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:5e01 Subject:Nguyễn Văn Hưng Person:hung}", signs)
+	})
+}
+
+func TestRevokeABinding(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := start(t, withBindings)
+		openBindings(s)
+		s.Tap(i18n.T("bindings.revoke"))
+		time.Sleep(2 * widget.DoubleTapGuardDelay)
+		s.TapDialogButton(i18n.T("bindings.revoke"))
+		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:a7c2 Subject:UBND xã Unit:committee Revoked:true}")
+	})
 }

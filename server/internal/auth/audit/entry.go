@@ -37,6 +37,7 @@ var categoryByAction = map[string]protocol.AuditCategory{
 	protocol.AuditOpened: protocol.AuditDocuments, protocol.AuditDownloaded: protocol.AuditDocuments, protocol.AuditExported: protocol.AuditDocuments,
 	protocol.AuditIncluded: protocol.AuditDocuments, protocol.AuditPrinted: protocol.AuditDocuments, protocol.AuditMailed: protocol.AuditDocuments,
 	protocol.AuditExcerptShown: protocol.AuditDocuments, protocol.AuditDelivered: protocol.AuditDelivery,
+	protocol.AuditCertificateBound: protocol.AuditRights, protocol.AuditCertificateUnbound: protocol.AuditRights,
 	protocol.AuditRightGranted: protocol.AuditRights, protocol.AuditRightRevoked: protocol.AuditRights,
 	protocol.AuditPersonAdded: protocol.AuditRights, protocol.AuditPersonRemoved: protocol.AuditRights,
 	protocol.AuditParticipantSet: protocol.AuditRights, protocol.AuditParticipantRemoved: protocol.AuditRights, protocol.AuditAudienceSet: protocol.AuditRights,

@@ -182,7 +182,7 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 			s.at(24, 7, 59).checkIn("m2")
 			s.at(24, 8, 10).checkIn("m3")
 			s.at(24, 9, 0).checkIn(guest)
-		}, []string{"list: 07:59", "list: 08:10", "list: Đến muộn", "minutes! đến lúc 07", "minutes: đến lúc 08 giờ 10", "minutes! đến lúc 09", "minutes: Vũ Thị Mời"}},
+		}, []string{"list: 07:59", "list: 08:10", "list: Đến muộn", "minutes! đến lúc 07", "minutes: đến lúc 08 giờ 10", "minutes! đến lúc 09", "minutes: Bà Vũ Thị Mời, Trưởng thôn Đông"}},
 		"a roll call after the opening": {func(s *meetingScript) { s.open().at(24, 8, 10).recordPresence(attendance.Present, sevenMembers...) },
 			[]string{"minutes: Khi khai mạc đã ghi nhận 1/7", "minutes: Thành viên dự họp: 7/7", "list! muộn"}},
 		"attendance is corrected after the sitting": {func(s *meetingScript) {

@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/workday"
 )
@@ -62,7 +63,7 @@ func newCommune(t testingT) *meetingScript {
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
-	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Position: "Trưởng thôn", Order: 30, Roles: []meeting.Role{meeting.Guest}})
+	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Honorific: roster.Madam, Position: "Trưởng thôn", Unit: "Thôn Đông", Order: 30, Roles: []meeting.Role{meeting.Guest}})
 	s.mustExecute(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
 	s.mustExecute(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
 	s.mustExecute(secretary, meeting.Publish{})

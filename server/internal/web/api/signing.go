@@ -23,6 +23,7 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -35,6 +36,8 @@ type SigningHandler struct {
 
 	mu              sync.Mutex
 	attemptByPerson map[meeting.PersonID]*signingAttempt
+	// proposedBySender has the binding that each person's last signature lacked.
+	proposedBySender map[meeting.PersonID]roster.Certificate
 }
 
 // signingAttempt is a signature that a person has begun. Attempts exist only in memory, and are immutable once saved.
@@ -61,6 +64,7 @@ var (
 func (h *SigningHandler) Register(r *httpx.Router) {
 	h.attemptByPerson = map[meeting.PersonID]*signingAttempt{}
 	h.registerSignservice(r)
+	h.registerBindings(r)
 	httpx.Handle(r, protocol.UploadSignedFile, h.acceptSignedFile,
 		httpx.Route{Summary: "Upload a digitally signed file", Consumes: "pdf"})
 	httpx.Handle(r, protocol.StartSigning, h.beginSigning, httpx.Route{Summary: "Begin a digital signature"})
@@ -72,6 +76,7 @@ func (h *SigningHandler) saveAttempt(person meeting.PersonID, a *signingAttempt)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.attemptByPerson[person] = a
+	delete(h.proposedBySender, person)
 	expires := a.expires // the timer must not keep a replaced attempt in memory
 	time.AfterFunc(protocol.SigningTimeout, func() {
 		h.mu.Lock()

@@ -44,6 +44,7 @@ func TestStandInKeepsExistingAccount(t *testing.T) {
 	v := desktest.ViewWithInvitationReplies()
 	v.NonParticipants = []device.PersonRow{{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"}}
 	suite.Run(t, v, func(b harness) {
+		b.Fake.Roster.People = v.NonParticipants
 		b.UI.OpenInvitationReplies()
 		b.TapCard("Trần Anh Tuấn")
 		b.PressButton(i18n.T("rsvp.make_account"))

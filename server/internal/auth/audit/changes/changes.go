@@ -31,7 +31,8 @@ func (r Recorder) RosterChanged(ctx context.Context, by roster.PersonID, state r
 	changesRights := false
 	for i, e := range entries {
 		entries[i].Account = string(by)
-		changesRights = changesRights || e.Action == protocol.AuditRightGranted || e.Action == protocol.AuditRightRevoked
+		changesRights = changesRights || e.Action == protocol.AuditRightGranted || e.Action == protocol.AuditRightRevoked ||
+			e.Action == protocol.AuditCertificateBound || e.Action == protocol.AuditCertificateUnbound
 	}
 	if changesRights {
 		_ = r.Log.Record(ctx, entries...) // the log tries again, and reports the error
@@ -70,8 +71,12 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 	case roster.DayBegun:
 		return nil
 	case roster.CertificateSet:
-		return []audit.Entry{{Action: rightAction(!e.Revoked), Object: string(e.Person) + string(e.Unit),
-			Title: before.People[e.Person].Name + before.Org.Units[e.Unit].Name, Detail: "certificate " + e.Fingerprint + " " + e.Subject}}
+		action := protocol.AuditCertificateBound
+		if e.Revoked {
+			action = protocol.AuditCertificateUnbound
+		}
+		return []audit.Entry{{Action: action, Object: string(e.Person) + string(e.Unit),
+			Title: before.People[e.Person].Name + before.Org.Units[e.Unit].Name, Detail: e.Fingerprint + " " + e.Subject}}
 	case roster.OrgChanged:
 		return append(unitAdminEntries(before, roster.Apply(before, e), e), setting)
 	}

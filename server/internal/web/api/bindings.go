@@ -1,0 +1,61 @@
+package api
+
+import (
+	"cmp"
+	"net/http"
+
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+func (h *SigningHandler) registerBindings(r *httpx.Router) {
+	h.proposedBySender = map[meeting.PersonID]roster.Certificate{}
+	httpx.Handle(r, protocol.ListBindings, h.listBindings, httpx.Route{Summary: "List the bindings of signing certificates"})
+	httpx.Handle(r, protocol.SaveBinding, h.saveBinding, httpx.Route{Summary: "Confirm or revoke the binding of a signing certificate"})
+}
+
+// proposeBinding keeps a binding for whoever may confirm it, and returns the refusal of the signature that lacked it.
+func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
+	c.By, c.Day = sender, org.DateOf(h.Reports.Now())
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.proposedBySender[sender] = c
+	return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateUnbound, c.Fingerprint)
+}
+
+func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error) {
+	room, me := h.Reports.Registry.Roster().State(), r.Caller.Person.ID
+	describe := func(c roster.Certificate) protocol.Binding {
+		return protocol.Binding{Certificate: c, HolderName: room.People[c.Person].Name + room.Org.Units[c.Unit].Name, ByName: room.People[c.By].Name}
+	}
+	var proposed, stored []protocol.Binding
+	for _, c := range room.Certificates {
+		if room.MayBind(me, roster.Certificate{Person: c.Person, Unit: c.Unit, Revoked: !c.Revoked}) {
+			stored = append(stored, describe(c))
+		}
+	}
+	h.mu.Lock()
+	for _, c := range h.proposedBySender {
+		if old, known := room.Certificates[c.Fingerprint]; room.MayBind(me, c) && (!known || old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)) {
+			b := describe(c)
+			b.Proposed, b.Own = true, c.By == me && cmp.Or(c.Person, me) == me
+			proposed = append(proposed, b)
+		}
+	}
+	h.mu.Unlock()
+	for _, list := range [][]protocol.Binding{proposed, stored} {
+		text.SortPeople(list, func(b protocol.Binding) (int, string, string) { return 0, b.HolderName, b.Certificate.Fingerprint })
+	}
+	return protocol.Bindings{Bindings: append(proposed, stored...)}, nil
+}
+
+func (h *SigningHandler) saveBinding(r httpx.Request, body roster.SetCertificate) (protocol.Bindings, error) {
+	if err := changeRoster(r, h.Reports.Registry, body); err != nil {
+		return protocol.Bindings{}, err
+	}
+	return h.listBindings(r)
+}
