@@ -210,11 +210,11 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	}
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
-	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownLive || !all[1].RepeatsEarlierVote || all[1].VoteRef != again {
+	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamesShownLive || all[1].EarlierRounds != 1 || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
-	// it can be repeated too.
+	// the first has no other successor.
 	if same, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || same != again {
 		t.Errorf("asked again: %+v %q", same, err)
 	}
@@ -223,7 +223,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.AcceptingBallots
 	})
-	if third, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || third == again {
+	if third, err := h.secretary.Votes.RepeatVote(h.voteRef, true); device.ErrorCode(err) != string(meeting.LaterVoteExists) {
 		t.Errorf("after the first repetition was opened: %+v %q", third, err)
 	}
 }

@@ -321,16 +321,11 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
-	sealed := s.Sealed[item].Votes[vote]
-	switch {
-	case out.Voting.State == meeting.Announced:
-		r := out.Voting.Result
-		out.Result, out.Digest = &r, out.Voting.Digest
-	case out.Voting.State == meeting.Tallied && out.CanManage:
-		out.Result, out.Digest = &sealed.Result, sealed.Digest
-		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamesShownAfterResult {
-			out.Voting.Choices = sealed.Choices // needed to summarize the written opinions
-		}
+	if out.CanManage {
+		out.Voting = s.Sealed[item].Votes[vote].Preview(out.Voting)
+	}
+	if v := out.Voting; v.WasAnnounced() || v.HasResult() && out.CanManage {
+		out.Result, out.Digest = &v.Result, v.Digest
 	}
 	return out, true
 }

@@ -136,14 +136,18 @@ func (j *Job) issuedDocuments(s meeting.State, issuer string) (out []dossierEntr
 	return out
 }
 
-// itemDocuments lists the latest version of an item's documents, and the records of its announced votes.
+// itemDocuments lists the adopted or else the latest version of an item's documents, and the records of its announced votes.
 func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.MeetingData) (out []dossierEntry, err error) {
 	if !j.includesItem(s, id) {
 		return nil, nil
 	}
 	restricted, remark := s.Items[id].Restricted, "nội dung "+s.ItemNumber(id)
 	for _, d := range s.Contents[id].Documents {
-		v := d.LatestVersion()
+		v, isAdopted := s.Contents[id].VersionOfRecord(d)
+		remark := remark
+		if isAdopted {
+			remark += fmt.Sprintf(", bản %d, đã thông qua", v.Number)
+		}
 		if j.Documents.CheckNotErased(v.Hash) != nil {
 			j.Warn(protocol.WarningFileOmitted, d.Title)
 			continue
@@ -152,7 +156,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}})
 	}
 	for _, v := range s.Contents[id].Votes {
-		if v.State != meeting.Announced {
+		if !v.WasAnnounced() {
 			continue
 		}
 		record, err := data.VoteProtocol(id, v.ID)

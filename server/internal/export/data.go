@@ -117,7 +117,7 @@ func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
 func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meeting.State) error {
 	for _, item := range s.Agenda {
 		for _, v := range s.Contents[item].Votes {
-			if !s.MaySeeItem(d.Person.ID, item) || v.State != meeting.Announced || v.Digest == "" {
+			if !s.MaySeeItem(d.Person.ID, item) || !v.WasAnnounced() || v.Digest == "" {
 				continue
 			}
 			if err := d.addBallotList(ctx, bundle.BallotListPath(folder, item, v.ID), engine.VoteNameInBallotBox(id, item, v.ID), v); err != nil {

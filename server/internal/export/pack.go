@@ -79,7 +79,7 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 		if err := progress(float64(n) / float64(len(documents))); err != nil {
 			return err
 		}
-		if err := p.addDocument(ctx, item, d, fmt.Sprintf("%s-%d", number, n+1), entry.Level+1); err != nil {
+		if err := p.addDocument(ctx, item, s.Contents[id], d, fmt.Sprintf("%s-%d", number, n+1), entry.Level+1); err != nil {
 			return err
 		}
 	}
@@ -89,16 +89,22 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 	return nil
 }
 
-// addDocument adds the latest version of a document. If it cannot be copied, the agenda says so.
-func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d meeting.Document, label string, level int) error {
+// addDocument adds the adopted or else the latest version of a document. If it cannot be copied, the agenda says so.
+func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, content meeting.Content, d meeting.Document,
+	label string, level int,
+) error {
 	const maxFooterTitle = 70 // runes
-	version, title := d.LatestVersion(), []rune(d.Title)
+	version, isAdopted := content.VersionOfRecord(d)
+	title := []rune(d.Title)
 	if len(title) > maxFooterTitle {
 		title = append(title[:maxFooterTitle], '…')
 	}
 	entry := report.PackEntry{Title: "Tài liệu " + label + ": " + d.Title, Note: fmt.Sprintf("%d\u00a0trang", version.Pages), Level: level}
 	footer := "Tài liệu " + label + ": " + string(title)
-	if version.Number > 1 {
+	if isAdopted {
+		entry.Note = "đã thông qua, " + entry.Note
+	}
+	if version.Number > 1 || isAdopted {
 		entry.Note, footer = fmt.Sprintf("bản %d, %s", version.Number, entry.Note), fmt.Sprintf("%s (bản %d)", footer, version.Number)
 	}
 	if item.Restricted {
@@ -112,7 +118,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, d
 		p.addEntry(report.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
 		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
 	}
-	section, err := p.copyDocument(ctx, item.ID, d, rules, footer)
+	section, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
 		entry.Note = "không đưa được vào tập này, cần in riêng"
@@ -152,13 +158,15 @@ func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, h
 	return path, p.Confidential.WriteMarkedCopy(ctx, path, hash, p.Person.Name)
 }
 
-func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d meeting.Document, rules meeting.Handling, footer string) (pdfjoin.Section, error) {
+func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, title string, version meeting.Version,
+	rules meeting.Handling, footer string,
+) (pdfjoin.Section, error) {
 	const temporaryCopies = 3 // annotated, saved by pdfium, and the fragment
-	hash := d.LatestVersion().Hash
+	hash := version.Hash
 	if err := p.checkStillReadable(ctx, item, hash); err != nil {
 		return pdfjoin.Section{}, err
 	}
-	f, err := p.openFile(ctx, hash, d.LatestVersion().Name)
+	f, err := p.openFile(ctx, hash, version.Name)
 	if err != nil {
 		return pdfjoin.Section{}, err
 	}
@@ -182,7 +190,7 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, d me
 			}
 		}
 		if isFaultOfFile(err) {
-			p.Warn(protocol.WarningNotesOmitted, d.Title)
+			p.Warn(protocol.WarningNotesOmitted, title)
 		} else if err != nil {
 			return pdfjoin.Section{}, err
 		}

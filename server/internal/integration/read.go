@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/apikey"
-	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -239,7 +238,7 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 			d.Conclusion = &Conclusion{Text: c.Text, ApprovedAt: c.ApprovedAt, ApprovedBy: string(c.ApprovedBy)}
 		}
 		for _, v := range m.Contents[item].Votes {
-			if v.State == meeting.Announced {
+			if v.WasAnnounced() {
 				d.Votes = append(d.Votes, s.vote(m.Contents[item], v))
 			}
 		}
@@ -251,9 +250,11 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 }
 
 func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
-	p, r := v.Plan.Poll, v.Result
-	out := Vote{ID: string(v.ID), Question: v.Plan.Question, Secret: p.Mode == poll.Secret, ClosedAt: v.Closed, Verdict: string(r.Verdict),
-		Replaced: record.WasRepeated(content, v), Summary: v.VerdictSentence(r).Render(s.Translate), Voters: r.Voters, Cast: r.Cast, Options: []VoteOption{}}
+	p, r, matter := v.Plan.Poll, v.Result, content.MatterOf(v)
+	out := Vote{ID: string(v.ID), Question: v.Plan.Question, Secret: p.Mode == poll.Secret, ClosedAt: v.Closed, Verdict: verdictName(r.Verdict),
+		Kind: string(v.Plan.Kind), Matter: string(matter.ID), MatterVerdict: verdictName(matter.Verdict),
+		Document: string(v.Plan.About.Document), Version: v.TextVersion, Replaced: !matter.Counts(v.ID), AnnulmentReason: v.Reason,
+		Summary: v.VerdictSentence(r).Render(s.Translate), Voters: r.Voters, Cast: r.Cast, Options: []VoteOption{}}
 	for i, result := range r.Options[:min(len(r.Options), len(p.Options))] {
 		option := VoteOption{Label: p.Options[i].LabelPhrase().Render(s.Translate), Count: result.Count, Won: result.Won, Grades: map[string]int{}}
 		for g, count := range result.Grades[:min(len(result.Grades), len(p.Grades))] {
@@ -262,6 +263,13 @@ func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 		out.Options = append(out.Options, option)
 	}
 	return out
+}
+
+func verdictName(v poll.Verdict) string {
+	if v == poll.NonBinding {
+		return "noted"
+	}
+	return string(v)
 }
 
 var taskStatusByState = map[task.State]string{task.Open: "assigned", task.Accepted: "accepted", task.Submitted: "submitted", task.Confirmed: "confirmed", task.Withdrawn: "withdrawn"}

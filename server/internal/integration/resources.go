@@ -154,16 +154,22 @@ type Conclusion struct {
 
 // Vote is an announced result. It never says how a person voted.
 type Vote struct {
-	ID       string       `json:"id"`
-	Question string       `json:"question"`
-	Secret   bool         `json:"secret"`
-	ClosedAt time.Time    `json:"closed_at,omitzero"`
-	Verdict  string       `json:"verdict" enum:"passed,failed,undecided,noted" doc:"\"noted\" is the verdict of a vote that is not binding."`
-	Replaced bool         `json:"replaced,omitempty" doc:"The question was put to the vote again, and the later result counts instead of this one."`
-	Summary  string       `json:"summary" doc:"The outcome in Vietnamese, as in the minutes."`
-	Voters   int          `json:"voters" doc:"People who were entitled to vote."`
-	Cast     int          `json:"cast"`
-	Options  []VoteOption `json:"options" nullable:"false"`
+	ID              string       `json:"id"`
+	Question        string       `json:"question"`
+	Secret          bool         `json:"secret"`
+	ClosedAt        time.Time    `json:"closed_at,omitzero"`
+	Verdict         string       `json:"verdict" enum:"passed,failed,undecided,noted" doc:"\"noted\" is the verdict of a vote that is not binding."`
+	Replaced        bool         `json:"replaced,omitempty" doc:"This result does not count: it was annulled, or the question was put to the vote again."`
+	AnnulmentReason string       `json:"annulment_reason,omitempty" doc:"Set if the chair annulled the result."`
+	Kind            string       `json:"kind" enum:"procedural,amendment,adoption,election,confidence,removal"`
+	Matter          string       `json:"matter" doc:"The same for the rounds of a vote, and for a draft and its amendments. Unique within its item."`
+	MatterVerdict   string       `json:"matter_verdict,omitempty" enum:"passed,failed,undecided,noted" doc:"The outcome of all votes on the matter."`
+	Document        string       `json:"document,omitempty" doc:"The ID of the document that was voted on."`
+	Version         int          `json:"version,omitempty" doc:"The version that was voted on."`
+	Summary         string       `json:"summary" doc:"The outcome in Vietnamese, as in the minutes."`
+	Voters          int          `json:"voters" doc:"People who were entitled to vote."`
+	Cast            int          `json:"cast"`
+	Options         []VoteOption `json:"options" nullable:"false"`
 }
 
 // VoteOption is the result for one answer or candidate.

@@ -137,7 +137,7 @@ func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Pers
 		counts = &f.Opinions
 	}
 	switch {
-	case v.Repeated:
+	case !v.Matter.Counts(v.ID):
 		return
 	case v.Plan.Poll.Mode == poll.Secret:
 		counts.Secret++

@@ -90,6 +90,7 @@ func TestSecretBallotIsOnlyCounted(t *testing.T) {
 	for _, verdict := range []poll.Verdict{poll.Passed, poll.Failed} {
 		plan, _ := meeting.VoteTemplate(meeting.TemplatePersonnel)
 		vote := &record.Vote{Voting: meeting.Voting{Plan: plan, State: meeting.Announced, Roll: poll.VoterRoll{Voters: []meeting.PersonID{an, binh}}, Result: poll.Result{Verdict: verdict}}}
+		vote.Matter.Deciding = []meeting.Voting{vote.Voting}
 		got := figuresOf(record.Meeting{Items: []record.Item{{Entries: []record.Entry{{Vote: vote}}}}})
 		if got.Votes != (protocol.VoteCounts{Secret: 1}) || len(got.People) > 0 {
 			t.Errorf("a secret vote that %s gives %+v and figures for %d people", verdict, got.Votes, len(got.People))

@@ -404,6 +404,7 @@ func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
 	h.openVote("first", poll.NamesShownLive)
 	finish("first", 0)
 	h.room.AdvanceClock(time.Minute)
+	h.chair.runCommand(testMeetingID, meeting.AnnulVote{Item: "open", Vote: "first", Reason: "Nhầm"})
 	h.chair.runCommand(testMeetingID, meeting.RepeatVote{Item: "open", Vote: "first", NewID: "again"})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "again"})
 	finish("again", 1)
@@ -413,11 +414,14 @@ func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
 			Votes []struct {
 				Verdict  string
 				Replaced bool
+				Matter   string
+				Outcome  string `json:"matter_verdict"`
+				Reason   string `json:"annulment_reason"`
 			}
 		}
 	}
 	newOtherSystem(h.secretary, "a").callJSON("GET", "/api/v1/meetings/"+testMeetingID+"/decisions", nil, &got)
-	if text := fmt.Sprint(got); text != "{[{[{passed true} {failed false}]}]}" {
+	if text := fmt.Sprint(got); text != "{[{[{passed true first failed Nhầm} {failed false first failed }]}]}" {
 		t.Errorf("verdicts, and whether they were replaced: %s", text)
 	}
 }

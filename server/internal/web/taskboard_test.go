@@ -36,8 +36,11 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			t.Fatalf("%+v: %d %s", c, status, data)
 		}
 		text := servertest.DOCXText(t, []byte(data))
+		_, workbook := p.devices[c.who].fetch("/v1/tasks?format=xlsx" + c.query)
+		cells := unzip(t, workbook).text()
 		for _, id := range []string{"t-open", "t-closed", "t-own"} {
-			if strings.Contains(text, "Việc "+id) != strings.Contains(c.want, id) {
+			want := strings.Contains(c.want, id)
+			if strings.Contains(cells, "Việc "+id) != want || strings.Contains(text, "Việc "+id) != (want && id != "t-closed") {
 				t.Errorf("%s with %q, %s: %s", c.who, c.query, id, text)
 			}
 		}

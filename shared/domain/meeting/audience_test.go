@@ -26,6 +26,7 @@ var itemEventKinds = append(floorEventKinds,
 	meeting.VoteSeatChanged{}.Kind(), meeting.VoterParticipated{}.Kind(), meeting.VoteCast{}.Kind(), meeting.VotersReminded{}.Kind(),
 	meeting.VoteExtended{}.Kind(), meeting.VoteHeldOpen{}.Kind(), meeting.VoteClosed{}.Kind(), meeting.VoteTallied{}.Kind(),
 	meeting.VoteCancelled{}.Kind(), meeting.VoteAnnounced{}.Kind(), meeting.VoteCorrected{}.Kind(),
+	meeting.VoteAnnulled{}.Kind(), meeting.TellersAppointed{}.Kind(),
 )
 
 // floorEventKinds lists the event kinds of the speakers' list. They also belong to the item's stream.
@@ -161,6 +162,9 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 		c.Text = mark("notice")
 		return c, cmp.Or(c.Item, "beta"), []string{c.Text}
 	case meeting.CorrectManualTally:
+		c.Reason = mark("reason")
+		return c, c.Item, []string{c.Reason}
+	case meeting.AnnulVote:
 		c.Reason = mark("reason")
 		return c, c.Item, []string{c.Reason}
 	case meeting.CancelVote:

@@ -46,7 +46,7 @@ func (d *decision) cancelMeeting(c Cancel) error {
 	}
 	for _, id := range d.state.Agenda {
 		for _, v := range d.state.Contents[id].Votes {
-			if v.State != Announced && v.State != Cancelled {
+			if v.isUnopened() || v.isUnfinished() {
 				d.emit(id, VoteCancelled{v.ID, reason})
 			}
 		}

@@ -26,6 +26,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, UnitInvited{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
 	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoteSeatChanged{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
+	VoteAnnulled{}, TellersAppointed{},
 ))
 
 var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands(), consultationCommands()),
@@ -38,7 +39,7 @@ var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secret
 	DeclareRecusal{}, WithdrawRecusal{},
 	SaveReadingPosition{}, BookmarkPage{}, MarkMeetingSeen{},
 	PrepareVote{}, RemoveVote{}, PoseVote{}, OpenVote{}, CastVote{}, TakeBallot{}, RemindVoters{}, ExtendVote{}, CloseVote{},
-	CancelVote{}, RepeatVote{}, EnterManualTally{}, CorrectManualTally{}, AnnounceVote{},
+	CancelVote{}, RepeatVote{}, EnterManualTally{}, CorrectManualTally{}, AnnounceVote{}, AnnulVote{}, AppointTellers{},
 ))
 
 func indexByKind[T interface{ Kind() string }](all []T) map[string]reflect.Type {

@@ -96,7 +96,7 @@ func (d *decision) decideByCommandType(c Command) error {
 	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
 		return d.decidePresentationCommand(c)
 	case PrepareVote, RemoveVote, PoseVote, OpenVote, CastVote, TakeBallot, RemindVoters, ExtendVote, CloseVote,
-		CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
+		AnnulVote, AppointTellers, CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
 		return d.decideVoteCommand(c)
 	case AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer, LockLayer, HideLayer, OpenInk, CloseInk:
 		return d.decideInkCommand(c)

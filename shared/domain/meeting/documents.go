@@ -107,7 +107,8 @@ type (
 		Before   DocumentID `json:"before,omitempty"`
 		To       ItemID     `json:"to,omitempty"`
 	}
-	// RemoveDocument removes a document from an item. It is refused while the document is being presented.
+	// RemoveDocument removes a document from an item. It is refused while the document is being presented, and if a
+	// vote needs it.
 	RemoveDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
@@ -272,7 +273,7 @@ func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
 }
 
 func (d *decision) replaceDocument(c ReplaceDocument) error {
-	_, doc, err := d.findDocument(c.Item, c.Document)
+	content, doc, err := d.findDocument(c.Item, c.Document)
 	if err != nil {
 		return err
 	}
@@ -282,6 +283,9 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	}
 	if doc.LatestVersion().Hash == c.Hash {
 		return nil
+	}
+	if err := content.checkNotBeingVotedOn(doc.ID); err != nil {
+		return err
 	}
 	if len(doc.Versions) >= MaxVersions {
 		return newRefusal(TooMany, "versions")
@@ -303,6 +307,9 @@ func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Docum
 		return err
 	}
 	if doc.Title != title || doc.Kind != kind {
+		if err := content.checkNotBeingVotedOn(doc.ID); err != nil {
+			return err
+		}
 		d.emit(c.Item, DocumentRetitled{c.Document, title, kind})
 	}
 	if doc.Kind != kind {
@@ -323,6 +330,9 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 	}
 	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.isSittingInProgress() {
 		return newRefusal(InUse, "presented")
+	}
+	if err := content.checkNoVoteNeeds(c.Document); err != nil {
+		return err
 	}
 	d.emit(c.Item, DocumentRemoved{c.Document})
 	return nil

@@ -87,6 +87,7 @@ func genVotePlan(t *rapid.T) meeting.VotePlan {
 		p.Named = []meeting.PersonID{member, delegate}
 	}
 	p.AllowLate = rapid.Bool().Draw(t, "late")
+	p.Kind = rapid.SampledFrom(meeting.VoteKinds()).Draw(t, "kind")
 	p.WaitForOffline = rapid.Bool().Draw(t, "hold")
 	return p
 }
@@ -116,6 +117,8 @@ func sampleVoteCommands(id meeting.VoteID) []meeting.Command {
 		meeting.ExtendVote{Item: "alpha", Vote: id, Until: meetingStartTime.Add(24 * time.Hour)},
 		meeting.CloseVote{Item: "alpha", Vote: id},
 		meeting.CancelVote{Item: "alpha", Vote: id, Reason: "Chưa đủ hồ sơ"},
+		meeting.AnnulVote{Item: "alpha", Vote: id, Reason: "Sai thủ tục"},
+		meeting.AppointTellers{Item: "alpha", Vote: id, People: []meeting.PersonID{member}},
 		meeting.RepeatVote{Item: "alpha", Vote: id, NewID: "again"},
 		meeting.AnnounceVote{Item: "alpha", Vote: id},
 		meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: newShowOfHandsTally(2, 1, 0)},

@@ -27,6 +27,28 @@ func VoteKinds() []VoteKind {
 	return []VoteKind{Adoption, Amendment, Procedural, Election, Confidence, Removal}
 }
 
+// Fits reports whether a vote of this kind can be held with the poll's method and rule.
+func (k VoteKind) Fits(p poll.Poll) bool {
+	isBinding := p.Rule.IsBinding() && p.Method != poll.Grade
+	//exhaustive:enforce
+	switch k {
+	case Procedural:
+		return true
+	case Adoption, Election:
+		return isBinding
+	case Amendment, Removal:
+		return isBinding && p.Method == poll.Approve
+	case Confidence:
+		return p.Method == poll.Grade || isBinding && p.Method == poll.Approve
+	}
+	return false
+}
+
+// fillsSeats reports whether the vote chooses winners among candidates or proposals.
+func (p VotePlan) fillsSeats() bool {
+	return (p.Poll.Method == poll.ChooseOne || p.Poll.Method == poll.ChooseMany) && p.Poll.Rule.IsBinding()
+}
+
 // draft returns the document that the vote adopts or amends, or "".
 func (p VotePlan) draft() DocumentID {
 	if p.Kind == Amendment || p.Kind == Adoption && p.Poll.Method == poll.Approve {
@@ -47,6 +69,8 @@ type Matter struct {
 	// Deciding holds the announced votes from which the outcome follows: every round of an election, and otherwise the last
 	// vote that is no amendment. It is empty if there is none.
 	Deciding []Voting
+	// Amendments holds the last announced vote on each amendment to the draft.
+	Amendments []Voting
 	// Verdict is the outcome. It is empty if Deciding is. An election has passed once all its seats are filled.
 	Verdict poll.Verdict
 	// Text is the version that was adopted. It is zero unless a draft has passed.
@@ -58,7 +82,38 @@ type Matter struct {
 
 // NeedsResolution reports whether the body has decided something that a resolution states.
 func (m Matter) NeedsResolution() bool {
-	return m.Kind != Procedural && (m.Verdict == poll.Passed || len(m.Winners) > 0 || m.Kind == Confidence && m.Verdict == poll.NonBinding)
+	return m.Kind != Procedural && (m.IsSettled() || len(m.Winners) > 0)
+}
+
+// IsSettled reports whether the matter can be voted on again only after an annulment.
+func (m Matter) IsSettled() bool {
+	return m.Verdict == poll.Passed || m.Kind == Confidence && m.Verdict == poll.NonBinding
+}
+
+// Counts reports whether the vote's result stands: it is announced, and neither annulled nor replaced by a further round.
+func (m Matter) Counts(id VoteID) bool {
+	is := func(v Voting) bool { return v.ID == id }
+	return slices.ContainsFunc(m.Deciding, is) || slices.ContainsFunc(m.Amendments, is)
+}
+
+// ElectedAfter returns the sentence that names everyone elected up to and including a round, with the number of vacant
+// seats. It is empty unless that is a deciding round of an election, and somebody has been elected.
+func (m Matter) ElectedAfter(round VoteID) poll.Phrase {
+	var then Matter
+	for _, v := range m.Deciding[:slices.IndexFunc(m.Deciding, func(v Voting) bool { return v.ID == round })+1] {
+		then = then.with(v)
+	}
+	var names poll.Phrase
+	for _, o := range then.Winners {
+		names.Args = append(names.Args, o.LabelPhrase())
+	}
+	switch {
+	case m.Kind != Election || names.Empty():
+		return poll.Phrase{}
+	case then.IsSettled():
+		return poll.Phrase{Key: "vote.matter.elected", Args: []any{names}}
+	}
+	return poll.Phrase{Key: "vote.matter.elected_some", Args: []any{names, then.Seats - len(then.Winners)}}
 }
 
 // Matters returns the item's matters in the order in which their first votes were opened.
@@ -76,8 +131,11 @@ func (c Content) Matters() (out []Matter) {
 func (c Content) MatterOf(v Voting) (m Matter) {
 	key := c.matterKeyOf(v)
 	for _, other := range c.openedVotes() {
-		if c.matterKeyOf(other) == key {
-			m = m.with(other)
+		if c.matterKeyOf(other) != key {
+			continue
+		}
+		if m = m.with(other); other.State == Announced && other.Plan.Kind == Amendment {
+			m.Amendments = append(slices.DeleteFunc(m.Amendments, func(a Voting) bool { return c.areRounds(a, other) }), other)
 		}
 	}
 	return m
@@ -95,9 +153,9 @@ func (m Matter) with(v Voting) Matter {
 		return m
 	}
 	m.Verdict, m.Text = v.Result.Verdict, PageRef{}
-	if !v.Plan.Poll.Rule.Plurality {
+	if !v.Plan.fillsSeats() {
 		if m.Deciding = []Voting{v}; m.Verdict == poll.Passed && v.Plan.draft() != "" {
-			m.Text = PageRef{Document: v.Plan.About.Document, Version: v.Plan.About.Version}
+			m.Text = PageRef{Document: v.Plan.About.Document, Version: v.TextVersion}
 		}
 		return m
 	}
@@ -105,7 +163,7 @@ func (m Matter) with(v Voting) Matter {
 		m.Seats = max(1, v.Plan.Poll.Rule.Seats)
 	}
 	m.Deciding = append(m.Deciding, v)
-	for i, o := range v.Result.Options {
+	for i, o := range v.Result.Options[:min(len(v.Result.Options), len(v.Plan.Poll.Options))] {
 		if o.Won {
 			m.Winners = append(m.Winners, v.Plan.Poll.Options[i])
 		}
@@ -129,13 +187,15 @@ func (c Content) matterKeyOf(v Voting) matterKey {
 	return matterKey{first: c.firstRoundOf(v)}
 }
 
+// areRounds reports whether two votes go back to the same first round.
+func (c Content) areRounds(a, b Voting) bool { return c.firstRoundOf(a) == c.firstRoundOf(b) }
+
 func (c Content) firstRoundOf(v Voting) VoteID {
 	for range c.Votes { // bounds the walk
-		earlier, ok := c.FindVote(v.RepeatOf)
-		if !ok {
+		if v.RepeatOf == "" {
 			break
 		}
-		v = earlier
+		v, _ = c.FindVote(v.RepeatOf)
 	}
 	return v.ID
 }
@@ -143,6 +203,50 @@ func (c Content) firstRoundOf(v Voting) VoteID {
 // openedVotes returns the votes that were opened, oldest first.
 func (c Content) openedVotes() []Voting {
 	out := slices.DeleteFunc(slices.Clone(c.Votes), func(v Voting) bool { return v.Opened.IsZero() })
-	slices.SortStableFunc(out, func(a, b Voting) int { return a.Opened.Compare(b.Opened) })
+	slices.SortStableFunc(out, func(a, b Voting) int { return a.Order - b.Order })
 	return out
+}
+
+// CheckMatter returns a *Refusal if the other votes on its matter keep an unopened vote from being opened now.
+func (c Content) CheckMatter(v Voting) error {
+	m := c.MatterOf(v)
+	doc, _ := c.Document(v.Plan.draft())
+	isNotWorkedIn := func(amendment Voting) bool {
+		amended, _ := doc.Version(amendment.TextVersion)
+		return amendment.Result.Verdict == poll.Passed && amended.Hash == doc.LatestVersion().Hash
+	}
+	switch {
+	case m.IsSettled():
+		return newRefusal(MatterSettled, "vote")
+	case slices.ContainsFunc(m.Votes, Voting.isUnfinished):
+		return newRefusal(VoteUnfinished, "vote")
+	case v.Plan.Kind == Adoption && slices.ContainsFunc(m.Amendments, isNotWorkedIn): // the adopted file becomes the resolution
+		return newRefusal(NeedsAmendedText, "document")
+	}
+	return nil
+}
+
+// VersionOfRecord returns the version of a document that was adopted, or else its latest version.
+func (c Content) VersionOfRecord(doc Document) (v Version, isAdopted bool) {
+	adopted := c.MatterOf(Voting{Plan: VotePlan{Kind: Amendment, About: PageRef{Document: doc.ID}}}).Text.Version
+	v, _ = doc.Version(adopted)
+	return v, adopted > 0
+}
+
+// checkNotBeingVotedOn refuses to change a document between the opening and the announcement of a vote about it.
+func (c Content) checkNotBeingVotedOn(id DocumentID) error {
+	if slices.ContainsFunc(c.Votes, func(v Voting) bool { return v.Plan.About.Document == id && v.isUnfinished() }) {
+		return newRefusal(VoteUnfinished, "document")
+	}
+	return nil
+}
+
+// checkNoVoteNeeds refuses to remove a document that is or was voted on, or is the draft of a prepared vote.
+func (c Content) checkNoVoteNeeds(id DocumentID) error {
+	for _, v := range c.Votes {
+		if v.Plan.About.Document == id && v.WasAnnounced() || v.Plan.draft() == id && v.isUnopened() {
+			return newRefusal(DocumentInVote, "document")
+		}
+	}
+	return c.checkNotBeingVotedOn(id)
 }

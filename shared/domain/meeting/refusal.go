@@ -32,6 +32,17 @@ const (
 	Recused        Code = "recused"          // the seat has no ballot because of a recusal
 )
 
+// Refusal codes of matters.
+const (
+	MatterSettled      Code = "matter_settled"      // the result must be annulled before another vote
+	VoteUnfinished     Code = "vote_unfinished"     // a vote on the document or matter is open or unannounced
+	LaterVoteExists    Code = "later_vote_exists"   // a later vote on the matter builds on this one
+	RoundDiffers       Code = "round_differs"       // a further round changes its matter, or offers a winner or a filled seat
+	NeedsAmendedText   Code = "needs_amended_text"  // an amendment passed, and the draft has no new version
+	DocumentInVote     Code = "document_in_vote"    // the document was voted on, or is the draft of a prepared vote
+	DuplicateCandidate Code = "duplicate_candidate" // two options cannot be told apart
+)
+
 // Refusal codes of the library.
 const (
 	QuotaExceeded  Code = "quota_exceeded"   // the file does not fit on the shelf

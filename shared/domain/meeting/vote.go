@@ -22,6 +22,7 @@ const (
 	Tallied           VoteState = "tallied"            // tallied; the chair may see the result
 	Announced         VoteState = "announced"
 	Cancelled         VoteState = "cancelled" // with a reason
+	Annulled          VoteState = "annulled"  // announced, then declared void with a reason; it keeps its result
 )
 
 // Electors selects which of the people who can see an agenda item may vote. Projectors never vote. Stand-ins
@@ -56,10 +57,11 @@ const (
 
 // VotePlan is the configuration of a vote.
 type VotePlan struct {
-	Question string   `json:"question"`
-	Kind     VoteKind `json:"kind,omitempty"`
-	// About is the document page that the vote is about. About.Document is empty if there is no such page. If
-	// About.Version is 0, the vote uses the version that is the latest when the vote opens.
+	Question string `json:"question"`
+	// Kind must fit the poll. Decide replaces an empty kind with Procedural.
+	Kind VoteKind `json:"kind,omitempty"`
+	// About is the document page that the vote is about. About.Document is empty if there is no such page.
+	// About.Version is the version in which the page was chosen; 0 means the latest. See Voting.TextVersion.
 	About PageRef `json:"about,omitzero"`
 	// Template is the name of the template that the plan is based on.
 	Template string     `json:"template,omitempty"`
@@ -91,6 +93,14 @@ type Voting struct {
 	Plan     VotePlan  `json:"plan"`
 	State    VoteState `json:"state"`
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
+	// EarlierRounds is the number of rounds before this one whose results were announced and not annulled.
+	EarlierRounds int `json:"earlier_rounds,omitempty"`
+	// Order counts the item's votes in the order of their opening, from 1. It is 0 until the vote opens.
+	Order int `json:"order,omitempty"`
+	// TextVersion is the version of Plan.About.Document that is voted on: the latest at the opening.
+	TextVersion int `json:"text_version,omitempty"`
+	// Tellers are the participants who count the ballots, sorted.
+	Tellers []PersonID `json:"tellers,omitempty"`
 	// Roll lists the seats, which are fixed when the vote opens, and their holders, which are fixed when it closes.
 	Roll poll.VoterRoll `json:"roll,omitzero"`
 	// AbsentAtOpening is the first value of Roll.Absent.
@@ -111,26 +121,44 @@ type Voting struct {
 	OfflineVoters []PersonID `json:"offline_voters,omitempty"`
 	Reminded      int        `json:"reminded,omitempty"` // number of reminders
 	// Result is set when the result is announced. For a secret vote, Digest is the SHA-256 of the ballot list.
-	Result poll.Result `json:"result,omitzero"`
-	Digest string      `json:"digest,omitempty"`
-	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
+	Result     poll.Result `json:"result,omitzero"`
+	Digest     string      `json:"digest,omitempty"`
+	Reason     string      `json:"reason,omitempty"` // why the vote was cancelled or annulled
+	AnnulledAt time.Time   `json:"annulled_at,omitzero"`
 	// Corrections holds the previously announced results, oldest first.
 	Corrections []ResultCorrection `json:"corrections,omitempty"`
 }
 
 // HasResult reports whether the vote has a result, announced or not.
-func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
+func (v Voting) HasResult() bool { return v.State == Tallied || v.WasAnnounced() }
+
+// WasAnnounced reports whether the vote's figures are public, even if it has been annulled since.
+func (v Voting) WasAnnounced() bool { return v.State == Announced || v.State == Annulled }
+
+// IsVoid reports whether the vote was cancelled or annulled.
+func (s VoteState) IsVoid() bool { return s == Cancelled || s == Annulled }
+
+func (v Voting) isUnopened() bool { return v.State == Prepared || v.State == QuestionDisplayed }
+
+// isUnfinished reports whether the vote is open, uncounted or unannounced.
+func (v Voting) isUnfinished() bool {
+	return v.State == AcceptingBallots || v.State == PollClosed || v.State == Tallied
+}
 
 // VerdictSentence returns the sentence that states the outcome of r, which is the current or an earlier result of this
 // vote. All screens and documents use this method, so their wording always agrees. If the outcome needs the chair's
 // confirmation, announcing the result counts as that confirmation.
 func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
-	r.NeedsConfirmation = r.NeedsConfirmation && v.State != Announced
+	r.NeedsConfirmation = r.NeedsConfirmation && !v.WasAnnounced()
 	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
 	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
-	return r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
+	sentence := r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
+	if v.State == Annulled {
+		return poll.Phrase{Key: "vote.result.annulled", Args: []any{sentence}}
+	}
+	return sentence
 }
 
 // LateVoters returns the people who hold a seat with a ballot that was vacant at the opening.
@@ -197,6 +225,10 @@ func (d *decision) decideVoteCommand(c Command) error {
 		return d.removeVote(c)
 	case RepeatVote:
 		return d.repeatVote(c)
+	case AnnulVote:
+		return d.annulVote(c)
+	case AppointTellers:
+		return d.appointTellers(c)
 	case CastVote:
 		return d.castVote(c)
 	case TakeBallot:
@@ -230,7 +262,7 @@ func (d *decision) decideOpenedVoteCommand(c Command) error {
 		return d.extendVote(c)
 	case CloseVote:
 		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
+		if err != nil || v.State == PollClosed || v.HasResult() {
 			return err
 		}
 		if v.State != AcceptingBallots {
@@ -265,7 +297,7 @@ func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting,
 // applyVote applies a vote event of the item's stream.
 func (c Content) applyVote(e Event) (Content, bool) {
 	switch e.Body.(type) {
-	case VotePrepared, VoteRemoved:
+	case VotePrepared, VoteRemoved, TellersAppointed:
 		return c.applyVotePreparation(e)
 	case VotePosed, VoteOpened, VotersReminded, VoteExtended:
 		return c.applyVoteOpening(e)

@@ -116,18 +116,26 @@ func (d *decision) cancelVote(c CancelVote) error {
 	if err != nil || v.State == Cancelled {
 		return err
 	}
-	if v.State == Announced {
+	if v.WasAnnounced() {
 		return newRefusal(BadState, string(v.State))
 	}
-	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
+	reason, err := cleanVoteReason(c.Reason)
+	if err == nil {
+		d.emit(c.Item, VoteCancelled{c.Vote, reason})
+	}
+	return err
+}
+
+// cleanVoteReason validates the mandatory reason of a cancellation, correction or annulment.
+func cleanVoteReason(reason string) (string, error) {
+	reason, ok := text.CleanParagraphs(reason, 0, MaxReason)
 	if !ok {
-		return newRefusal(Invalid, "reason")
+		return "", newRefusal(Invalid, "reason")
 	}
 	if reason == "" {
-		return newRefusal(NeedsReason, "reason")
+		return "", newRefusal(NeedsReason, "reason")
 	}
-	d.emit(c.Item, VoteCancelled{c.Vote, reason})
-	return nil
+	return reason, nil
 }
 
 // announceVote publishes a vote's result. Only the server knows the result, so a client cannot predict this command's
@@ -197,7 +205,7 @@ func (d *decision) countVote(c CountVote) error {
 // the item would lose that vote's result.
 func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 	for _, v := range d.state.Contents[item].Votes {
-		if v.Plan.InAdvance == inAdvance && (v.State == AcceptingBallots || v.State == PollClosed || v.State == Tallied) {
+		if v.Plan.InAdvance == inAdvance && v.isUnfinished() {
 			return newRefusal(InUse, "vote")
 		}
 	}
@@ -214,6 +222,8 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) { v.State = Tallied })
 	case VoteCancelled:
 		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.CancelledAt, v.OfflineVoters = Cancelled, b.Reason, e.At, nil })
+	case VoteAnnulled:
+		return c.withVote(b.Vote, func(v *Voting) { v.State, v.Reason, v.AnnulledAt = Annulled, b.Reason, e.At })
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})

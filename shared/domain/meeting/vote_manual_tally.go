@@ -2,7 +2,6 @@ package meeting
 
 import (
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/text"
 )
 
 const maxTallyCorrections = 20 // per vote
@@ -87,7 +86,7 @@ func resultOfManualTally(p poll.Poll, roll poll.VoterRoll, tally poll.ManualTall
 }
 
 // correctManualTally lets the chair correct a manual tally. An electronic vote cannot be corrected; it must be
-// repeated.
+// annulled and repeated.
 func (d *decision) correctManualTally(c CorrectManualTally) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil {
@@ -99,16 +98,16 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if len(v.Corrections) >= maxTallyCorrections {
 		return newRefusal(TooMany, "corrections")
 	}
-	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
-	if !ok {
-		return newRefusal(Invalid, "reason")
-	}
-	if reason == "" {
-		return newRefusal(NeedsReason, "reason")
+	reason, err := cleanVoteReason(c.Reason)
+	if err != nil {
+		return err
 	}
 	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Tally)
 	if err != nil {
 		return err
+	}
+	if !result.HasSameOutcome(v.Result) && d.state.Contents[c.Item].hasDependentVote(v) {
+		return newRefusal(LaterVoteExists, "tally")
 	}
 	if !result.Equal(v.Result) {
 		d.emit(c.Item, VoteCorrected{c.Vote, result, reason})

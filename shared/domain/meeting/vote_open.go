@@ -90,7 +90,7 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
 		return newRefusal(InUse, "vote")
 	}
-	return nil
+	return d.state.Contents[item].CheckMatter(v)
 }
 
 // itemWithOpenRoomVote returns the item that has an open vote, or "". It ignores advance votes, which are held while
@@ -201,6 +201,11 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.State, v.Roll, v.Opened, v.Deadline, v.Key = AcceptingBallots, b.Roll, e.At, b.Deadline, b.Key
 			v.Plan.About, v.AbsentAtOpening = b.About, b.Roll.Absent
+			doc, _ := c.Document(b.About.Document)
+			v.TextVersion = doc.LatestVersion().Number
+			if v.Order == 0 { // a manual tally that is entered again keeps its place
+				v.Order = len(c.openedVotes()) + 1
+			}
 		})
 	case VotersReminded:
 		return c.withVote(b.Vote, func(v *Voting) { v.Reminded++ })

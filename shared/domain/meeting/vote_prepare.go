@@ -1,11 +1,14 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
+
+const maxTellers = 30 // per vote
 
 // Commands that prepare a vote. The item's secretaries and the chair may send them.
 type (
@@ -20,13 +23,12 @@ type (
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
 	}
-	// RepeatVote prepares a copy of a vote with a new ID. If Openly is true, the copy is not secret even if the
-	// original was. This is needed, for example, when the Chairman's choice must be known to break a tie.
-	RepeatVote struct {
-		Item   ItemID `json:"item"`
-		Vote   VoteID `json:"vote"`
-		NewID  VoteID `json:"new_id"`
-		Openly bool   `json:"openly,omitempty"`
+	// AppointTellers replaces the list of those who count a vote's ballots. After the announcement, it only fills an
+	// empty list.
+	AppointTellers struct {
+		Item   ItemID     `json:"item"`
+		Vote   VoteID     `json:"vote"`
+		People []PersonID `json:"people,omitempty"`
 	}
 )
 
@@ -38,6 +40,11 @@ type (
 		Plan     VotePlan `json:"plan"`
 		RepeatOf VoteID   `json:"repeat_of,omitempty"`
 	}
+	// TellersAppointed replaces a vote's tellers.
+	TellersAppointed struct {
+		Vote   VoteID     `json:"vote"`
+		People []PersonID `json:"people,omitempty"`
+	}
 	// VoteRemoved removes a vote.
 	VoteRemoved struct {
 		Vote VoteID `json:"vote"`
@@ -45,11 +52,12 @@ type (
 )
 
 // Kind implements Command or Body.
-func (PrepareVote) Kind() string  { return "vote.prepare" }
-func (RemoveVote) Kind() string   { return "vote.remove" }
-func (RepeatVote) Kind() string   { return "vote.repeat" }
-func (VotePrepared) Kind() string { return "vote.prepared" }
-func (VoteRemoved) Kind() string  { return "vote.removed" }
+func (PrepareVote) Kind() string      { return "vote.prepare" }
+func (RemoveVote) Kind() string       { return "vote.remove" }
+func (AppointTellers) Kind() string   { return "vote.appoint_tellers" }
+func (TellersAppointed) Kind() string { return "vote.tellers_appointed" }
+func (VotePrepared) Kind() string     { return "vote.prepared" }
+func (VoteRemoved) Kind() string      { return "vote.removed" }
 
 // requireMayPrepareVote checks that the actor may see the item and prepare its votes.
 func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
@@ -77,15 +85,18 @@ func (d *decision) prepareVote(c PrepareVote) error {
 		return err
 	}
 	content := d.state.Contents[c.Item]
-	if v, ok := content.FindVote(c.Vote); ok {
-		if v.Plan.equal(plan) {
-			return nil
-		}
-		if v.State != Prepared {
-			return newRefusal(BadState, string(v.State))
-		}
-	} else if len(content.Votes) >= MaxVotes {
+	v, exists := content.FindVote(c.Vote)
+	switch {
+	case exists && v.Plan.equal(plan):
+		return nil
+	case exists && v.State != Prepared:
+		return newRefusal(BadState, string(v.State))
+	case !exists && len(content.Votes) >= MaxVotes:
 		return newRefusal(TooMany, "votes")
+	case v.RepeatOf != "" && !content.fitsRound(v, plan):
+		return newRefusal(RoundDiffers, "plan")
+	case content.MatterOf(Voting{ID: c.Vote, Plan: plan}).IsSettled():
+		return newRefusal(MatterSettled, "about")
 	}
 	d.emit(c.Item, VotePrepared{Vote: c.Vote, Plan: plan})
 	return nil
@@ -103,7 +114,8 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	if p.Poll, what = p.Poll.Normalize(); what != "" {
 		return p, newRefusal(Invalid, what)
 	}
-	if err := d.checkVotePageRef(item, p.About); err != nil {
+	p.Kind = cmp.Or(p.Kind, Procedural)
+	if err := cmp.Or(p.checkKind(), d.checkVotePageRef(item, p.About)); err != nil {
 		return p, err
 	}
 	if err := d.checkEligibleVoters(p); err != nil {
@@ -119,6 +131,21 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 		return p, newRefusal(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
 	}
 	return p, nil
+}
+
+func (p VotePlan) checkKind() error {
+	switch {
+	case !p.Kind.Fits(p.Poll):
+		return newRefusal(Invalid, "kind")
+	case p.Kind == Amendment && p.draft() == "":
+		return newRefusal(Invalid, "about")
+	}
+	for i, o := range p.Poll.Options {
+		if p.fillsSeats() && o.IsAmong(p.Poll.Options[:i]) {
+			return newRefusal(DuplicateCandidate, "options")
+		}
+	}
+	return nil
 }
 
 func (d *decision) checkEligibleVoters(p VotePlan) error {
@@ -169,37 +196,32 @@ func (d *decision) removeVote(c RemoveVote) error {
 	return nil
 }
 
-// repeatVote prepares a copy of a vote. The original stays in the record.
-func (d *decision) repeatVote(c RepeatVote) error {
+// MayBeTeller reports whether a person may count a vote's ballots: a participant who sees the item and is no candidate.
+func (s State) MayBeTeller(who PersonID, item ItemID, p VotePlan) bool {
+	person, ok := s.People[who]
+	isCandidate := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool { return o.Person == who })
+	return ok && !person.HasRole(Projector) && s.MaySeeItem(who, item) && !isCandidate
+}
+
+func (d *decision) appointTellers(c AppointTellers) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
-	content := d.state.Contents[c.Item]
-	v, ok := content.FindVote(c.Vote)
-	if !ok {
+	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
+	people := sortedPeople(c.People)
+	switch {
+	case !ok:
 		return newRefusal(NotFound, "vote")
-	}
-	if !text.ValidID(string(c.NewID)) || c.NewID == c.Vote {
-		return newRefusal(Invalid, "new_id")
-	}
-	if again, ok := content.FindVote(c.NewID); ok {
-		if again.RepeatOf == c.Vote {
-			return nil
-		}
-		return newRefusal(IDAlreadyUsed, "new_id")
-	}
-	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
+	case len(c.People) > maxTellers:
+		return newRefusal(TooMany, "people")
+	case slices.Equal(people, v.Tellers):
+		return nil
+	case v.State.IsVoid() || v.State == Announced && len(v.Tellers) > 0:
 		return newRefusal(BadState, string(v.State))
+	case slices.ContainsFunc(people, func(who PersonID) bool { return !d.state.MayBeTeller(who, c.Item, v.Plan) }):
+		return newRefusal(Invalid, "people")
 	}
-	if len(content.Votes) >= MaxVotes {
-		return newRefusal(TooMany, "votes")
-	}
-	plan := v.Plan
-	if c.Openly && plan.Poll.Mode == poll.Secret {
-		plan.Poll.Mode = poll.NamesShownLive
-	}
-	plan.Until = plan.Until.UTC()
-	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
+	d.emit(c.Item, TellersAppointed{c.Vote, people})
 	return nil
 }
 
@@ -224,9 +246,13 @@ func (c Content) applyVotePreparation(e Event) (Content, bool) {
 	case VotePrepared:
 		next, changed := c.withVote(b.Vote, func(v *Voting) { v.Plan = b.Plan })
 		if !changed {
-			next.Votes = append(slices.Clip(c.Votes), Voting{ID: b.Vote, Plan: b.Plan, State: Prepared, RepeatOf: b.RepeatOf})
+			v := Voting{ID: b.Vote, Plan: b.Plan, State: Prepared, RepeatOf: b.RepeatOf}
+			v.EarlierRounds = len(c.announcedRounds(v))
+			next.Votes = append(slices.Clip(c.Votes), v)
 		}
 		return next, true
+	case TellersAppointed:
+		return c.withVote(b.Vote, func(v *Voting) { v.Tellers = b.People })
 	case VoteRemoved:
 		if _, ok := c.FindVote(b.Vote); !ok {
 			return c, false

@@ -17,7 +17,7 @@ type VoteRecord struct {
 	// Presiding is the person who presided. Secretary is the person who took the minutes.
 	Presiding PersonID `json:"presiding,omitempty"`
 	Secretary PersonID `json:"secretary,omitempty"`
-	// People lists, sorted, everyone on the voter roll, the presiding chair and the secretary. Each entry has only the
+	// People lists, sorted, everyone on the voter roll, the tellers, the presiding chair and the secretary. Each entry has only the
 	// name, position, unit and precedence.
 	People []Participant `json:"people"`
 }
@@ -29,6 +29,7 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 		r.About = doc.Title
 	}
 	who := append(v.Roll.People(), r.Presiding, r.Secretary)
+	who = append(who, v.Tellers...)
 	for _, o := range v.Plan.Poll.Options {
 		who = append(who, o.Person)
 	}

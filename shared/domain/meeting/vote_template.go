@@ -27,31 +27,32 @@ func VoteTemplates() []VotePlan {
 		return r
 	}
 	approve := func(template string, mode poll.Mode, answers string, r poll.Rule) VotePlan {
-		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
+		return VotePlan{Kind: Adoption, Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
 			Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(answers, mode != poll.Secret), AllowChanges: mode != poll.Secret, Rule: r}}
 	}
-	handled := func(template string, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
-		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
+	handled := func(template string, kind VoteKind, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
+		return VotePlan{Kind: kind, Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
 			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
 	}
 	thirds := rule(poll.RuleSetCommittee)
 	thirds.Set, thirds.Need, thirds.Tie = poll.RuleSetCustom, poll.RequiredFraction{Num: 2, Den: 3}, poll.TieUndecided
 	elects := rule(poll.RuleSetCommittee)
 	elects.Set, elects.Plurality, elects.Tie = poll.RuleSetCustom, true, poll.TieUndecided
-	confidence := handled(TemplateVoteOfConfidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
+	confidence := handled(TemplateVoteOfConfidence, Confidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
 	confidence.Poll.Grades = poll.ConfidenceGrades()
 	opinion := approve(TemplateWrittenOpinions, poll.NamesShownAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
 	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
 	straw := approve(TemplateStrawPoll, poll.NamesShownAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
+	straw.Kind, opinion.Kind = Procedural, Procedural
 	return []VotePlan{
 		approve(TemplateResolution, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
 		approve(TemplateMajorityOfPresent, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetMajorityOfPresent)),
 		approve(TemplateTwoThirds, poll.NamesShownLive, poll.AnswerSetLaw, thirds),
 		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
 		confidence,
-		handled(TemplateElection, poll.ChooseMany, poll.Secret, elects),
-		handled(TemplateChoiceAmongProposals, poll.ChooseOne, poll.NamesShownLive, elects),
+		handled(TemplateElection, Election, poll.ChooseMany, poll.Secret, elects),
+		handled(TemplateChoiceAmongProposals, Adoption, poll.ChooseOne, poll.NamesShownLive, elects),
 		straw,
 		opinion,
 	}

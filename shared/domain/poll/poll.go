@@ -7,6 +7,7 @@ package poll
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
@@ -71,6 +72,17 @@ type Option struct {
 	Side Side `json:"side,omitempty"`
 	// Remark is true if a voter who picks this answer is asked for a comment, e.g. "ý kiến khác".
 	Remark bool `json:"remark,omitempty"`
+}
+
+// IsAmong reports whether the list has the same candidate or proposal. Options are compared by person if both name one,
+// and otherwise by what the ballot shows, ignoring case.
+func (o Option) IsAmong(list []Option) bool {
+	return slices.ContainsFunc(list, func(other Option) bool {
+		if o.Person != "" && other.Person != "" {
+			return o.Person == other.Person
+		}
+		return strings.EqualFold(o.Label, other.Label) && (o.Label != "" || o.Key == other.Key)
+	})
 }
 
 // Poll defines what is voted on and how, without the text of the question.

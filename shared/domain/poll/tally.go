@@ -27,6 +27,8 @@ type ManualTally struct {
 	Grades [][]int `json:"grades,omitempty"`
 	// Cast is the number of ballots, including blank and spoilt ones.
 	Cast int `json:"cast"`
+	// Invalid is how many of these ballots are spoilt.
+	Invalid int `json:"invalid,omitempty"`
 	// Chairman is the option that the Chairman voted for, needed to break a tie, or -1 if unknown.
 	Chairman int `json:"chairman"`
 }
@@ -37,6 +39,10 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
 		return "cast"
 	}
+	if f.Invalid < 0 || f.Invalid > f.Cast {
+		return "invalid"
+	}
+	f.Cast -= f.Invalid // only valid ballots have marks
 	if p.Method == Grade {
 		return f.checkGrades(p)
 	}
@@ -184,6 +190,11 @@ func (r Result) Equal(q Result) bool {
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
 }
 
+// HasSameOutcome reports whether two results have the same verdict and winners, whatever their figures.
+func (r Result) HasSameOutcome(q Result) bool {
+	return r.Verdict == q.Verdict && slices.EqualFunc(r.Options, q.Options, func(a, b OptionResult) bool { return a.Won == b.Won })
+}
+
 // Tally counts the votes and returns the result. It counts each valid ballot of a seat's holder once; the
 // order of the ballots does not matter. The caller must first validate the poll with Normalize.
 func Tally(p Poll, roll VoterRoll, votes Votes) Result {
@@ -217,6 +228,9 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r.Absent = r.Voters - roll.CountVotersPresent()
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds(roll)
+	if f := votes.Manual; f != nil { // whoever spoilt a paper has voted, and counts in the base of ballots cast
+		r.Cast, r.InvalidBallots = r.Cast-f.Invalid, f.Invalid
+	}
 	r.decide(p, roll, votes)
 	return r
 }

@@ -171,7 +171,11 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 	case TooManyBallots:
 		return phrase("vote.result.too_many_ballots", r.Cast+r.InvalidBallots)
 	case TiedForLastSeat:
-		return phrase("vote.result.tied_for_last_seat", r.listOptions(p, func(o OptionResult) bool { return o.Tied }))
+		tied := r.listOptions(p, func(o OptionResult) bool { return o.Tied })
+		if won := r.listOptions(p, func(o OptionResult) bool { return o.Won }); !won.Empty() {
+			return phrase("vote.result.elected_and_tied", won, tied)
+		}
+		return phrase("vote.result.tied_for_last_seat", tied)
 	}
 	return phrase("vote.result."+string(r.Reason), r.For, r.Against)
 }

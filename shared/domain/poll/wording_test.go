@@ -72,7 +72,7 @@ func TestElectionWording(t *testing.T) {
 		{poll.Result{Verdict: poll.Failed, Needed: 10, Rule: poll.Rule{Base: poll.OfBallotsCast, Need: moreThanHalf}},
 			"not_elected", "elected_short[10 share.more_half[base.cast]]"},
 		{poll.Result{Verdict: poll.Undecided, Reason: poll.TiedForLastSeat, Options: tied},
-			"undecided", "tied_for_last_seat[result.got[Bình 4], result.got[Chi 4]]"},
+			"undecided", "elected_and_tied[result.got[An 9] result.got[Bình 4], result.got[Chi 4]]"},
 		{poll.Result{Verdict: poll.NonBinding, Cast: 15}, "non_binding", "noted_options[15]"},
 	} {
 		for _, method := range []poll.Method{poll.ChooseOne, poll.ChooseMany} {

@@ -25,7 +25,7 @@ type ItemVote struct {
 	Deadline                      time.Time // zero if the vote is closed manually
 }
 
-// itemVotes lists an item's announced vote results, and the requests for a written opinion that the user may answer.
+// itemVotes lists an item's vote results that still count, and the requests for a written opinion that the user may answer.
 func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
@@ -33,7 +33,7 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	for _, v := range c.State.Contents[item].Votes {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
-		case v.State == meeting.Announced && len(v.Result.Options) > 0:
+		case v.State == meeting.Announced && len(v.Result.Options) > 0 && c.State.Contents[item].MatterOf(v).Counts(v.ID):
 			row.ResultAnnounced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.VerdictSentence(v.Result)
 		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.UserGaveOpinion = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
@@ -89,6 +89,8 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		case meeting.OpenVote:
 			of.item, of.vote = cmd.Item, cmd.Vote
 		case meeting.CloseVote:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.AnnulVote:
 			of.item, of.vote = cmd.Item, cmd.Vote
 		case meeting.AnnounceVote:
 			of.item, of.vote = cmd.Item, cmd.Vote

@@ -177,9 +177,10 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 }
 
 // nextVoteStep returns the chair's next step for the item's votes. It prefers a vote in progress, then a vote whose
-// question is shown, and then a prepared vote.
+// question is shown, then a prepared amendment, and then any prepared vote.
 func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	var posed, prepared Step
+	isAmendment := false
 	for _, v := range c.State.Contents[item].Votes {
 		st := Step{Item: item, Vote: v.ID, AwaitingServerAnswer: c.HasPendingVoteCommand(item, v.ID)}
 		switch {
@@ -194,12 +195,14 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 		case v.State == meeting.Tallied:
 			st.Kind, st.LabelTranslationKey, st.NeedsConfirmation, st.command = StepAnnounceResult, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
 			return st
+		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
+			continue
 		case v.State == meeting.QuestionDisplayed && posed.Kind == "":
 			st.Kind, st.LabelTranslationKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
 			posed = st
-		case v.State == meeting.Prepared && prepared.Kind == "":
+		case v.State == meeting.Prepared && !isAmendment && (prepared.Kind == "" || v.Plan.Kind == meeting.Amendment):
 			st.Kind, st.LabelTranslationKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
-			prepared = st
+			prepared, isAmendment = st, v.Plan.Kind == meeting.Amendment
 		}
 	}
 	if posed.Kind != "" {

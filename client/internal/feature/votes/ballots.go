@@ -366,7 +366,7 @@ func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry 
 		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
 		svc.saveBallot(login, r)
 	}
-	if !ok || v.State != meeting.Announced || v.Digest == "" || r.PublishedListCheck != "" {
+	if !ok || !v.WasAnnounced() || v.Digest == "" || r.PublishedListCheck != "" {
 		return false
 	}
 	list, err := device.Fetch(login.Login, protocol.ListBallots.At(r.Args()...))

@@ -62,7 +62,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 // tallyFromResult converts a vote result back to a manual tally. If the Chairman's vote was recorded to break a tie,
 // the tally includes that vote, and the user need not enter it again.
 func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
-	f := poll.ManualTally{Cast: r.Cast, Chairman: -1}
+	f := poll.ManualTally{Cast: r.Cast + r.InvalidBallots, Invalid: r.InvalidBallots, Chairman: -1}
 	for _, o := range r.Options {
 		if p.Method == poll.Grade {
 			f.Grades = append(f.Grades, o.Grades)
@@ -100,7 +100,8 @@ func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) boo
 // canCorrectTally reports whether the user may correct the count. A correction needs the announced result, which is not
 // available until the server has confirmed the announcement.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
-	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: emptyTally(v), Reason: "-"})
+	unchanged := meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: *tallyFromResult(v.Plan.Poll, v.Result), Reason: "-"}
+	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(unchanged)
 }
 
 // emptyTally returns a manual count with zero votes, which is valid for any number of voters.

@@ -89,7 +89,7 @@ type BallotView struct {
 	// CountedAt is the server time at which the ballot was counted.
 	CountedAt     time.Time
 	ReminderCount int
-	CancelReason  string // why the vote was cancelled
+	CancelReason  string // why the vote was cancelled or annulled
 	// Result is set once the result is announced.
 	Result          *VoteResult
 	BallotListCheck BallotListCheck
@@ -128,6 +128,8 @@ type VoteResult struct {
 	// MemberCount is the number of committee members, and PresentCount is the number of members present. NotVotedCount
 	// is the number of voters who were present but cast no ballot. AbsentCount is the number of absent voters.
 	MemberCount, PresentCount, VoterCount, BallotCount, NotVotedCount, AbsentCount int
+	// InvalidCount is the number of invalid ballots, which BallotCount does not include.
+	InvalidCount int
 	// NamedBallots lists each voter of a non-secret vote together with the voter's choice.
 	NamedBallots []VoterWithChoice
 	// BallotListDigest is the hash of a secret vote's ballot list.
@@ -179,7 +181,7 @@ type VoteRow struct {
 	// DisconnectedVoterNames names the voters who were offline when the time ran out.
 	DisconnectedVoterNames []string
 	Reason                 string
-	RepeatsEarlierVote     bool // this vote repeats another
+	VoteInMatter
 	// Result is set once the user may see it. ResultIsPublic means that everyone may see it.
 	Result         *VoteResult
 	ResultIsPublic bool

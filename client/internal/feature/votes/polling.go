@@ -167,7 +167,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
-		VoterCount: len(roll.Voters), Reason: v.Reason, RepeatsEarlierVote: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected
@@ -186,7 +186,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		out.DisconnectedVoterNames = append(out.DisconnectedVoterNames, c.PersonName(who))
 	}
 	switch {
-	case v.State == meeting.Announced:
+	case v.WasAnnounced():
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result, out.ResultIsPublic = &r, true
 	case v.State == meeting.Tallied && c.userManagesVote(v) && status.view.Result != nil:
@@ -196,6 +196,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		r := c.buildVoteResult(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
+	c.fillMatter(item, v, &out)
 	c.fillAllowedActions(item, v, &out)
 	return out
 }
@@ -213,7 +214,7 @@ func voteDeadline(v meeting.Voting) time.Time {
 // holidays are not known yet.
 func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	off, end := c.View.Roster.DaysOff, voteDeadline(v)
-	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
+	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State.IsVoid() {
 		return false
 	}
 	return !off.HasHolidaySchedule(end) || v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
@@ -294,19 +295,19 @@ func BuildVoteOnProjector(v session.View, meetingID string, deviceTime time.Time
 func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProjector {
 	var found *meeting.Voting
 	for i, v := range c.State.Contents[item].Votes {
-		if v.Plan.InAdvance && v.State != meeting.Announced {
+		if v.Plan.InAdvance && !v.WasAnnounced() {
 			continue
 		}
 		switch v.State {
 		case meeting.AcceptingBallots:
 			return c.buildVoteOnProjector(item, v)
-		case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied, meeting.Announced:
-			if found == nil || found.State == meeting.Announced || v.State != meeting.Announced {
+		case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied, meeting.Announced, meeting.Annulled:
+			if found == nil || !v.WasAnnounced() || found.WasAnnounced() && v.Order >= found.Order {
 				found = &c.State.Contents[item].Votes[i]
 			}
 		}
 	}
-	if found == nil {
+	if found == nil || found.State == meeting.Annulled {
 		return nil
 	}
 	return c.buildVoteOnProjector(item, *found)

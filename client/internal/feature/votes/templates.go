@@ -57,7 +57,9 @@ func (t Template) DefaultMode() poll.Mode {
 type VoteForm struct {
 	Question string
 	Template Template
-	Mode     poll.Mode
+	// Kind is one of Template.Kinds, or "" for the kind that the template presets.
+	Kind meeting.VoteKind
+	Mode poll.Mode
 	// Options lists the candidates or proposals, if the template needs them.
 	Options []string
 	// Seats is the number of seats to fill in an election.
@@ -111,7 +113,7 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
-		Document: about.Place.Document, Page: about.Place.Page}
+		Kind: v.Plan.Kind, Document: about.Place.Document, Page: about.Place.Page}
 	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {
 			f.Options = append(f.Options, o.Label)
@@ -131,7 +133,7 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
 	}
-	p.Question, p.Seconds = f.Question, f.TimeLimitSeconds
+	p.Question, p.Kind, p.Seconds = f.Question, f.EffectiveKind(), f.TimeLimitSeconds
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}

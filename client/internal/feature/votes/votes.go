@@ -29,7 +29,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 					continue // this runs at every page turn, and building the view is slow
 				}
 				b := mc.ballotView(item, vote, rec)
-				svc.fillPageBeingVotedOn(&b, vote.Opened)
+				svc.fillPageBeingVotedOn(&b, vote)
 				if b.MayVote || b.Obstacle != "" || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
 					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)
 					out = append(out, b)
@@ -48,7 +48,7 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 		return b, false
 	}
 	b = mc.ballotView(ref.Item, vote, svc.ballotRecords()[ref])
-	svc.fillPageBeingVotedOn(&b, vote.Opened)
+	svc.fillPageBeingVotedOn(&b, vote)
 	b.UserInOtherSitting = svc.agenda.IsInOtherSitting(ref.Meeting)
 	return b, true
 }
@@ -61,8 +61,11 @@ func (svc *Service) CheckIn(meetingID string) error {
 
 // fillPageBeingVotedOn finds the document page that a vote is about. It uses the document version that was the newest
 // when the vote opened.
-func (svc *Service) fillPageBeingVotedOn(b *BallotView, openedAt time.Time) {
-	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, openedAt)
+func (svc *Service) fillPageBeingVotedOn(b *BallotView, v meeting.Voting) {
+	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, v.Opened)
+	if place := &b.SubjectPage.Place; v.TextVersion > 0 && place.Version != v.TextVersion { // the page has no match there
+		place.Version, place.Page = v.TextVersion, 0
+	}
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.SubjectPage.Item].Document(b.SubjectPage.Place.Document)
 	b.SubjectOutdated = ok && b.SubjectPage.Place.Version > 0 && b.SubjectPage.Place.Version < d.LatestVersion().Number
 }
@@ -177,12 +180,15 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 	p := v.Plan.Poll
 	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
 		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
-		CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+		InvalidCount: r.InvalidBallots, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+	if v.State == meeting.Annulled {
+		out.Verdict, out.Headline = poll.Undecided, poll.Phrase{Key: "vote.state.annulled"}
+	}
 	for i, o := range c.buildChoices(p.Options) {
 		line := OptionResult{Choice: o}
 		if i < len(r.Options) {
 			got := r.Options[i]
-			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceTranslationKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
+			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceTranslationKey = got.Count, got.Grades, got.Won && v.State != meeting.Annulled, got.Tied, got.Mark
 		}
 		out.OptionResults = append(out.OptionResults, line)
 	}

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -34,18 +35,6 @@ func translatePhrase(p poll.Phrase) string {
 	return p.Render(i18n.T)
 }
 
-func appearanceOfVoteSide(s poll.Side) widget.VoteAppearance {
-	switch s {
-	case poll.For:
-		return widget.VoteAppearanceFor
-	case poll.Against:
-		return widget.VoteAppearanceAgainst
-	case poll.Neutral:
-		return widget.VoteAppearanceNeutral
-	}
-	return widget.VoteAppearancePlain
-}
-
 // isVoteOpen reports whether the vote accepts ballots, as far as this device knows.
 func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.AcceptingBallots }
 
@@ -61,6 +50,8 @@ func (b *Ballot) build() *overlayPage {
 	switch {
 	case v.State == meeting.Announced:
 		return b.resultPage()
+	case v.State == meeting.Annulled:
+		return b.messagePage(icons.X, theme.SecondaryTextColor, i18n.T("vote.state.annulled"), v.CancelReason)
 	case v.State == meeting.Cancelled:
 		return b.messagePage(icons.X, theme.SecondaryTextColor, i18n.T("vote.cancelled"), v.CancelReason)
 	case v.Obstacle != "":
@@ -190,7 +181,7 @@ func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
 	}
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(appearanceOfVoteSide(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
+		button := widget.NewBallotButton(resultview.Appearance(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
 			button.AsListRow(c.Position)
 		} else if b.isNarrowerThan(600) || b.isWindowShort() {
@@ -316,7 +307,7 @@ func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
 			line(widget.VoteAppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			line(appearanceOfVoteSide(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
+			line(resultview.Appearance(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
 		}
 	}
 	if len(out) == 0 {
@@ -442,7 +433,7 @@ func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
 func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.AccentColor)), b.withOrigin(widget.NewText(v.Question, widget.StyleCardTitle), fyne.TextAlignLeading)}
-	objects = append(objects, buildVoteResultContent(*v.Result, false, false)...)
+	objects = append(objects, resultview.Build(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	switch v.BallotListCheck {

@@ -13,10 +13,10 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -28,8 +28,10 @@ type ChairActions interface {
 	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
-	// RepeatVote prepares a copy of the vote and returns the new vote.
+	// RepeatVote prepares the next round and returns the new vote.
 	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
+	// EligibleVoters lists the people who see an item.
+	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
@@ -148,6 +150,8 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 func voteSummary(vote votes.VoteRow) string {
 	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
 	switch {
+	case vote.Obstacle != "":
+		parts = append(parts, i18n.Refusal(string(vote.Obstacle)))
 	case vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
 		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
@@ -160,7 +164,7 @@ func voteSummary(vote votes.VoteRow) string {
 		case vote.HasDeadline:
 			parts = append(parts, timeLeftText(vote.RemainingTime))
 		}
-	case vote.State == meeting.Cancelled:
+	case vote.State.IsVoid():
 		parts = append(parts, vote.Reason)
 	case vote.Result != nil:
 		parts = append(parts, translatePhrase(vote.Result.Sentence))
@@ -176,7 +180,14 @@ func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipNotice
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
+	chips := []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
+	if vote.EarlierRounds > 0 {
+		chips = append(chips, widget.NewChip(i18n.T("vote.round", vote.EarlierRounds+1), widget.ChipNeutral))
+	}
+	if vote.IsReplaced {
+		chips = append(chips, widget.NewChip(i18n.T("vote.replaced"), widget.ChipNeutral))
+	}
+	return chips
 }
 
 // countConnectedVoters counts the voters with a connected device. known reports whether that information is available.
@@ -221,7 +232,11 @@ func (c *ChairPanel) openVotePage(vote agenda.VoteRef) {
 }
 
 func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
-	chips := []fyne.CanvasObject{buildVoteStatusChips(vote)[0], buildVotingModeChip(vote.Mode)}
+	var chips []fyne.CanvasObject
+	for _, chip := range buildVoteStatusChips(vote) {
+		chips = append(chips, chip)
+	}
+	chips = append(chips, buildVotingModeChip(vote.Mode))
 	if vote.HasDeadline && !vote.IsWrittenOpinion {
 		chips = append(chips, c.timeLeftChip)
 	}
@@ -229,6 +244,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
+	objects = append(objects, matterSection(vote)...)
 	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
@@ -270,7 +286,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
-	out = append(out, buildVoteResultContent(*vote.Result, false, false)...)
+	out = append(out, resultview.Build(*vote.Result, false, false)...)
 	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)
 }
 
@@ -384,48 +400,11 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanEnterTally, "vote.figures.enter", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
 	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanRepeat, "vote.chair.repeat", widget.ButtonOutlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonOutlined, icons.Users, func() { c.openTellersForm(vote) })
+	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonOutlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
 	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonOutlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
 	c.addDownloadButtons(vote, add)
+	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
 	return widget.NewWrappingRow(10, out...)
-}
-
-// repeatVote prepares the vote again and replaces the old vote's page with the new one.
-func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
-	again, err := c.actions.RepeatVote(vote, asOpenVote)
-	if err != nil {
-		c.showCommandResult(err)
-		return
-	}
-	c.view = c.actions.ListVotes(c.meetingID)
-	c.stack.Back()
-	c.openVotePage(again)
-	c.Refresh()
-}
-
-// openCancelForm asks for the required reason and cancels the vote.
-func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
-	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+opinionDraftStorageKey(vote.VoteRef), field)
-	leave := func() { c.stack.Back() }
-	submit := func() {
-		reason := strings.TrimSpace(field.Text())
-		if reason == "" {
-			field.SetError(i18n.T("chair.reason_needed"))
-			return
-		}
-		if err := c.commands.Submit(vote.Meeting, meeting.CancelVote{Item: vote.Item, Vote: vote.Vote, Reason: reason}); err != nil {
-			field.SetError(i18n.ErrorMessage(err))
-			return
-		}
-		typed.Discard()
-		leave()
-		c.showCommandResult(nil)
-	}
-	field.OnSubmitted = func(string) { submit() }
-	field.OnCancelled = leave
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.ButtonDestructive, submit))
-	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
-	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
 }

@@ -73,6 +73,8 @@ func TestConsoleScreenshots(t *testing.T) {
 	}{
 		{"chair-list", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, portraitSize, i18n.Vietnamese, lightTheme, nil},
 		{"chair-list-phone-en", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, phoneSize, i18n.English, lightTheme, nil},
+		{"chair-round", []votes.VoteRow{electionRoundRow()}, portraitSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-tellers", nil, phoneSize, i18n.Vietnamese, lightTheme, func(c *ChairPanel) { c.openTellersForm(electionRoundRow()) }},
 		{"chair-ready", []votes.VoteRow{preparedVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
 		{"chair-ready-phone-200", []votes.VoteRow{preparedVoteRow()}, phoneSize, i18n.Vietnamese, largeText, open},
 		{"chair-polling", []votes.VoteRow{openVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},

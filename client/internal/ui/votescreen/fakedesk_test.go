@@ -45,6 +45,9 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 
 func (a *fakeVotePanelActions) Submit(meetingID string, cmd meeting.Command) error {
 	if c, ok := cmd.(meeting.EnterManualTally); ok {
+		if c.Tally.Invalid > 0 {
+			return a.record("figures %v of %d, %d invalid", c.Tally.Counts, c.Tally.Cast, c.Tally.Invalid)
+		}
 		return a.record("figures %s %v of %d, chairman %d", c.Vote, countsOrGrades(c.Tally), c.Tally.Cast, c.Tally.Chairman)
 	}
 	return a.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
@@ -62,7 +65,7 @@ func (a *fakeVotePanelActions) ExtendVote(vote agenda.VoteRef, extra time.Durati
 func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
 	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
 	again := preparedVoteRow()
-	again.Vote, again.RepeatsEarlierVote = "v2", true
+	again.Vote = "v2"
 	if err == nil {
 		a.view.Votes = append(a.view.Votes, again)
 	}

@@ -38,7 +38,11 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if len(ids) == 1 {
 		return nil
 	}
-	out := []fyne.CanvasObject{dropdown.New(i18n.T("vote.desk.about"), options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
+	label := i18n.T("vote.desk.about")
+	if v.form.IsAboutDraft() {
+		label = i18n.T("vote.desk.draft")
+	}
+	out := []fyne.CanvasObject{dropdown.New(label, options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
 		v.form.Document = ids[i]
 		v.pageNumberField.SetText("")
 		v.rebuild()
@@ -185,6 +189,10 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 // message and returns false.
 func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 	d, ok := v.document()
+	if !ok && f.Kind == meeting.Amendment {
+		v.showError(i18n.T("vote.desk.need_draft"))
+		return false
+	}
 	if !ok {
 		f.Document, f.Page = "", 0
 	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.PageCount); fits {

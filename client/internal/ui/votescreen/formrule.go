@@ -76,3 +76,10 @@ func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.Canva
 	}
 	return buildNonVotingSubstitutesText(standIns)
 }
+
+func upperFirst(s string) string {
+	for i, r := range s {
+		return strings.ToUpper(string(r)) + s[i+len(string(r)):]
+	}
+	return s
+}

@@ -27,6 +27,7 @@ type manualTallyForm struct {
 	countFields            []*input.TextField
 	grades                 []gradeCountFields // replaces counts for the method Grade
 	ballotsCastField       *input.TextField   // nil if every hand counts for one of the options
+	invalidField           *input.TextField   // nil if ballotsCastField is
 	reasonField            *input.TextField   // nil unless this is a correction
 	sumText                *widget.Text
 	chairmanVoteComponent  *pane.Component
@@ -55,7 +56,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(i18n.T("vote.figures.there", view.PresentCount), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
-		objects = append(append(objects, f.ballotsCastField), f.layOutGradeFields()...)
+		objects = append(append(objects, f.ballotsCastField, f.invalidField), f.layOutGradeFields()...)
 	} else {
 		counts := make([]fyne.CanvasObject, len(f.countFields))
 		for i, field := range f.countFields {
@@ -63,7 +64,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 		}
 		objects = append(objects, widget.EqualColumnsOrStack(theme.Gap, 180, counts...))
 		if f.ballotsCastField != nil {
-			objects = append(objects, f.ballotsCastField)
+			objects = append(objects, f.ballotsCastField, f.invalidField)
 		} else {
 			objects = append(objects, f.sumText)
 		}
@@ -88,7 +89,7 @@ func (f *manualTallyForm) allFields() (out []*input.TextField) {
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
-	for _, field := range []*input.TextField{f.ballotsCastField, f.reasonField} {
+	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.reasonField} {
 		if field != nil {
 			out = append(out, field)
 		}
@@ -133,6 +134,7 @@ func (f *manualTallyForm) createFields() {
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
 		f.ballotsCastField = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
 		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
+		f.invalidField = f.newCountField(i18n.T("vote.paper.invalid"), before.Invalid)
 	}
 	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
@@ -213,6 +215,9 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 			return refuse(f.ballotsCastField, "vote.figures.range", there)
 		}
 		out.Cast = n
+		if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > n {
+			return refuse(f.invalidField, "vote.figures.range", n)
+		}
 	}
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)
@@ -231,11 +236,12 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 		}
 		out.Cast = sum
 	} else {
-		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > out.Cast }); at >= 0 {
-			return refuse(f.countFields[at], "vote.figures.more_than_cast", out.Cast)
+		valid := out.Cast - out.Invalid
+		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > valid }); at >= 0 {
+			return refuse(f.countFields[at], "vote.figures.more_than_cast", valid)
 		}
-		if sum > f.view.MaxSelectedOptions*out.Cast {
-			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*out.Cast)
+		if sum > f.view.MaxSelectedOptions*valid {
+			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*valid)
 		}
 	}
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {

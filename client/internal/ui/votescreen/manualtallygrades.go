@@ -66,19 +66,20 @@ func (f *manualTallyForm) updateGradeSums() {
 
 // readGrades reads the grade counts. A person's total must not exceed the number of ballots.
 func (f *manualTallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
+	valid := out.Cast - out.Invalid
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0
 		for g, field := range row.fields {
 			n, ok := parseCount(field)
-			if !ok || n > out.Cast {
-				field.SetError(i18n.T("vote.figures.range", out.Cast))
+			if !ok || n > valid {
+				field.SetError(i18n.T("vote.figures.range", valid))
 				return out, field
 			}
 			counts[g], sum = n, sum+n
 		}
-		if sum > out.Cast {
+		if sum > valid {
 			last := row.fields[len(row.fields)-1]
-			last.SetError(i18n.T("vote.figures.too_many_marks", sum, out.Cast))
+			last.SetError(i18n.T("vote.figures.too_many_marks", sum, valid))
 			return out, last
 		}
 		out.Grades = append(out.Grades, counts)

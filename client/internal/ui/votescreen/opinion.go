@@ -167,7 +167,7 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 // shouldShowOtherVote reports whether a live vote or a newer result should replace the result or minimised opinion
 // request that is shown.
 func (b *Ballot) shouldShowOtherVote() bool {
-	over := b.view.State == meeting.Announced || b.view.State == meeting.Cancelled
+	over := b.view.State == meeting.Announced || b.view.State.IsVoid()
 	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -106,7 +107,7 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 	}
 	part, from := Paginate(all, limit, slideIndex)
 	result.OptionResults = part
-	return append(PageIndicator(from, len(part), len(all)), buildVoteResultContent(result, big, true)...)
+	return append(PageIndicator(from, len(part), len(all)), resultview.Build(result, big, true)...)
 }
 
 // projectorBallotChoiceObjects shows the choices and the required majority.
@@ -115,7 +116,7 @@ func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyn
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
-		tone := appearanceOfVoteSide(c.Side)
+		tone := resultview.Appearance(c.Side)
 		strong, _ := tone.Colors()
 		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(translatePhrase(c.Label), widget.StyleHeading.Colored(strong))))
 	}

@@ -43,7 +43,7 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 		if !ok || v.State == p.state && v.BallotListCheck == p.ballotListCheck {
 			continue
 		}
-		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
+		ended := v.State != p.state && (v.State == meeting.Announced || v.State.IsVoid())
 		wrong := v.BallotListCheck != p.ballotListCheck && (v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid)
 		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
 		if (ended || wrong) && p.firstShownOrder > newest {

@@ -103,7 +103,7 @@ func (v *voteForm) rebuild() {
 		v.addOption("")
 	}
 	v.body.RebuildIfChanged(v.rebuildCounter, func() fyne.CanvasObject {
-		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
+		objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
 			for _, o := range v.optionFields {
@@ -169,6 +169,9 @@ func (v *voteForm) setTemplate(t votes.Template) {
 	choices := t.DefaultSettings(t.DefaultMode())
 	if v.form.Settings.Electors == meeting.NamedElectors {
 		choices.Electors, choices.NamedVoters = meeting.NamedElectors, v.form.Settings.NamedVoters
+	}
+	if !slices.Contains(t.Kinds(), v.form.Kind) || t.NeedsOptions() || v.form.Template.NeedsOptions() {
+		v.form.Kind = ""
 	}
 	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
 	for i, o := range v.optionFields {
@@ -261,7 +264,7 @@ func missingOptionsText(f votes.VoteForm) string {
 	switch {
 	case len(f.Options) == 0:
 		return i18n.T("vote.desk.need_option")
-	case len(f.Options) < 2 && f.Template != meeting.TemplateVoteOfConfidence:
+	case len(f.Options) < 2 && !f.Template.IsAboutPeople():
 		return i18n.T("vote.desk.need_options")
 	}
 	return ""

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/poll"
 )
 
@@ -21,7 +22,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
 	for i, choice := range vote.Choices {
-		tone := appearanceOfVoteSide(choice.Side)
+		tone := resultview.Appearance(choice.Side)
 		remarks = remarks || choice.RequiresRemark
 		send := func() {
 			b := poll.Ballot{Marks: []int{i}}

@@ -243,13 +243,11 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	if err != nil {
 		return err
 	}
-	if len(i.DocumentKeys) > 0 {
-		plan.About = meeting.PageRef{Document: meeting.DocumentID(id + "-1"), Page: 1}
-	}
 	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
 }
 
-// newVotePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
+// newVotePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote. Both adopt what
+// their question says, because none of their items' documents is a draft resolution of the committee.
 func newVotePlan(b demodata.PreparedVote) (meeting.VotePlan, error) {
 	name := meeting.TemplateResolution
 	if b.IsSecret {

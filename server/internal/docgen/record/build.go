@@ -143,7 +143,7 @@ func (b *meetingRecordBuilder) addVoteRolls() {
 	for id, item := range b.items {
 		for _, e := range item.entries {
 			v, _ := b.state.Contents[id].FindVote(e.vote)
-			if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 {
+			if !v.WasAnnounced() || v.Plan.InAdvance || e.sitting == 0 {
 				continue
 			}
 			sitting := b.sittings[e.sitting-1]

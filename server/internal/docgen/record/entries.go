@@ -7,7 +7,6 @@ import (
 
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/poll"
 )
 
 // buildEntriesWithNotes turns an item's history into entries, with the secretaries' notes attached to their speeches.
@@ -75,11 +74,11 @@ func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Quest
 func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vote {
 	content := b.state.Contents[item]
 	v, _ := content.FindVote(e.vote)
-	if v.State != meeting.Announced && v.State != meeting.Cancelled {
+	if !v.WasAnnounced() && v.State != meeting.Cancelled {
 		return nil
 	}
-	out := &Vote{Voting: v, Repeated: WasRepeated(content, v)}
-	if v.State != meeting.Announced || v.Plan.InAdvance || e.sitting == 0 {
+	out := &Vote{Voting: v, Matter: content.MatterOf(v)}
+	if !v.WasAnnounced() || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
 	people := b.sittings[e.sitting-1].people
@@ -100,33 +99,4 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		}
 	}
 	return out
-}
-
-// WasRepeated reports whether a later vote decided the question of vote v again. The later vote is either a copy of the
-// same original vote as v, or a vote in the room that followed a written poll. A further election round with different
-// candidates is not a repetition. A non-binding vote is not a repetition either.
-func WasRepeated(c meeting.Content, v meeting.Voting) bool {
-	return slices.ContainsFunc(c.Votes, func(other meeting.Voting) bool {
-		if other.State != meeting.Announced || !other.Opened.After(v.Opened) || other.Plan.Question != v.Plan.Question {
-			return false
-		}
-		was, now := v.Plan.Poll, other.Plan.Poll
-		if was.Method != now.Method || was.Rule.IsBinding() && !now.Rule.IsBinding() || was.Method != poll.Approve && !slices.Equal(was.Options, now.Options) {
-			return false
-		}
-		return originalVoteID(c, other) == originalVoteID(c, v) || v.Plan.InAdvance && !other.Plan.InAdvance
-	})
-}
-
-// originalVoteID returns the ID of the original vote. If v repeats an earlier vote, which may in turn be a repetition,
-// the original is the first of these votes.
-func originalVoteID(c meeting.Content, v meeting.Voting) meeting.VoteID {
-	for range c.Votes { // bounds the walk if IDs were reused
-		earlier, ok := c.FindVote(v.RepeatOf)
-		if !ok {
-			break
-		}
-		v = earlier
-	}
-	return v.ID
 }

@@ -248,6 +248,11 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
 	out.Outcome, out.Documents = b.outcome(id), b.state.Contents[id].Documents
 	out.VoteSettings = b.voteSettings(id, sittings)
+	for _, e := range out.Entries {
+		if e.Vote != nil {
+			e.Vote.Setting = out.VoteSettings[e.Vote.ID]
+		}
+	}
 	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
 		out.Sittings, out.Chair = nil, Person{}
 	}

@@ -152,10 +152,10 @@ type Item struct {
 	VoteSettings map[meeting.VoteID]VoteSetting
 }
 
-// Votes returns the item's votes that were announced, oldest first.
+// Votes returns the item's votes that were announced, including the annulled ones, oldest first.
 func (i Item) Votes() (out []Vote) {
 	for _, e := range i.Entries {
-		if e.Vote != nil && e.Vote.State == meeting.Announced {
+		if e.Vote != nil && e.Vote.WasAnnounced() {
 			out = append(out, *e.Vote)
 		}
 	}
@@ -200,8 +200,10 @@ type Question struct {
 // Vote is a vote that was announced, or that was opened and then cancelled.
 type Vote struct {
 	meeting.Voting
-	// Repeated is true if a later announced vote replaced this one.
-	Repeated bool
+	// Matter says whether the result still counts.
+	Matter meeting.Matter
+	// Setting holds the circumstances of the vote.
+	Setting VoteSetting
 	// CountsStandIns is true if the number of members present includes stand-ins.
 	CountsStandIns bool
 	// FoundAbsent lists the people who were counted as present for the vote, but did not vote and were later marked

@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 // VoteSetting holds the circumstances of a vote that was opened.
@@ -20,6 +21,8 @@ type VoteSetting struct {
 	People map[meeting.PersonID]Person
 	// Document is the title of the document that the vote was about, or "".
 	Document string
+	// Tellers counted the ballots. They are in order of precedence.
+	Tellers []Person
 }
 
 // voteSettings returns the settings of an item's votes. They start from the details that the log stored when a vote was
@@ -52,6 +55,10 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 			}
 			setting.Chair = invitationOf(planned, planned).Chair
 		}
+		for _, who := range v.Tellers {
+			setting.Tellers = append(setting.Tellers, b.personAt(n, who))
+		}
+		text.SortPeople(setting.Tellers, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 		out[v.ID] = setting
 	}
 	return out

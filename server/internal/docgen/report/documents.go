@@ -75,7 +75,7 @@ func (s MeetingData) resolutionArticles() (articles []listEntry, sources []strin
 	for _, item := range s.publicItems() {
 		for _, v := range item.Votes() {
 			text := s.articleText(v, item)
-			if v.Repeated || text == "" {
+			if !v.Matter.Counts(v.ID) || !v.Matter.NeedsResolution() || v.Plan.Kind == meeting.Amendment || text == "" {
 				continue
 			}
 			if r := v.Result.Rule; r.Confirmed && r.Source != "" && !slices.Contains(sources, r.Source) {

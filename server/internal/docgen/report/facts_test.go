@@ -66,15 +66,18 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 		}, []string{"resolution: chọn: Mười nghìn", "resolution! Năm nghìn"}},
 		"a vote that passed and was repeated": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000111")
-			s.mustExecute(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
+			s.mustExecute(chairman, meeting.AnnulVote{Item: "fee", Vote: "v", Reason: "Nhầm"}, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
 			s.cast("fee", "again", "0001111")
-		}, []string{"resolution! mức phí mới", "notice! Thông qua: 4/7", "minutes: Thông qua: 4/7", "minutes: biểu quyết lại", "minutes: Không thông qua: 3/7"}},
+		}, []string{"resolution! mức phí mới", "notice! Thông qua: 4/7", "minutes: Thông qua: 4/7", "minutes: hủy bỏ kết quả", "minutes: Không thông qua: 3/7"}},
 		"a cancelled vote": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới") // OpenVote fails without it
 			s.mustExecute(chairman, meeting.OpenVote{Item: "fee", Vote: "v"}, meeting.CancelVote{Item: "fee", Vote: "v", Reason: "Sai câu hỏi"})
 		}, []string{"minutes: Đã hủy, không có kết quả. Lý do: Sai câu hỏi.", "resolution! mức phí mới"}},
 		"a written poll": {func(s *meetingScript) {
-			s.vote("fee", "v", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "000.000")
+			plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
+			plan.Kind, plan.Question = meeting.Adoption, "Thông qua mức phí mới"
+			s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
+			s.cast("fee", "v", "000.000")
 			s.open("m1", "m2", "m3", "m4", "m5")
 		}, []string{"minutes: Thành viên dự họp: 5/7", "minutes: Lấy ý kiến bằng văn bản", "minutes: số phiếu nhận về 06", "minutes! có mặt khi biểu quyết",
 			"protocols: Lấy ý kiến bằng văn bản", "protocols! Có mặt", "resolution: (lấy ý kiến bằng văn bản)", "notice: Lấy ý kiến bằng văn bản"}},
@@ -105,10 +108,10 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 		}, []string{"minutes: Mức phí quá cao", "minutes: Không thông qua", "minutes: Kết luận của đồng chí Nguyễn Văn Hùng, Chủ tịch UBND xã:\nGiao nghiên cứu lại.",
 			"minutes: rút khỏi chương trình. Lý do: Chờ ý kiến thẩm định.", "notice: Giao nghiên cứu lại.", "notice: rút khỏi chương trình"}},
 		"never opened": {func(s *meetingScript) { s.open(sevenMembers...) },
-			[]string{"minutes: Nội dung 2. Đường liên thôn\nNội dung này chưa được đưa ra xem xét", "notice: Đường liên thôn\nNội dung này chưa được đưa ra xem xét"}},
+			[]string{"minutes: Nội dung 2. Đường liên thôn\nNội dung này chưa được đưa ra xem xét", "notice! Đường liên thôn"}},
 		"opened by mistake and ended by starting the right item": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, setItem("road", meeting.Running))
-		}, []string{"fee! Trình bày", "fee! Kết luận", "fee: chưa được đưa ra xem xét", "notice: đỗ xe\nNội dung này chưa được đưa ra xem xét", "road: Trình bày"}},
+		}, []string{"fee! Trình bày", "fee! Kết luận", "fee: chưa được đưa ra xem xét", "notice! đỗ xe", "road: Trình bày"}},
 		"opened by mistake and ended by closing the meeting": {func(s *meetingScript) { s.open(sevenMembers...).mustExecute(chairman, meeting.Close{}) },
 			[]string{"fee! Trình bày", "fee: chưa được đưa ra xem xét"}},
 		"opened only to be postponed": {func(s *meetingScript) {
@@ -288,7 +291,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
-		}, []string{"resolution! mức phí mới", "minutes: biểu quyết lại", "notice: Không thông qua"}},
+		}, []string{"resolution! mức phí mới", "notice! Thông qua: 7/7", "notice: Không thông qua"}},
 		"a vote of confidence": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất") // the tally fails without it
 			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})

@@ -2,11 +2,15 @@ package report
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // ConclusionNotice returns the official notice of the meeting's conclusions. The office of the organising body issues
@@ -30,19 +34,31 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	return out, nil
 }
 
-func (s MeetingData) noticeBody() (out []decree30.Block) {
-	m, chairs := s.Meeting, chairsOf(s.Meeting.Sittings...)
-	out = append(out, decree30.Paragraph(s.noticeIntroText(m.Sittings[0])))
-	for _, sitting := range m.Sittings[1:] {
+// noticeBody returns the text of the notice of s.Item, or else of all items that are not restricted.
+func (s MeetingData) noticeBody() []decree30.Block {
+	sittings := s.coveredSittings()
+	out := []decree30.Block{decree30.Paragraph(s.noticeIntroText(sittings[0]))}
+	for _, sitting := range sittings[1:] {
 		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), s.noticeIntroText(sitting)))
 	}
-	out = append(out, decree30.Paragraph("Kết luận và kết quả xem xét các nội dung như sau:"))
-	for n, item := range s.publicItems() {
-		heading := decree30.Heading{Text: fmt.Sprintf("%d. Về nội dung: %s", n+1, item.Title), Level: 1}
-		out = append(out, decree30.BlockGroup{ID: "item " + string(item.ID), Blocks: append([]decree30.Block{heading}, s.noticeBlocks(item, len(chairs) > 1)...)})
+	var parts []decree30.Block
+	add := func(id, heading string, blocks []decree30.Block) {
+		if len(blocks) > 0 {
+			parts = append(parts, decree30.BlockGroup{ID: id, Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...)})
+		}
 	}
-	out = append(out, decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
-	return out
+	for _, item := range s.Meeting.Items {
+		if s.Item == item.ID || s.Item == "" && !item.Restricted {
+			add("item "+string(item.ID), itemHeading(item), s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
+		}
+	}
+	if s.Item == "" {
+		add("other tasks", "Nội dung khác", s.taskBlocks(""))
+	}
+	if len(parts) > 0 {
+		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
+	}
+	return append(append(out, parts...), decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
 }
 
 // noticeIntroText states when and where a sitting was held, who presided and how many members attended.
@@ -61,9 +77,8 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	return text + "."
 }
 
-// noticeBlocks returns the text about one agenda item in the notice of conclusions: the conclusion, the votes whose
-// results are still valid, and the item's outcome. If nameChair is true, the text also names the chair who gave the
-// conclusion.
+// noticeBlocks returns an item's conclusion, the outcomes of its matters, its tasks, and why it was not finished. It is empty
+// if there is nothing to say. If nameChair is true, the text names the chair who gave the conclusion.
 func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
 	if c := item.Conclusion; !nameChair && c.Approved != "" && c.Draft == "" && c.ConfirmedBy.Name == "" {
 		out = decree30.Paragraphs(c.Approved)
@@ -71,20 +86,58 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 		out = s.conclusionBlocks(c)
 	}
 	for _, v := range item.Votes() {
-		if v.Repeated {
-			continue
+		if m := v.Matter; m.Kind != meeting.Procedural && len(m.Deciding) > 0 && m.Deciding[len(m.Deciding)-1].ID == v.ID {
+			out = append(out, s.matterPart(v))
 		}
-		part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+s.voteReportFor(v).resultSentence(v.Result)+".")
-		if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
-			part.Blocks = append(part.Blocks, gradesTable(s.voteReportFor(v)))
-		}
-		out = append(out, part)
 	}
-	if text := outcomeText(item); text != "" {
+	out = append(out, s.taskBlocks(item.ID)...)
+	if text := outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
 		out = append(out, paragraphPart("outcome", text))
 	}
-	if len(out) == 0 {
-		out = append(out, decree30.BlankLines(2))
+	return out
+}
+
+// matterPart states the outcome of the matter whose last deciding vote is v.
+func (s MeetingData) matterPart(v record.Vote) decree30.Block {
+	v.EarlierRounds = 0 // the outcome is that of all rounds
+	outcome := v.Matter.ElectedAfter(v.ID).Render(s.Translate)
+	if outcome == "" {
+		var rounds []string
+		for _, round := range v.Matter.Deciding {
+			if round.ID == v.ID || slices.ContainsFunc(round.Result.Options, func(o poll.OptionResult) bool { return o.Won }) {
+				rounds = append(rounds, round.VerdictSentence(round.Result).Render(s.Translate))
+			}
+		}
+		outcome = strings.Join(rounds, ". ")
+	}
+	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
+	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
+		part.Blocks = append(part.Blocks, gradesTable(s.voteReportFor(v)))
+	}
+	return part
+}
+
+// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole.
+func (s MeetingData) taskBlocks(item meeting.ItemID) (out []decree30.Block) {
+	for _, t := range s.Tasks {
+		if t.Source.Item != item {
+			continue
+		}
+		if len(out) == 0 {
+			out = append(out, paragraphPart("tasks", "Nhiệm vụ được giao:"))
+		}
+		text := "- " + strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;") + ". Chủ trì: " + partyName(t.Assignee) + "."
+		var helpers []string
+		for _, p := range t.Helpers {
+			helpers = append(helpers, partyName(p))
+		}
+		if len(helpers) > 0 {
+			text += " Phối hợp: " + strings.Join(helpers, ", ") + "."
+		}
+		if t.Due != "" {
+			text += " Thời hạn: ngày " + datefmt.Day(t.Due) + "."
+		}
+		out = append(out, paragraphPart("task "+string(t.ID), text))
 	}
 	return out
 }

@@ -96,7 +96,7 @@ func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
 	d.Text("Nội dung " + sanitize(o.Number) + ": " + sanitize(o.Item) + ", " + sanitize(o.Meeting) + ".")
 	if o.Document != "" {
-		d.Text("Tài liệu lấy ý kiến: " + sanitize(o.Document) + ".")
+		d.Text(fmt.Sprintf("Tài liệu lấy ý kiến: %s, bản %d.", sanitize(o.Document), o.Voting.TextVersion))
 	}
 	if until := o.Voting.Deadline; !until.IsZero() {
 		d.Text("Thời hạn trả lời: " + datefmt.LongTimeAndDate(until.In(o.Zone)) + ".")

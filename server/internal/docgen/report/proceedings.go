@@ -27,7 +27,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 		out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number, Level: 2}, decree30.Paragraph(text)}
 		return out
 	}
-	out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number + ". " + item.Title, Level: 2}}
+	out.Blocks = []decree30.Block{decree30.Heading{Text: itemHeading(item), Level: 2}}
 	if item.Reporter.Name != "" {
 		out.Blocks = append(out.Blocks, decree30.Paragraph("Trình bày: "+s.capitalizedNameWithHonorific(item.Reporter)+"."))
 	}
@@ -49,6 +49,9 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	}
 	return out
 }
+
+// itemHeading returns the heading of an item in the minutes and in the notice.
+func itemHeading(item record.Item) string { return "Nội dung " + item.Number + ". " + item.Title }
 
 // indexOfPostponementOrWithdrawal returns the index of the entry in the item's record that postponed or withdrew the
 // agenda item. It returns -1 if there is no such entry.
@@ -213,13 +216,45 @@ func trimQuestion(question string) string {
 	return strings.TrimRight(strings.Join(strings.Fields(question), " "), ".?! ")
 }
 
-// voteIntro quotes the question of a vote and states whether it was held in writing.
-func voteIntro(v record.Vote) string {
-	kind := "Biểu quyết"
-	if v.Plan.InAdvance {
-		kind = "Lấy ý kiến bằng văn bản"
+// voteLabel states the kind and round of a vote, and whether it was held in writing.
+func voteLabel(v meeting.Voting) string {
+	label := "Biểu quyết"
+	switch {
+	case v.Plan.InAdvance:
+		label = "Lấy ý kiến bằng văn bản"
+	case v.Plan.Kind == meeting.Election:
+		label = "Bầu cử"
+	case v.Plan.Kind == meeting.Confidence && v.Plan.Poll.Method == poll.Grade:
+		label = "Lấy phiếu tín nhiệm"
 	}
-	return kind + ": “" + trimQuestion(v.Plan.Question) + "”."
+	if v.Plan.Kind == meeting.Amendment {
+		label += " về việc sửa đổi dự thảo"
+	}
+	if v.EarlierRounds > 0 {
+		label += fmt.Sprintf(" (vòng %d)", v.EarlierRounds+1)
+	}
+	return label
+}
+
+// voteIntro quotes the question of a vote and names its text.
+func voteIntro(v record.Vote) string {
+	return strings.TrimSpace(voteLabel(v.Voting) + ": “" + trimQuestion(v.Plan.Question) + "”. " + votedText(v.Setting))
+}
+
+// votedText returns the sentence that names the title and version that a counted vote was about, or "".
+func votedText(v record.VoteSetting) string {
+	if v.Document == "" || !v.Voting.HasResult() {
+		return ""
+	}
+	return fmt.Sprintf("Văn bản được biểu quyết: “%s”, bản %d.", v.Document, v.Voting.TextVersion)
+}
+
+// tellersText returns the sentence that names the tellers, or "".
+func (s MeetingData) tellersText(v record.VoteSetting) string {
+	if len(v.Tellers) == 0 {
+		return ""
+	}
+	return "Ban kiểm phiếu: " + s.joinPeople(v.Tellers, "; ") + "."
 }
 
 // voteBlocks returns the text about a vote. For an announced vote, the text has the counts in digits and words, and the
@@ -233,8 +268,9 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.Plan.InAdvance {
 		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
 	}
-	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + "."),
-		decree30.Paragraph("Kết quả: " + strings.Join(s.voteCounts(v), "; ") + ".")}
+	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
+	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
+	out = append(out, decree30.Paragraph("Kết quả: "+strings.Join(s.voteCounts(v), "; ")+"."))
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w))
 	}
@@ -242,10 +278,13 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	for _, text := range append(w.correctionTexts(), s.voteRemarks(v)...) {
 		out = append(out, decree30.Paragraph(text))
 	}
+	if v.State == meeting.Announced && !v.Matter.Counts(v.ID) { // not in the protocol, which may have been signed by then
+		out = append(out, decree30.Paragraph("Vấn đề này sau đó được biểu quyết lại."))
+	}
 	return out
 }
 
-// voteRemarks returns the sentences about later events that affect how a vote's result must be read.
+// voteRemarks returns the sentences about other rounds and later events that affect how a vote's result must be read.
 func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundAbsent) > 0 {
 		out = append(out, "Được tính là có mặt khi biểu quyết, sau đó được ghi nhận là vắng mặt: "+s.joinPeople(v.FoundAbsent, "; ")+".")
@@ -253,8 +292,11 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundPresent) > 0 {
 		out = append(out, "Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+".")
 	}
-	if v.Repeated {
-		out = append(out, "Vấn đề này sau đó được biểu quyết lại.")
+	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() {
+		out = append(out, elected.Render(s.Translate)+".")
+	}
+	if v.State == meeting.Annulled {
+		out = append(out, "Chủ tọa hủy bỏ kết quả này lúc "+s.formatDateTime(v.AnnulledAt)+"."+reasonText(v.Reason))
 	}
 	return out
 }
@@ -275,7 +317,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	w, r := s.voteReportFor(v), v.Result
 	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
 	if v.Plan.InAdvance {
-		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast))
+		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))
 	} else {
 		counts = append(counts, s.presentLabel(v)+" "+formatCount(r.Present))
 	}
@@ -283,7 +325,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 		counts = append(counts, "số người được biểu quyết "+formatCount(r.Voters))
 	}
 	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance { // blank ballots are in no other figure
-		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast))
+		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast+r.InvalidBallots))
 	}
 	if r.InvalidBallots > 0 {
 		counts = append(counts, "số phiếu không hợp lệ "+formatCount(r.InvalidBallots))

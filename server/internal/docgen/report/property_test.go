@@ -29,6 +29,9 @@ type randomMeeting struct {
 	activePeopleBySitting []map[string]bool
 	// endedSittingTexts holds the text of the documents about each sitting when it ended.
 	endedSittingTexts []string
+	matters           []playedMatter
+	// reached is the set of the rare cases that occurred in any meeting.
+	reached map[string]bool
 }
 
 func pick[T any](m *randomMeeting, from ...T) T { return rapid.SampledFrom(from).Draw(m.rt, "pick") }
@@ -49,7 +52,10 @@ func (m *randomMeeting) recordActivePerson(who meeting.PersonID) {
 func (m *randomMeeting) step() {
 	m.now = m.now.Add(pick(m, 0, time.Second, 5*time.Minute))
 	chair, item, person := m.state.Presiding, pick[meeting.ItemID](m, "fee", "road", "staff"), m.anyMember()
-	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion", "correction") {
+	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion", "correction", "matter") {
+	case "matter":
+		m.holdElection()
+		m.debateDraft()
 	case "correction":
 		m.correctAtRandom()
 	case "sitting":
@@ -150,8 +156,9 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 
 func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 	translate := vietnameseTranslator(t)
-	rapid.Check(t, func(rt *rapid.T) {
-		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt}
+	reached := map[string]bool{}
+	play := func(rt *rapid.T) bool {
+		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt, reached: reached}
 		m.translate = func() func(string, ...any) string { return translate }
 		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
@@ -170,12 +177,23 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.checkAttendance(documents)
 		m.checkItems(documents)
 		m.checkVoteDocuments()
+		m.checkMatters()
 		for i, before := range m.endedSittingTexts {
 			if now := m.documentTextAboutSitting(i + 1); now != before {
 				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)
 			}
 		}
-	})
+		return true
+	}
+	seed := 0 // fixed seeds, so that the coverage does not depend on luck
+	for _, name := range []string{"annulled", "winner 2", "adopted, amended in version 1"} {
+		for ; !reached[name]; seed++ {
+			if rapid.Custom(play).Example(seed); seed == 200 {
+				t.Fatalf("the generator never reached the case %q", name)
+			}
+		}
+	}
+	rapid.Check(t, func(rt *rapid.T) { play(rt) })
 }
 
 var (
@@ -241,9 +259,13 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 			expect(n.Text, "minutes")
 		}
 		for _, v := range content.Votes {
-			if v.State == meeting.Announced && v.Result.Verdict == poll.Passed {
+			switch {
+			case v.State != meeting.Announced || strings.HasPrefix(v.Plan.Question, matterPrefix): // see checkMatters
+			case v.Plan.Kind == meeting.Procedural:
+				expect(v.Plan.Question, "minutes")
+			case v.Result.Verdict == poll.Passed:
 				expect(v.Plan.Question, "minutes", "notice", "resolution")
-			} else if v.State == meeting.Announced {
+			default:
 				expect(v.Plan.Question, "minutes", "notice")
 			}
 		}

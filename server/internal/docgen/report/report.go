@@ -45,7 +45,9 @@ type Vote struct {
 	Translate func(key string, values ...any) string
 
 	presentLabel string // see MeetingData.presentLabel; empty until the result is announced
-	remarks      []string
+	// text and tellers are the sentences that name them, or "".
+	text, tellers string
+	remarks       []string
 }
 
 // VoteDocuments returns the data for the documents of a vote on an item. voting, result and digest are the vote as the
@@ -63,6 +65,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	out := Vote{Issuer: s.resolveIssuer(), Town: townName(s.resolveIssuer(), s.Meeting.Place), Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
 		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate}
+	out.text, out.tellers = votedText(setting), s.tellersText(setting)
 	for _, v := range item.Votes() {
 		if v.ID == voting.ID {
 			out.presentLabel, out.remarks = s.presentLabel(v), s.voteRemarks(v)
@@ -153,6 +156,9 @@ func (v Vote) resultRows() []resultRow {
 			got := v.Result.Options[i]
 			l.count, l.grades = got.Count, got.Grades
 			switch {
+			case v.Voting.State == meeting.Annulled:
+			case got.Won && v.Voting.Plan.Kind == meeting.Election:
+				l.note = "Trúng cử"
 			case got.Won:
 				l.note = v.Translate("vote.head.elected")
 			case got.Mark != "":
@@ -189,7 +195,8 @@ func (v Vote) CSV(w io.Writer) error {
 		row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
 	}
 	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
-	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast))
+	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast+r.InvalidBallots))
+	row(v.Translate("vote.paper.invalid"), strconv.Itoa(r.InvalidBallots))
 	for _, l := range v.nonVoterRows() {
 		row(l.label, strconv.Itoa(l.count))
 	}

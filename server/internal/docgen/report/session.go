@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // MeetingData contains the data for the documents of a whole meeting. A restricted agenda item appears only in the
@@ -24,8 +25,10 @@ type MeetingData struct {
 	Zone                *time.Location
 	// BodyName is the name of the standing body whose members were asked for written opinions, or empty.
 	BodyName string
-	// Item limits the minutes to one item. Empty means the whole meeting.
+	// Item limits the minutes or the notice to one item. Empty means the whole meeting.
 	Item meeting.ItemID
+	// Tasks are the tasks that the notice of conclusions assigns, including those of restricted items.
+	Tasks []task.Task
 	// OmitAbsenceReasons makes the attendance list say only that an absence is excused, as the other documents do.
 	OmitAbsenceReasons bool
 	// Translate returns the translated text for a message key and its arguments.

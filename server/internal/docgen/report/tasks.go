@@ -20,6 +20,8 @@ import (
 type TaskList struct {
 	Room string
 	All  []task.Task // without steps
+	// RestrictedCount is the number of tasks from restricted items that All leaves out.
+	RestrictedCount int
 	// Reports holds the latest report on each task. The document prints them if it is not nil.
 	Reports map[task.ID]task.HistoryStep
 	DaysOff workday.Calendar
@@ -137,6 +139,9 @@ func (t TaskList) Document() decree30.Document {
 	}
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
+	}
+	if t.RestrictedCount > 0 {
+		out.Body = append(out.Body, decree30.Paragraph(fmt.Sprintf("Danh mục không gồm %d việc thuộc nội dung có thành phần hạn chế.", t.RestrictedCount)))
 	}
 	return out
 }

@@ -36,10 +36,18 @@ func (v Vote) protocol() decree30.Document {
 	if v.Voting.Plan.Poll.Mode == poll.Secret {
 		title, evidence = "Biên bản kiểm phiếu", v.verificationBlocks()
 	}
+	subject := []string{v.Voting.Plan.Question}
+	if n := v.Voting.EarlierRounds; n > 0 {
+		subject = append(subject, fmt.Sprintf("(vòng %d)", n+1))
+	}
+	if v.Voting.State == meeting.Annulled {
+		subject = append(subject, "(kết quả đã bị hủy bỏ)")
+	}
 	heading := func(text string) []decree30.Block { return []decree30.Block{decree30.Heading{Text: text, Level: 1}} }
 	return decree30.Document{Title: title, Created: v.Voting.Closed.In(v.Zone), FontSize: 13,
-		Kind: strings.ToUpper(title), Subject: []string{v.Voting.Plan.Question},
-		Body: slices.Concat(v.contextBlocks(), heading("I. THÀNH PHẦN"), v.attendanceBlocks(),
+		Kind: strings.ToUpper(title), Subject: subject,
+		Body: slices.Concat(v.contextBlocks(), decree30.Paragraphs(v.text),
+			heading("I. THÀNH PHẦN"), v.attendanceBlocks(), decree30.Paragraphs(v.tellers),
 			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence),
 		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name},
 		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
@@ -109,6 +117,9 @@ func (v Vote) joinNames(who []meeting.PersonID) string {
 func (v Vote) resultBlocks() []decree30.Block {
 	grades := v.Voting.Plan.Poll.Grades
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Nội dung", Width: 70}}}
+	if v.Voting.Plan.Kind == meeting.Election && v.Voting.Plan.Poll.Method != poll.Approve {
+		table.Columns[1].Title = "Người ứng cử"
+	}
 	if len(grades) == 0 {
 		table.Columns = append(table.Columns, decree30.Column{Title: "Số phiếu", Width: 18, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
 	}
@@ -133,16 +144,26 @@ func (v Vote) resultBlocks() []decree30.Block {
 			add(l.label, l.note, l.count)
 		}
 	}
+	return append(v.ballotCountBlocks(), table)
+}
+
+// ballotCountBlocks counts the ballots, and the voters who cast none.
+func (v Vote) ballotCountBlocks() []decree30.Block {
+	r, plan := v.Result, v.Voting.Plan
+	var lines []string
+	if plan.Kind == meeting.Election && plan.Poll.Method != poll.Approve {
+		lines = append(lines, fmt.Sprintf("Số người cần bầu: %d.", max(1, r.Rule.Seats)))
+	}
+	lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
+	if r.InvalidBallots > 0 || plan.Poll.Mode == poll.Secret {
+		lines = append(lines, fmt.Sprintf("Số phiếu hợp lệ: %d. Số phiếu không hợp lệ: %d.", r.Cast, r.InvalidBallots))
+	}
 	for _, l := range v.nonVoterRows() {
-		if len(grades) == 0 && l.count > 0 {
-			add(l.label, "", l.count)
+		if l.count > 0 {
+			lines = append(lines, fmt.Sprintf("%s: %d.", l.label, l.count))
 		}
 	}
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Số phiếu thu được: %d.", v.Result.Cast))}
-	if v.Result.InvalidBallots > 0 {
-		out = append(out, decree30.Paragraph(fmt.Sprintf("Số phiếu không hợp lệ: %d.", v.Result.InvalidBallots)))
-	}
-	return append(out, table)
+	return decree30.Paragraphs(strings.Join(lines, "\n"))
 }
 
 // percent formats n as a percentage with one decimal. The percentage is relative to the total on which the vote's

@@ -14,7 +14,7 @@ import (
 
 // protocolText returns the text of an announced vote's protocol, or "" for any other vote.
 func (s *meetingScript) protocolText(data MeetingData, item meeting.ItemID, v *record.Vote) string {
-	if v == nil || v.State != meeting.Announced {
+	if v == nil || !v.WasAnnounced() {
 		return ""
 	}
 	doc, err := data.VoteProtocol(item, v.ID)

@@ -237,7 +237,7 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 	out := map[string]secretVote{}
 	for item, content := range contents {
 		for _, vote := range content.Votes {
-			if log.Withheld > 0 && vote.State == meeting.Announced {
+			if log.Withheld > 0 && vote.WasAnnounced() {
 				out[BallotListPath(log.Folder, item, vote.ID)] = secretVote{item, vote}
 			}
 		}

@@ -152,7 +152,7 @@ func (a *verifier) checkTasks(r *engine.TasksReplayer, unchecked uncheckedMeetin
 func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 	for _, item := range slices.Sorted(maps.Keys(r.State.Contents)) {
 		for _, v := range r.State.Contents[item].Votes {
-			if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced {
+			if v.Plan.Poll.Mode != poll.Secret || !v.WasAnnounced() {
 				continue
 			}
 			name := engine.VoteNameInBallotBox(r.ID, item, v.ID)

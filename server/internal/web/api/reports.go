@@ -129,6 +129,12 @@ func (h *ReportHandler) buildReport(r httpx.Request, kind string) (requestedRepo
 		return out, err
 	}
 	data.Item = out.item
+	if kind == protocol.ReportNotice { // what happens to a task after the approval does not change the notice
+		approved := state.OfficialDocument(meeting.OfficialRef{Type: official.Kind(kind), Item: out.item}).Latest().Approved.At
+		if data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
+			return out, err
+		}
+	}
 	out.data = data
 	out.Document, err = generator.build(data)
 	if errors.Is(err, report.ErrNotHeld) {
@@ -345,6 +351,10 @@ func (h *ReportHandler) serveTaskList(r httpx.Request) error {
 		}
 	}
 	format := r.Query("format")
+	if format != "xlsx" { // a document with a letterhead is passed on
+		list.All = slices.DeleteFunc(tasks, func(t task.Task) bool { return h.Registry.Tasks().IsRestricted(r.Context(), t.Source) })
+		list.RestrictedCount = len(tasks) - len(list.All)
+	}
 	write := list.XLSX
 	switch format {
 	case "xlsx":

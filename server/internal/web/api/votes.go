@@ -184,7 +184,7 @@ func (h *MeetingHandler) serveBallotList(r httpx.Request) (out protocol.BallotLi
 		return out, err
 	}
 	v := view.Voting
-	if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced || h.Ballots == nil {
+	if v.Plan.Poll.Mode != poll.Secret || !v.WasAnnounced() || h.Ballots == nil {
 		return out, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
 	}
 	name := voteNameFromURLPath(r)

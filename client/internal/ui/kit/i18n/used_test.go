@@ -20,7 +20,7 @@ var dynamicKeyPrefixes = []string{
 	"units.error.",
 	"setup.level.",
 	"account_list.column.", "account_list.kind.",
-	"vote.template.", "vote.unit.", "vote.within.",
+	"vote.kind.", "vote.kind_help.", "vote.template.", "vote.unit.", "vote.within.",
 	"integrations.event.", "integrations.scope.",
 	"certificate.problem.", "emails.changed.", "emails.old_copy.",
 }

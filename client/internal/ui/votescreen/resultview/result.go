@@ -1,12 +1,11 @@
-package votescreen
+// Package resultview draws the result of a vote for the ballot, the consoles and the projector.
+package resultview
 
 import (
 	"strconv"
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
-	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
@@ -27,9 +26,9 @@ func hasForAndAgainstOptions(result votes.VoteResult) bool {
 	return false
 }
 
-// buildVoteResultContent shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText
+// Build shows a result: the counts as a bar or as lines, and the verdict with its rule. largeText
 // selects large text, and onProjector selects a layout that saves height.
-func buildVoteResultContent(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
+func Build(result votes.VoteResult, largeText, onProjector bool) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case hasForAndAgainstOptions(result):
@@ -38,6 +37,9 @@ func buildVoteResultContent(result votes.VoteResult, largeText, onProjector bool
 		out = append(out, buildGradeResultLines(result, onProjector)...)
 	default:
 		out = append(out, buildOptionCountLines(result, largeText)...)
+	}
+	if result.InvalidCount > 0 {
+		out = append(out, widget.NewText(i18n.T("vote.paper.invalid")+": "+strconv.Itoa(result.InvalidCount), widget.StyleStrong))
 	}
 	return append(out, buildVoteOutcomePanel(result, largeText))
 }
@@ -59,9 +61,9 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
 	for _, o := range result.OptionResults {
-		tone := appearanceOfVoteSide(o.Side)
+		tone := Appearance(o.Side)
 		strong, _ := tone.Colors()
-		add(chart.ResultBarSegment{Count: o.VoteCount, Appearance: tone}, translatePhrase(o.Label), strong)
+		add(chart.ResultBarSegment{Count: o.VoteCount, Appearance: tone}, o.Label.Render(i18n.T), strong)
 	}
 	if result.NotVotedCount > 0 {
 		silent := i18n.T("vote.silent")
@@ -90,7 +92,7 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 	for _, o := range result.OptionResults {
 		bar := widget.NewProgressBar()
 		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won])
-		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), name)}
+		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
 		stretch := 0
 		if o.Won {
 			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.PositiveColor, 26)}, head...), 1
@@ -114,7 +116,7 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(translatePhrase(grade.Label), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(grade.Label.Render(i18n.T), widget.StyleStrong.Colored(strong))))
 	}
 	if onProjector {
 		lines = append(lines, widget.NewWrappingRow(24, legend...))
@@ -125,10 +127,10 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 		for g, n := range o.CountByGrade {
 			segments = append(segments, chart.ResultBarSegment{Count: n, Appearance: toneAt(g)})
 			if g < len(result.Grades) {
-				parts = append(parts, translatePhrase(result.Grades[g].Label)+" "+strconv.Itoa(n))
+				parts = append(parts, result.Grades[g].Label.Render(i18n.T)+" "+strconv.Itoa(n))
 			}
 		}
-		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), widget.StyleStrong)}
+		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), widget.StyleStrong)}
 		if o.ConsequenceTranslationKey != "" {
 			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceTranslationKey), widget.ChipNotice))
 		}
@@ -158,57 +160,22 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 		head, sentence, side = widget.StyleLargeNumber, widget.StyleHeading, 48
 	}
 	objects := []fyne.CanvasObject{
-		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(translatePhrase(result.Headline)), head.Colored(color))),
-		widget.NewText(translatePhrase(result.Sentence), sentence),
-		widget.NewText(upperFirst(translatePhrase(result.RuleCitation)), widget.StyleSecondary),
+		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(result.Headline.Render(i18n.T)), head.Colored(color))),
+		widget.NewText(result.Sentence.Render(i18n.T), sentence),
+		widget.NewText(result.RuleCitation.Render(i18n.T), widget.StyleSecondary),
 	}
 	return widget.NewPanel(widget.Column(6, objects...)).WithColors(fill, color)
 }
 
-func upperFirst(s string) string {
-	for i, r := range s {
-		return strings.ToUpper(string(r)) + s[i+len(string(r)):]
+// Appearance returns the colour and icon of an answer.
+func Appearance(s poll.Side) widget.VoteAppearance {
+	switch s {
+	case poll.For:
+		return widget.VoteAppearanceFor
+	case poll.Against:
+		return widget.VoteAppearanceAgainst
+	case poll.Neutral:
+		return widget.VoteAppearanceNeutral
 	}
-	return s
-}
-
-// statusIconSize is the diameter of a status icon at 100 % scale.
-const statusIconSize = 104
-
-// newStatusIcon returns a large, centred icon on a tinted circle.
-func newStatusIcon(icon icons.Name, color, background fyne.ThemeColorName) fyne.CanvasObject {
-	s := &statusIconWidget{icon: widget.NewIcon(icon, color, 56), background: canvas.NewCircle(theme.Color(background)), backgroundColor: background}
-	s.ExtendBaseWidget(s)
-	return s
-}
-
-type statusIconWidget struct {
-	fynewidget.BaseWidget
-	icon            *widget.Icon
-	background      *canvas.Circle
-	backgroundColor fyne.ThemeColorName
-}
-
-func (s *statusIconWidget) CreateRenderer() fyne.WidgetRenderer { return &statusIconRenderer{s} }
-
-type statusIconRenderer struct{ *statusIconWidget }
-
-func (r *statusIconRenderer) Destroy() {}
-func (r *statusIconRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.background, r.icon}
-}
-func (r *statusIconRenderer) MinSize() fyne.Size {
-	return fyne.NewSquareSize(theme.Scaled(statusIconSize))
-}
-
-func (r *statusIconRenderer) Layout(size fyne.Size) {
-	side, icon := theme.Scaled(statusIconSize), theme.Scaled(56)
-	setBounds(r.background, (size.Width-side)/2, (size.Height-side)/2, side, side)
-	setBounds(r.icon, (size.Width-icon)/2, (size.Height-icon)/2, icon, icon)
-}
-
-func (r *statusIconRenderer) Refresh() {
-	r.background.FillColor = theme.Color(r.backgroundColor)
-	r.background.Refresh()
-	r.icon.Refresh()
+	return widget.VoteAppearancePlain
 }

@@ -1,0 +1,156 @@
+package votescreen
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// kindSection selects what the vote decides.
+func (v *voteForm) kindSection() fyne.CanvasObject {
+	all := v.form.Template.Kinds()
+	options := make([]dropdown.Option, len(all))
+	for i, k := range all {
+		options[i] = dropdown.Option{Label: i18n.T("vote.kind." + string(k)), Detail: i18n.T("vote.kind_help." + string(k))}
+	}
+	return explainedDropDown(i18n.T("vote.desk.kind"), options, slices.Index(all, v.form.EffectiveKind()), func(i int) {
+		v.form.Kind = all[i]
+		v.rebuild()
+	})
+}
+
+// matterSection names the vote's kind, text and tellers, who has been elected, and what keeps it from being opened.
+func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
+	var facts, tellers []string
+	if vote.Kind != "" {
+		facts = append(facts, i18n.T("vote.kind."+string(vote.Kind)))
+	}
+	if vote.TextTitle != "" {
+		facts = append(facts, vote.TextTitle+", "+i18n.T("vote.of_version", vote.TextVersion))
+	}
+	for _, p := range vote.Tellers {
+		tellers = append(tellers, p.Name)
+	}
+	if len(tellers) > 0 {
+		facts = append(facts, i18n.T("vote.chair.tellers")+": "+strings.Join(tellers, ", "))
+	}
+	if len(facts) > 0 {
+		out = append(out, widget.NewText(strings.Join(facts, " · "), widget.StyleSecondary))
+	}
+	switch {
+	case vote.Obstacle != "":
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Refusal(string(vote.Obstacle)), "", nil))
+	case vote.State == meeting.Annulled:
+		out = append(out, widget.NewText(i18n.T("vote.chair.cancel_reason")+": "+vote.Reason, widget.StyleStrong))
+	case !vote.Elected.Empty():
+		out = append(out, widget.NewText(translatePhrase(vote.Elected), widget.StyleStrong))
+	}
+	return out
+}
+
+// repeatLabelKey returns the translation key of the button that prepares the next round.
+func repeatLabelKey(vote votes.VoteRow) string {
+	if vote.Kind == meeting.Election && vote.State == meeting.Announced {
+		return "vote.chair.next_round"
+	}
+	return "vote.chair.repeat"
+}
+
+// openTellersForm selects the participants who count the ballots.
+func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
+	people, isChosen := c.actions.EligibleVoters(vote.Meeting, vote.Item).People, map[meeting.PersonID]bool{}
+	for _, p := range vote.Tellers {
+		isChosen[p.ID] = true
+	}
+	rows := make([]nameRow, len(people))
+	for i, p := range people {
+		rows[i] = nameRow{p.Name, func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen)} }}
+	}
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
+		command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote}
+		for _, p := range people {
+			if isChosen[p.ID] {
+				command.People = append(command.People, p.ID)
+			}
+		}
+		c.stack.Back()
+		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
+	})
+	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.NewWrappingRow(theme.Gap, save),
+		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), newNameList(4).object(rows))})
+}
+
+// tellerCard returns a card that toggles the person's entry in isChosen.
+func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool) (card *widget.Card) {
+	data := func() widget.CardData {
+		return widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: isChosen[p.ID]},
+			Title: p.Name, Subtitle: p.Position, Compact: true, Selected: isChosen[p.ID]}
+	}
+	return widget.NewCard(data(), func() {
+		isChosen[p.ID] = !isChosen[p.ID]
+		card.Set(data())
+	})
+}
+
+// repeatVote prepares the vote again and replaces the old vote's page with the new one.
+func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
+	again, err := c.actions.RepeatVote(vote, asOpenVote)
+	if err != nil {
+		c.showCommandResult(err)
+		return
+	}
+	c.view = c.actions.ListVotes(c.meetingID)
+	c.stack.Back()
+	c.openVotePage(again)
+	c.Refresh()
+}
+
+func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
+	c.askForReason(vote, i18n.T("vote.chair.cancel"), func(reason string) meeting.Command {
+		return meeting.CancelVote{Item: vote.Item, Vote: vote.Vote, Reason: reason}
+	})
+}
+
+func (c *ChairPanel) openAnnulForm(vote votes.VoteRow) {
+	c.askForReason(vote, i18n.T("vote.chair.annul"), func(reason string) meeting.Command {
+		return meeting.AnnulVote{Item: vote.Item, Vote: vote.Vote, Reason: reason}
+	})
+}
+
+// askForReason asks why a vote is cancelled or annulled, and submits the command.
+func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func(reason string) meeting.Command) {
+	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
+	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+opinionDraftStorageKey(vote.VoteRef), field)
+	leave := func() { c.stack.Back() }
+	submit := func() {
+		reason := strings.TrimSpace(field.Text())
+		if reason == "" {
+			field.SetError(i18n.T("chair.reason_needed"))
+			return
+		}
+		if err := c.commands.Submit(vote.Meeting, command(reason)); err != nil {
+			field.SetError(i18n.ErrorMessage(err))
+			return
+		}
+		typed.Discard()
+		leave()
+		c.showCommandResult(nil)
+	}
+	field.OnSubmitted = func(string) { submit() }
+	field.OnCancelled = leave
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); leave() }), widget.NewButton(title, widget.ButtonDestructive, submit))
+	sheet := pane.FormLayout(title, leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
+	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
+}

@@ -1,0 +1,166 @@
+package meeting_test
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// draftPlan returns a vote on the document "annex".
+func draftPlan(kind meeting.VoteKind) meeting.VotePlan {
+	p := newVotePlan(poll.NamesShownLive)
+	p.Kind, p.About.Document = kind, "annex"
+	return p
+}
+
+// electionPlan returns an election with one candidate per letter.
+func electionPlan(seats int, candidates string) meeting.VotePlan {
+	p, _ := meeting.VoteTemplate(meeting.TemplateElection)
+	p.Question, p.Poll.MaxChoices, p.Poll.Rule.Seats = "Bầu ủy viên", seats, seats
+	for _, name := range candidates {
+		p.Poll.Options = append(p.Poll.Options, poll.Option{Label: string(name)})
+	}
+	return p
+}
+
+func prepareOnAlpha(id meeting.VoteID, p meeting.VotePlan) meeting.Command {
+	return meeting.PrepareVote{Item: "alpha", Vote: id, Plan: p}
+}
+
+func repeatOnAlpha(id, next meeting.VoteID) meeting.Command {
+	return meeting.RepeatVote{Item: "alpha", Vote: id, NewID: next}
+}
+
+func annulOnAlpha(id meeting.VoteID) meeting.Command {
+	return meeting.AnnulVote{Item: "alpha", Vote: id, Reason: "Sai thủ tục"}
+}
+
+func replaceAnnex(digit string) meeting.ReplaceDocument {
+	return meeting.ReplaceDocument{Item: "alpha", Document: "annex", Hash: fakeHash(digit), Name: "b.pdf", Pages: 3, Bytes: 100}
+}
+
+func threeBallots(counts ...int) poll.ManualTally {
+	return poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1}
+}
+
+// matterScript sends commands as a secretary who acts for the chair.
+type matterScript struct {
+	*meetingFixture
+	t *testing.T
+}
+
+func (s matterScript) accept(commands ...meeting.Command) {
+	s.t.Helper()
+	for _, c := range commands {
+		s.mustDo(s.t, secondSecretary, c)
+	}
+}
+
+func (s matterScript) refuse(code meeting.Code, commands ...meeting.Command) {
+	s.t.Helper()
+	for _, c := range commands {
+		var refusal *meeting.Refusal
+		if _, err := s.do(secondSecretary, c); !errors.As(err, &refusal) || refusal.Code != code {
+			s.t.Fatalf("%s %+v: got %v, want %s", c.Kind(), c, err, code)
+		}
+	}
+}
+
+func (s matterScript) hold(id meeting.VoteID, counts ...int) meeting.Matter {
+	s.t.Helper()
+	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: threeBallots(counts...)}, meeting.AnnounceVote{Item: "alpha", Vote: id})
+	return s.state.Contents["alpha"].MatterOf(s.voteByID(id))
+}
+
+func TestKindIsRecordedAndFitsThePoll(t *testing.T) { // [Q18]
+	s := matterScript{newOpenMeeting(t), t}
+	if m := s.hold(liveResultsVoteID, 3, 0, 0); m.Kind != meeting.Procedural || m.Verdict != poll.Passed || m.NeedsResolution() {
+		t.Errorf("a plan without a kind gives %+v", m)
+	}
+	straw, noDraft, choice := draftPlan(meeting.Adoption), draftPlan(meeting.Amendment), electionPlan(1, "AB")
+	straw.Poll.Rule, noDraft.About, choice.Kind = poll.Rule{Set: poll.RuleSetStrawPoll}, meeting.PageRef{}, meeting.Removal
+	for _, p := range []meeting.VotePlan{straw, noDraft, choice, draftPlan("odd")} {
+		s.refuse(meeting.Invalid, prepareOnAlpha("v", p))
+	}
+	s.refuse(meeting.DuplicateCandidate, prepareOnAlpha("v", electionPlan(2, "ABa")))
+}
+
+func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
+	s := matterScript{newOpenMeeting(t), t}
+	tellers := func(who meeting.PersonID) meeting.Command {
+		return meeting.AppointTellers{Item: "alpha", Vote: "r1", People: []meeting.PersonID{who}}
+	}
+	correct := func(counts ...int) meeting.Command {
+		return meeting.CorrectManualTally{Item: "alpha", Vote: "r1", Tally: threeBallots(counts...), Reason: "Đếm lại"}
+	}
+	s.accept(prepareOnAlpha("r1", electionPlan(2, "ABC")), tellers(member))
+	s.refuse(meeting.Invalid, tellers(meetingProjector), tellers(guest), tellers("nobody"))
+	s.hold("r1", 3, 1, 1)
+	s.refuse(meeting.BadState, tellers(delegate))
+	s.accept(repeatOnAlpha("r1", "r2"), correct(2, 1, 1))
+	if v := s.voteByID("r2"); !v.Plan.Poll.Equal(electionPlan(1, "BC").Poll) || v.EarlierRounds != 1 || len(v.Tellers) != 1 {
+		t.Fatalf("the second round is %+v", v)
+	}
+	s.refuse(meeting.LaterVoteExists, repeatOnAlpha("r1", "fork"), annulOnAlpha("r1"), correct(1, 3, 1))
+	reworded, procedural := electionPlan(1, "BC"), electionPlan(1, "BC")
+	reworded.Question, procedural.Kind = "Bầu Chủ tịch", meeting.Procedural
+	for _, p := range []meeting.VotePlan{electionPlan(2, "BC"), electionPlan(1, "aB"), reworded, procedural} {
+		s.refuse(meeting.RoundDiffers, prepareOnAlpha("r2", p))
+	}
+	s.now = s.now.Add(-time.Hour) // the order does not come from the clock
+	if m := s.hold("r2", 1, 2); m.ID != "r1" || m.Verdict != poll.Passed || fmt.Sprint(m.Winners) != fmt.Sprint(electionPlan(2, "AC").Poll.Options) {
+		t.Fatalf("after two rounds: %+v", m)
+	}
+	s.refuse(meeting.MatterSettled, repeatOnAlpha("r2", "r3"))
+	s.refuse(meeting.NeedsReason, meeting.AnnulVote{Item: "alpha", Vote: "r2", Reason: " "})
+	s.accept(annulOnAlpha("r2"), annulOnAlpha("r1"), annulOnAlpha("r1"), repeatOnAlpha("r2", "r3"))
+	s.refuse(meeting.BadState, meeting.CancelVote{Item: "alpha", Vote: "r1", Reason: "Nhầm"}, correct(3, 3, 0), annulOnAlpha("r3"))
+	if v := s.voteByID("r3"); !v.Plan.Poll.Equal(electionPlan(2, "ABC").Poll) || v.EarlierRounds != 0 || s.voteByID("r1").Result.Cast != 3 {
+		t.Errorf("after both annulments, the election does not start again: %+v", v)
+	}
+}
+
+func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
+	s := matterScript{newOpenMeeting(t), t}
+	adoption := draftPlan(meeting.Adoption)
+	adoption.About.Version, adoption.About.Page = 1, 2
+	open, remove := meeting.OpenVote{Item: "alpha", Vote: "adopt"}, meeting.RemoveDocument{Item: "alpha", Document: "annex"}
+	s.accept(prepareOnAlpha("adopt", adoption), prepareOnAlpha("amend", draftPlan(meeting.Amendment)), prepareOnAlpha("late", draftPlan(meeting.Amendment)))
+	s.refuse(meeting.DocumentInVote, remove)
+	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: "amend", Tally: threeBallots(3, 0, 0)})
+	s.refuse(meeting.VoteUnfinished, open, replaceAnnex("c"), meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Khác"})
+	s.hold("amend", 3, 0, 0)
+	s.refuse(meeting.MatterSettled, repeatOnAlpha("amend", "again"))
+	s.refuse(meeting.NeedsAmendedText, open)
+	s.accept(replaceAnnex("c"), replaceAnnex("b")) // the unamended file again
+	s.refuse(meeting.NeedsAmendedText, open)
+	s.accept(replaceAnnex("d"))
+	m := s.hold("adopt", 2, 1, 0)
+	s.refuse(meeting.MatterSettled, meeting.OpenVote{Item: "alpha", Vote: "late"}, prepareOnAlpha("twice", adoption))
+	s.refuse(meeting.LaterVoteExists, annulOnAlpha("amend"))
+	s.accept(replaceAnnex("e"), meeting.RemoveVote{Item: "alpha", Vote: "late"})
+	s.refuse(meeting.DocumentInVote, remove)
+	doc, _ := s.state.Contents["alpha"].Document("annex")
+	if v, _ := s.state.Contents["alpha"].VersionOfRecord(doc); v.Hash != fakeHash("d") || m.Text.Version != 4 || m.ID != "amend" {
+		t.Errorf("the version of record is %+v, and the matter %+v", v, m)
+	}
+}
+
+func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
+	s := matterScript{newOpenMeeting(t), t}
+	p := electionPlan(1, "AB")
+	p.Poll.Rule.Base = poll.OfBallotsCast
+	count := func(invalid int, counts ...int) meeting.Command {
+		return meeting.EnterManualTally{Item: "alpha", Vote: "v", Tally: poll.ManualTally{Counts: counts, Cast: 3, Invalid: invalid, Chairman: -1}}
+	}
+	s.accept(prepareOnAlpha("v", p))
+	s.refuse(meeting.Invalid, count(1, 2, 1), count(-1, 2, 1), count(4, 0, 0))
+	s.accept(count(2, 1, 0), meeting.AnnounceVote{Item: "alpha", Vote: "v"})
+	if r := s.voteByID("v").Result; r.Cast != 1 || r.InvalidBallots != 2 || r.NotVoted != 0 || r.Base != 3 || r.Verdict != poll.Failed {
+		t.Errorf("one valid and two invalid ballots give %+v", r)
+	}
+}
