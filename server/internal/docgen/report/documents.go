@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
