@@ -341,6 +341,9 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 			}
 			want = append(want, who...)
 		}
+		if strings.HasPrefix(row[0], "recusal.") { // the sample command is about the member
+			want[slices.Index(want, "invited")] = "member"
+		}
 		if row[0] == "question.ask" { // the speaker and those waiting may ask too
 			want = append(want, "member", "invited")
 		}

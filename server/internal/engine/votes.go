@@ -151,10 +151,10 @@ func (a *MeetingActor) checkVotes() {
 	}
 }
 
-// connectedPeople returns the people subscribed to an item, except projectors.
-func (a *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID]bool {
+// connectedPeople returns the people subscribed to a stream, except projectors.
+func (a *MeetingActor) connectedPeople(stream string) map[meeting.PersonID]bool {
 	connected := map[meeting.PersonID]bool{}
-	if f, ok := a.feedByStream[protocol.ItemStream(a.id, string(item))]; ok {
+	if f, ok := a.feedByStream[stream]; ok {
 		for sub := range f.subscribers.all() {
 			if who := meeting.PersonID(sub.Person()); !a.state.IsProjector(who) {
 				connected[who] = true
@@ -164,9 +164,24 @@ func (a *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID
 	return connected
 }
 
+// ConnectedPeople returns the sorted IDs of the people who are subscribed to a meeting. The caller checks access.
+func (reg *Registry) ConnectedPeople(ctx context.Context, id string) ([]string, error) {
+	var out []string
+	err := reg.queryActor(ctx, id, func(actor *MeetingActor) {
+		for who := range actor.connectedPeople(protocol.MeetingStream(id)) {
+			out = append(out, string(who))
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(out)
+	return out, nil
+}
+
 // disconnectedVoters lists the voters who have not voted and are not connected.
 func (a *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting) (out []meeting.PersonID) {
-	connected := a.connectedPeople(item)
+	connected := a.connectedPeople(protocol.ItemStream(a.id, string(item)))
 	for _, who := range v.PendingVoters() {
 		if !connected[who] {
 			out = append(out, who)
@@ -300,7 +315,7 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
-			view.ConnectedPeople = slices.Sorted(maps.Keys(actor.connectedPeople(meeting.ItemID(item))))
+			view.ConnectedPeople = slices.Sorted(maps.Keys(actor.connectedPeople(protocol.ItemStream(id, item))))
 		}
 	})
 	if err != nil {

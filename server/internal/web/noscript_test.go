@@ -13,7 +13,9 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
@@ -189,6 +191,20 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	if _, page := b.open(path); !strings.Contains(page, "20/20") || !strings.Contains(page, open+"/pages/20") {
 		t.Errorf("the presented page is not shown: %s", page)
 	}
+}
+
+func TestNoScriptReaderChecksInDuringAVote(t *testing.T) { // [C20]
+	r := servertest.New(t)
+	h := newVoteFixture(t, r, 1)
+	h.openVote("v", poll.NamesShownLive)
+	h.members[0].runCommand(testMeetingID, meeting.RecordPresence{As: attendance.Left})
+	b, path := newNoScriptBrowser(t, r), "/read/"+testMeetingID
+	b.signIn("voter-00")
+	if _, page := b.open(path + "/now"); !strings.Contains(page, path+"/check-in?sitting=1") || !strings.Contains(page, `role="alert"`) {
+		t.Fatalf("no request to check in: %s", page)
+	}
+	b.send(path+"/check-in?sitting=1", url.Values{}, b.baseURL)
+	h.secretary.runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v", Person: "voter-00", Ballot: poll.Ballot{Marks: []int{0}}})
 }
 
 func TestNoScriptFormsRejectCrossSite(t *testing.T) {

@@ -103,6 +103,10 @@ func (d *decision) decideSittingCommand(c Command) error {
 	if c, ok := c.(OpenSitting); ok {
 		return d.openSitting(c)
 	}
+	isChair := d.state.People[d.actor.Person].HasRole(Chair)
+	if c, ok := c.(EndSitting); ok && c.Undo && isChair && !d.state.isSittingInProgress() && d.state.Phase != Draft {
+		return nil // a retry by the chair who presided until the opening was undone
+	}
 	if err := d.requireChair(c); err != nil {
 		return err
 	}

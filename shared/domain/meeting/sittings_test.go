@@ -23,6 +23,7 @@ func TestUndoOpeningOfSitting(t *testing.T) { // [C24]
 	if diff := cmp.Diff(before, w.state, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
 		t.Errorf("something is left of it: %s", diff)
 	}
+	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
 	if again := w.mustDo(t, secondSecretary, meeting.EndSitting{Undo: true}); len(again) != 0 {
 		t.Errorf("taken back twice: %v", again)
 	}

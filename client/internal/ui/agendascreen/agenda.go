@@ -70,7 +70,8 @@ func (v *Page) Model() any {
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
-	return agendaModel{m, v.officialSection.Model, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID), v.OverviewSection(v.MeetingID).Model}
+	return agendaModel{m, v.officialSection.Model, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID), v.OverviewSection(v.MeetingID).Model,
+		v.RollCall.CanRecuse(v.MeetingID)}
 }
 
 // roundItemTimeAndProgress rounds the used time and download progress of an item to the precision shown on screen.
@@ -89,6 +90,7 @@ type agendaModel struct {
 	AssistanceRequests       requests.View
 	Announcements            []requests.Announcement
 	Overview                 any
+	CanRecuse                bool
 }
 
 // Title implements shell.View.
@@ -244,6 +246,10 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 		}
 	}
 	v.cachedCardsByItem = cards
+	if v.RollCall.CanRecuse(v.MeetingID) {
+		open := widget.NewButton(i18n.T("recusal.title"), widget.ButtonOutlined, func() { v.OpenRecusals(v.MeetingID) })
+		out = append(out, widget.NewWrappingRow(8, open))
+	}
 	return append(out, v.exportButton()...)
 }
 

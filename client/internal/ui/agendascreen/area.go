@@ -27,6 +27,7 @@ type Area struct {
 	OpenPresentedPage    func(meetingID string)
 	OpenSearch           func(meetingID string)
 	OpenAttendance       func(meetingID string)
+	OpenRecusals         func(meetingID string)
 	OpenQuestions        func(meetingID string)
 	OpenMinutes          func(meetingID string)
 	OpenReports          func(meetingID string)
@@ -88,6 +89,7 @@ type SpeakerService interface {
 // RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
 	Attendance(meetingID string) rollcall.AttendanceView
+	CanRecuse(meetingID string) bool
 	CheckIn(meetingID string) error
 }
 

@@ -92,6 +92,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 		OfficialSection: a.Reports.HomeSection, OpenLibrary: a.openLibrary, OpenNotes: a.Library.OpenNotes}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
+		OpenRecusals:   a.Attendance.OpenRecusals,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
 		OfficialSection: a.Reports.MeetingSection, UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls, OverviewSection: a.SpeakingScreens.OverviewSection}

@@ -32,6 +32,7 @@ type RollCallService interface {
 	PendingGuestCall() rollcall.RequestForGuestToEnter
 	AcceptGuestCall(call rollcall.RequestForGuestToEnter) error
 	Attendance(meetingID string) rollcall.AttendanceView
+	Recusals(meetingID string) []rollcall.RecusalItem
 	RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error
 	MarkAllPresent(meetingID string) error
 	Seats(meetingID string) rollcall.SeatsView

@@ -1,6 +1,8 @@
 package attendancescreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -71,7 +73,11 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		}
 		presence.OnChoose = func(i int) { v.record(presenceOptions[i].as, r.ID) }
 	}
-	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remarkCell(r)}}
+	remark := remarkCell(r)
+	if (r.Presence == "" || r.Presence == attendance.Absent) && slices.Contains(v.connected, string(r.ID)) {
+		remark.Text = display.JoinWithDots(remark.Text, i18n.T("attendance.connected"))
+	}
+	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remark}}
 }
 
 func presenceCell(r rollcall.Attendee) table.Cell {

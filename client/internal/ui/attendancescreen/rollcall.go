@@ -1,7 +1,9 @@
 package attendancescreen
 
 import (
+	"slices"
 	"strconv"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -36,6 +38,9 @@ type rollCallPage struct {
 	search         *input.TextField
 	table          *table.Table
 	attendanceView rollcall.AttendanceView
+	// connected lists whose devices were connected at connectedAt.
+	connected   []string
+	connectedAt time.Time
 }
 
 type rollCallModel struct {
@@ -43,11 +48,30 @@ type rollCallModel struct {
 	Language  i18n.Language
 	Query     string
 	Selection []string
+	Connected []string
 }
 
 func (v *rollCallPage) Model() any {
 	v.attendanceView = v.RollCall.Attendance(v.meetingID)
-	return rollCallModel{v.attendanceView, i18n.CurrentLanguage(), v.search.Text(), v.table.Selection()}
+	v.fetchConnectedIfDue()
+	return rollCallModel{v.attendanceView, i18n.CurrentLanguage(), v.search.Text(), v.table.Selection(), v.connected}
+}
+
+// connectedPollInterval is the minimum time between two requests for the connected people.
+const connectedPollInterval = 10 * time.Second
+
+// fetchConnectedIfDue updates the hints about connected devices. A failure only removes them.
+func (v *rollCallPage) fetchConnectedIfDue() {
+	if !v.attendanceView.CanRecordAttendance || time.Since(v.connectedAt) < connectedPollInterval {
+		return
+	}
+	v.connectedAt = time.Now()
+	pane.Fetch(v.Shell.Host, protocol.ListConnectedPeople.At(v.meetingID), func(reply protocol.ConnectedPeople, _ error) {
+		if !slices.Equal(v.connected, reply.People) {
+			v.connected = reply.People
+			v.Shell.Refresh()
+		}
+	})
 }
 
 func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }

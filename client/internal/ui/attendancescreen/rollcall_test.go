@@ -92,3 +92,17 @@ func TestAttendanceKeepsColumnsOnLaptopWithLargeText(t *testing.T) {
 	}
 	s.AssertScreenshot("attendance-laptop-200")
 }
+
+func TestConnectionOnlySuggestsACheckIn(t *testing.T) {
+	f := screentest.FakeWithAttendance(true)
+	f.ConnectedPeople = []string{"an"}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	f.RecordedCommands = nil
+	s.Tap(i18n.T("attendance.title"))
+	s.RunQueuedWork()
+	if !s.ShowsText(i18n.T("attendance.connected")) {
+		t.Error("no hint about the connected device")
+	}
+	s.ExpectCommands()
+}

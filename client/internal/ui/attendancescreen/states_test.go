@@ -17,6 +17,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the screen states that the tests render and compare with golden files.
 func screenCases() []screentest.Case {
 	return append(seatingCases(), []screentest.Case{
+		{"recusals-vi-phone", fakeWithRecusal, screentest.VietnameseOptions(1), screentest.PhoneSize, openRecusals},
 		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},
 		{"attendance-laptop-saved", fakeWithManyAttendees, screentest.VietnameseOptions(1), laptopWindowSize, func(s *screentest.Harness) {
 			areaUnderTest(s).Open("m")

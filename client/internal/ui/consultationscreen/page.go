@@ -99,6 +99,9 @@ func (v *page) buildHeader() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleStrong),
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
 	}
+	if c.Rule.SilenceIsConsent {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.silence.warning")+".", "", nil))
+	}
 	if c.TakenOverBy != "" {
 		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
 	}
@@ -158,7 +161,7 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 				kind = widget.BannerSuccess
 			}
 			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
-				secondaryText(i18n.T("consultation.counts", r.For, r.Against, r.Neutral, r.Voters-r.Cast)))
+				secondaryText(i18n.T("consultation.counts", r.For-len(r.SilentConsent), r.Against, r.Neutral, r.Voters-r.Cast)))
 		} else if own := v.view.Answer.Ballots; n < len(own) {
 			objects = append(objects, ballotText(i18n.T("consultation.your_answer"), own[n]))
 		}

@@ -50,6 +50,8 @@ type Fake struct {
 	MeetingsView          agenda.MeetingsView
 	MeetingView           agenda.MeetingView
 	AttendanceView        rollcall.AttendanceView
+	RecusalItems          []rollcall.RecusalItem
+	ConnectedPeople       []string
 	SeatsView             rollcall.SeatsView
 	ProjectorView         chair.ProjectorView
 	ReaderView            reader.View
@@ -195,6 +197,8 @@ func (f *Fake) AnswerInvitation(id string, reply meeting.GiveRSVP) error {
 func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }
 
 func (f *Fake) Attendance(string) rollcall.AttendanceView { return f.AttendanceView }
+func (f *Fake) Recusals(string) []rollcall.RecusalItem    { return f.RecusalItems }
+func (f *Fake) CanRecuse(string) bool                     { return len(f.RecusalItems) > 0 }
 
 func (f *Fake) CheckIn(id string) error { return f.recordCommand("here %s", id) }
 

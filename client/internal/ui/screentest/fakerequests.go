@@ -25,6 +25,8 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 		} else {
 			request.Respond(f.Bindings, f.recordCommand("%s", request))
 		}
+	case *protocol.ConnectedPeople:
+		request.Respond(protocol.ConnectedPeople{People: f.ConnectedPeople}, nil)
 	case *protocol.TaskStats:
 		request.Respond(protocol.TaskStats{Stats: SampleTaskStats}, f.CommandErr)
 	case *protocol.TaskCalendar:

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
@@ -52,4 +54,19 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	if !b.choiceButtons[499].Selected() {
 		t.Error("the last option cannot be chosen")
 	}
+}
+
+func TestMemberChecksInFromTheBallot(t *testing.T) {
+	blocked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.MayVote, v.Obstacle = false, meeting.NotPresent })
+	synctest.Test(t, func(t *testing.T) {
+		d := &fakeBallotActions{views: []votes.BallotView{blocked}}
+		b, canvas := showBallot(t, d, lightTheme, tabletSize)
+		time.Sleep(2 * time.Second) // the guard against double taps
+		tapButton(t, canvas, "vote.obstacle.check_in")
+		wantCalls(t, d.calls, "check in")
+		switchToView(newlyOpenedBallot())(b)
+		if !showsText(canvas, i18n.T("vote.option.approve")) {
+			t.Error("the choices did not appear after the check-in")
+		}
+	})
 }

@@ -55,6 +55,7 @@ func TestBallotScreenshots(t *testing.T) {
 		then     func(*Ballot)
 	}{
 		{"open", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"not-checked-in", change(func(v *votes.BallotView) { v.MayVote, v.Obstacle = false, meeting.NotPresent }), phoneSize, i18n.Vietnamese, lightTheme, nil},
 		{"open-en-dark", one(newlyOpenedBallot()), tabletSize, i18n.English, darkTheme, nil},
 		{"open-upright", one(newlyOpenedBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
 		{"open-phone", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, lightTheme, nil},

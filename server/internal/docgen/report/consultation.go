@@ -105,6 +105,9 @@ func (s MeetingData) consultationRule() string {
 			break
 		}
 	}
+	if r.SilenceIsConsent {
+		text += " " + s.Translate("vote.silence.warning") + "."
+	}
 	if r.Source != "" {
 		text += " " + r.SourcePhrase().Render(s.Translate) + "."
 	}
@@ -121,7 +124,8 @@ func questionBlocks(n int, v meeting.Voting) []decree30.Block {
 func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	r, members := v.Result, s.Meeting.Consultation.Members
 	out := append(questionBlocks(n, v),
-		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.", r.For, r.Against, r.Neutral, len(members)-r.Cast)),
+		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
+			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
 		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.Translate) + ".", Bold: true}}}}})
 	for _, m := range members {
 		b, ok := v.Choices.Get(m.Person)
@@ -161,6 +165,9 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 		notes = append(notes, "ký số")
 	case m.Answer.IsSigned():
 		notes = append(notes, "ký số, chứng thư chưa được xác minh")
+	}
+	if slices.Contains(s.Meeting.Consultation.Questions[0].Result.SilentConsent, m.Person) {
+		notes = append(notes, "không trả lời trong thời hạn, được coi là đồng ý")
 	}
 	if m.Answer.File.Hash != "" {
 		notes = append(notes, "có tệp kèm theo")

@@ -100,6 +100,9 @@ func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
 	}
 	if until := o.Voting.Deadline; !until.IsZero() {
 		d.Text("Thời hạn trả lời: " + datefmt.LongTimeAndDate(until.In(o.Zone)) + ".")
+		if o.Voting.Plan.CountsSilenceAsConsent() {
+			d.Text(o.Translate("vote.silence.warning") + ".")
+		}
 	}
 }
 

@@ -275,7 +275,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 		out = append(out, gradesTable(w))
 	}
 	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
-	for _, text := range append(w.correctionTexts(), s.voteRemarks(v)...) {
+	for _, text := range slices.Concat(w.correctionTexts(), s.rollRemarks(v.Roll, v.Result, v.Setting.People), s.voteRemarks(v)) {
 		out = append(out, decree30.Paragraph(text))
 	}
 	if v.State == meeting.Announced && !v.Matter.Counts(v.ID) { // not in the protocol, which may have been signed by then

@@ -24,6 +24,8 @@ import (
 type randomMeeting struct {
 	*meetingScript
 	rt *rapid.T
+	// hasLenientRule is true for a body that lets stand-ins vote and takes recused members out of the base.
+	hasLenientRule bool
 	// activePeopleBySitting has one set of names per sitting. Each set contains the people who presided, spoke or
 	// voted in that sitting.
 	activePeopleBySitting []map[string]bool
@@ -118,6 +120,8 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	if m.prepare(item, id, plan.Template, string(id), options...) != nil {
 		return
 	}
+	m.useRuleOfBody(item, id)
+	m.changeRoll(item)
 	if plan.Poll.Mode == poll.Secret {
 		figures := poll.ManualTally{Counts: []int{4, 1, 0}[:max(len(options), len(plan.Poll.Options))], Cast: 5, Chairman: -1}
 		if plan.Poll.Method == poll.Grade {
@@ -126,6 +130,9 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 		_ = m.tryCommand(chair, meeting.EnterManualTally{Item: item, Vote: id, Tally: figures})
 	} else if m.tryCommand(chair, meeting.OpenVote{Item: item, Vote: id}) == nil {
 		for _, who := range slices.Sorted(maps.Keys(m.state.People)) {
+			if pick(m, false, false, true) {
+				m.changeRoll(item)
+			}
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
 			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && !m.state.People[who].HasRole(meeting.Secretary) {
 				m.recordActivePerson(who)
@@ -159,6 +166,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 	reached := map[string]bool{}
 	play := func(rt *rapid.T) bool {
 		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt, reached: reached}
+		m.hasLenientRule = pick(m, false, true)
 		m.translate = func() func(string, ...any) string { return translate }
 		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "restricted-title"},
 			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
@@ -178,6 +186,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.checkItems(documents)
 		m.checkVoteDocuments()
 		m.checkMatters()
+		m.checkRolls(documents)
 		for i, before := range m.endedSittingTexts {
 			if now := m.documentTextAboutSitting(i + 1); now != before {
 				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)

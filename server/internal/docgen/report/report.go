@@ -71,6 +71,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 			out.presentLabel, out.remarks = s.presentLabel(v), s.voteRemarks(v)
 		}
 	}
+	out.remarks = append(s.rollRemarks(voting.Roll, result, setting.People), out.remarks...)
 	return WrittenOpinionReport{Vote: out, Document: setting.Document}
 }
 

@@ -66,9 +66,13 @@ func (s Service) queueConsultation(ctx context.Context, id string) error {
 	if occasion.After(state.Consultation.Sent.At) {
 		subject = "Nhắc trả lời phiếu lấy ý kiến: "
 	}
+	deadline := datefmt.LongTimeAndDate(state.Ends.In(workday.VietnamTimeZone))
+	if slices.ContainsFunc(state.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Plan.CountsSilenceAsConsent() }) {
+		deadline += ". Theo quy chế, quá thời hạn mà không trả lời thì được coi là đồng ý"
+	}
 	// E-mail passes through external servers, so it has neither the questions nor the documents.
 	return s.sendOnce(ctx, out, state.AwaitedMembers(s.Registry.Roster().State().RemovedPersonIDs), subject+state.Title,
-		"Đề nghị cho ý kiến về: "+state.Title+".\nHạn trả lời: "+datefmt.LongTimeAndDate(state.Ends.In(workday.VietnamTimeZone))+".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy.")
+		"Đề nghị cho ý kiến về: "+state.Title+".\nHạn trả lời: "+deadline+".\nTài liệu và phiếu có trong ứng dụng Phòng họp không giấy.")
 }
 
 // sendOnce queues a mailing to those of the people who have an address, unless it has been queued before.

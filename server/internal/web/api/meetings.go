@@ -105,7 +105,7 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
-	res, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
+	res, err := httpx.Submit(ctx, h.Registry, r.PathValue("meeting"), engine.Command{
 		Key:     engine.CommandKey{PersonID: r.Caller.ID(), ClientID: body.Client, CommandID: body.Command},
 		Actor:   meeting.Actor{Person: r.Caller.Person.ID},
 		Payload: cmd,
@@ -114,22 +114,4 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 		return out, err
 	}
 	return protocol.CommandResponse{Positions: res.Positions}, nil
-}
-
-// submit executes a command and waits until it is durable. A refusal is returned as an error.
-func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engine.Command) (engine.CommandResult, error) {
-	results := make(chan engine.CommandResult, 1)
-	cmd.OnResult = func(res engine.CommandResult) { results <- res }
-	if err := h.Registry.Submit(ctx, meetingID, cmd); err != nil {
-		return engine.CommandResult{}, err
-	}
-	select {
-	case res := <-results:
-		if res.Code != "" {
-			return res, httpx.NewError(httpx.HTTPStatusForCode(res.Code), res.Code, res.RefusalSubject)
-		}
-		return res, nil
-	case <-ctx.Done():
-		return engine.CommandResult{}, ctx.Err()
-	}
 }

@@ -13,6 +13,14 @@ import (
 func (h *ReportHandler) registerReportAttendance(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetAttendanceList, h.serveAttendanceList,
 		httpx.Route{Summary: "Get the attendance list", Produces: "pdf xlsx"})
+	httpx.Handle(r, protocol.ListConnectedPeople, h.listConnectedPeople, httpx.Route{Summary: "List who is connected to a meeting"})
+}
+
+func (h *ReportHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {
+	if _, err = h.loadMeetingForSecretaryOrChair(r); err == nil {
+		out.People, err = h.Registry.ConnectedPeople(r.Context(), r.PathValue("meeting"))
+	}
+	return out, err
 }
 
 // serveAttendanceList sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like

@@ -118,7 +118,7 @@ func (h *MeetingHandler) recordParticipation(r httpx.Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
-	_, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
+	_, err := httpx.Submit(ctx, h.Registry, r.PathValue("meeting"), engine.Command{
 		// Each attempt uses a new idempotency key. That is safe, because a repeated TakeBallot command changes nothing.
 		Key:   engine.CommandKey{PersonID: r.Caller.ID(), ClientID: "ballot", CommandID: rand.Text()},
 		Actor: meeting.Actor{Person: r.Caller.Person.ID}, Payload: cmd,

@@ -209,6 +209,7 @@ type agendaPageData struct {
 	commonPageData
 	ID, Meeting string
 	Presenting  bool
+	CheckIn     checkInPrompt
 	Items       []agendaRow
 }
 
@@ -230,6 +231,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		return err
 	}
 	data := agendaPageData{commonPageData: h.commonPageDataFor(r), ID: id, Meeting: state.Title, Presenting: state.Current != ""}
+	data.CheckIn = h.checkInPromptFor(state, caller.Person.ID)
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
@@ -249,6 +251,7 @@ type documentPageData struct {
 	ID, Item, Hash, Document string
 	Page, Pages              int
 	Following                bool // the page follows the presenter
+	CheckIn                  checkInPrompt
 }
 
 // Previous returns the previous page number, or 0 if there is none.
@@ -287,6 +290,7 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 			h.Audit.RecordOpened(r, audittrail.File{Meeting: id, Item: string(item), Hash: hash})
 			h.renderPage(w, r, http.StatusOK, documentPage, documentPageData{
 				commonPageData: h.commonPageDataFor(r), ID: id, Item: string(item), Hash: hash, Document: d.Title, Page: max(1, min(page, v.Pages)), Pages: v.Pages,
+				CheckIn: h.checkInPromptFor(state, caller.Person.ID),
 			})
 			return nil
 		}
@@ -307,6 +311,7 @@ func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Reque
 		return err
 	}
 	data := documentPageData{commonPageData: h.commonPageDataFor(r), ID: id, Item: string(state.Current), Following: true}
+	data.CheckIn = h.checkInPromptFor(state, caller.Person.ID)
 	data.Refresh = presentedPageRefreshSeconds
 	content := state.Contents[state.Current]
 	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {

@@ -22,7 +22,7 @@ var meetingsPage = newPageTemplate("meetings", `<body><main><h1>{{.Title}}</h1><
 {{else}}<li>{{.T "noscript.no_meetings"}}</li>{{end}}</ul>
 <form method="post" action="/read/sign-out"><button class="plain">{{.T "noscript.leave"}}</button></form></main></body>`)
 
-var agendaPage = newPageTemplate("agenda", `<body><main><p><a href="/read">{{.T "noscript.meetings"}}</a></p><h1>{{.Meeting}}</h1>
+var agendaPage = newPageTemplate("agenda", `<body><main><p><a href="/read">{{.T "noscript.meetings"}}</a></p><h1>{{.Meeting}}</h1>`+checkInForm+`
 {{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}{{if .Presenting}}<p><a class="go" href="/read/{{.ID}}/now">{{.T "noscript.now"}}</a></p>{{end}}
 {{range $item := .Items}}<h2>{{.Number}}. {{if .Title}}{{.Title}}{{else}}{{$.T "noscript.hidden"}}{{end}}</h2>
 {{if .Documents}}<ul>{{range .Documents}}<li><a href="/read/{{$.ID}}/{{$item.ID}}/{{.Hash}}">{{.Title}} ({{.Pages}} {{$.T "noscript.pages"}})</a></li>
@@ -35,7 +35,7 @@ const pageNavBar = `<p class="bar">{{if .Following}}{{else if .Previous}}<a rel=
 {{if .Following}}{{else if .Next}}<a rel="next" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Next}}">{{.T "noscript.next"}} ›</a>{{else}}<span class="off">{{.T "noscript.next"}} ›</span>{{end}}</p>`
 
 var documentPage = newPageTemplate("page", `<body><main class="wide"><p><a href="/read/{{.ID}}">{{.T "noscript.agenda"}}</a>{{if .Following}}: {{.T "noscript.now"}}{{end}}</p>
-{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}
+{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}`+checkInForm+`
 {{if .Page}}<h1>{{.Document}}</h1>`+pageNavBar+`
 <img class="sheet" src="{{.ImageURL}}1600" srcset="{{.ImageURL}}800 800w, {{.ImageURL}}1600 1600w" sizes="(min-width: 1200px) 1200px, 100vw" alt="{{.T "noscript.page"}} {{.Page}}/{{.Pages}}: {{.Document}}">
 `+pageNavBar+`

@@ -80,6 +80,8 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Sign out without scripts", Public: true, Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda),
 		httpx.Route{Summary: "Show an agenda without scripts", Produces: "html"})
+	r.HandleHTTP("POST /read/{meeting}/check-in{?sitting}", h.requireSignInForPage(h.noScriptCheckIn),
+		httpx.Route{Summary: "Check in without scripts", Status: http.StatusSeeOther, Routine: true})
 	r.HandleHTTP(presentedPageRoute, h.requireSignInForPage(h.showNoScriptPresentedPage),
 		httpx.Route{Summary: "Show the presented page without scripts", Produces: "html"})
 	r.HandleHTTP("GET /read/{meeting}/{item}/{hash}{?page}", h.requireSignInForPage(h.showNoScriptDocument),

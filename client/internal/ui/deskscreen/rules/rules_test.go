@@ -66,6 +66,8 @@ func TestAddAndEditRule(t *testing.T) {
 	x.date.Field.SetText("1/10/2026")
 	x.tieRule.Tap(1)
 	x.standInRule.Tap(0)
+	x.recusalRule.Tap(0)
+	x.silenceRule.Tap(0)
 	x.form.Save = func() error {
 		next, _, _ := x.readRule(r.RoomRules.CustomRules[0].Rule)
 		b.Host.Send(protocol.SaveVotingRule.With(next, string(next.ID)).Call, x.form.BeginRequest(nil))
@@ -74,7 +76,7 @@ func TestAddAndEditRule(t *testing.T) {
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()
 	want := "PUT /v1/rules/r-1 {ID:r-1 Version:2 Name:Quy chế mới Source:Quyết định số 12/2026/QĐ-UBND Date:2026-10-01 Base:members " +
-		"Need:{Num:1 Den:2 More:true} Tie:fails Quorum:{Num:2 Den:3}}"
+		"Need:{Num:1 Den:2 More:true} Tie:fails Quorum:{Num:2 Den:3} RecusedLeaveBase:true SilenceIsConsent:true}"
 	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
 		t.Errorf("calls = %q", r.RecordedCalls)
 	}

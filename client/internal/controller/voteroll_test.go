@@ -1,0 +1,39 @@
+//go:build !js
+
+package controller
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+func TestConnectedMemberVotesOnlyAfterCheckingIn(t *testing.T) {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h.mark(servertest.Delegate, attendance.Absent)
+	h.secretary.waitFor("the member is connected", func() bool {
+		all, _ := device.Fetch(h.secretary.Device.CurrentLogin(), protocol.ListConnectedPeople.At(h.id))
+		return slices.Contains(all.People, servertest.Delegate)
+	})
+	if got := h.currentVoteRow().CannotPassReason.Key; got != "vote.result.no_quorum" {
+		t.Errorf("warning before the opening = %q", got)
+	}
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.OpenVote{Item: h.item, Vote: h.voteRef.Vote}))
+	h.member.waitFor("the request to check in", func() bool {
+		all := h.member.Votes.ActiveBallots()
+		return len(all) == 1 && !all[0].MayVote && all[0].Obstacle == meeting.NotPresent
+	})
+	h.member.mustSucceed(h.member.Votes.CheckIn(h.id))
+	h.member.waitFor("the ballot", func() bool { return h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}) == nil })
+	h.member.waitFor("the receipt", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.BallotState == votes.BallotCounted
+	})
+}

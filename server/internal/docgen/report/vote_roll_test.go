@@ -1,0 +1,91 @@
+package report
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func TestDocumentsNameARecusalAndItsEffect(t *testing.T) {
+	for leaves, want := range map[bool][]string{false: {"vẫn được tính vào tổng số", "4/7"}, true: {"không được tính vào tổng số", "4/6"}} {
+		s := newCommune(t).open(sevenMembers...)
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		plan.Question, plan.Poll.Rule.RecusedLeaveBase = "Thông qua mức phí", leaves
+		s.mustExecute("m7", meeting.DeclareRecusal{Item: "fee", Person: "m7", Reason: "Vợ là chủ bãi xe"})
+		s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan})
+		s.cast("fee", "v", "000011.")
+		for _, kind := range []string{"minutes", "protocols"} {
+			wantInDocument(t, s.documentTextsByKind()[kind], true, append(want, "Lê Văn H., Ủy viên. Lý do: Vợ là chủ bãi xe.")...)
+		}
+	}
+}
+
+func TestDocumentsNameWhoConsentedBySilence(t *testing.T) {
+	s := newCommune(t)
+	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
+	plan.Question, plan.Until, plan.Poll.Rule.SilenceIsConsent = "Thông qua mức phí", s.now.Add(time.Hour), true
+	s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan}, meeting.OpenVote{Item: "fee", Vote: "v"})
+	for i, who := range sevenMembers[:6] {
+		s.mustExecute(who, meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{i % 2}}})
+	}
+	s.open(sevenMembers...).mustExecute("", meeting.EndVote{Item: "fee", Vote: "v"})
+	s.mustExecute(secretary, meeting.AnnounceVote{Item: "fee", Vote: "v"})
+	for _, kind := range []string{"minutes", "protocols"} {
+		wantInDocument(t, s.documentTextsByKind()[kind], true, "4/7", "đã tính 1 người không trả lời", "theo quy chế: đồng chí Lê Văn H.")
+	}
+}
+
+func TestMinutesOfALargeBodyNameOnlyTheAbsent(t *testing.T) {
+	s := newCommune(t)
+	for n := 8; n <= 11; n++ {
+		s.add(numberedMember(n))
+	}
+	s.mustExecute("m10", meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
+	s.open(append(sevenMembers[:7:7], "m8")...).at(24, 8, 30).checkIn("m9")
+	minutes := s.documentTextsByKind()["minutes"]
+	wantInDocument(t, minutes, true, "Lê Văn J., Ủy viên, đến lúc 08 giờ 30",
+		"Thành viên dự họp: 9/11 (vắng: đồng chí Lê Văn K., Ủy viên, vắng có lý do; đồng chí Lê Văn L., Ủy viên, không điểm danh).")
+	wantInDocument(t, minutes, false, "Lê Văn I.", "Nằm viện")
+}
+
+// changeRoll tries a random change of attendance, membership, mandate or recusal.
+func (m *randomMeeting) changeRoll(item meeting.ItemID) {
+	p := numberedMember(pick(m, 4, 5, 8))
+	standIn := meeting.Participant{Person: "stand-in", Name: "Hoàng Văn Thay", Order: 25, StandInFor: pick(m, p.Person, p.Person, "")}
+	mark := meeting.RecordPresence{People: []meeting.PersonID{pick(m, standIn.Person, p.Person)},
+		As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent)}
+	_ = m.tryCommand(secretary, pick[meeting.Command](m, meeting.DeclareRecusal{Item: item, Person: p.Person, Reason: m.uniqueText("recusal")},
+		mark, meeting.SetParticipant{Participant: standIn}, mark, meeting.SetParticipant{Participant: p},
+		meeting.RemoveParticipant{Person: p.Person}, meeting.WithdrawRecusal{Item: item, Person: p.Person}))
+}
+
+// useRuleOfBody gives a prepared vote the options of the meeting's body.
+func (m *randomMeeting) useRuleOfBody(item meeting.ItemID, id meeting.VoteID) {
+	v, _ := m.state.Contents[item].FindVote(id)
+	v.Plan.Poll.Rule.StandIns, v.Plan.Poll.Rule.RecusedLeaveBase = m.hasLenientRule, m.hasLenientRule
+	_ = m.tryCommand(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
+}
+
+// checkRolls checks that no announced vote has more ballots than its base, and that its recusals are in its documents
+// and, for a restricted item, not in the main minutes.
+func (m *randomMeeting) checkRolls(documents map[string]string) {
+	for item, content := range m.state.Contents {
+		for _, v := range content.Votes {
+			if v.State != meeting.Announced {
+				continue
+			}
+			if r := v.Result; r.Rule.Base != "" && r.Cast > r.Base || r.Cast < v.Voted.Len() {
+				m.t.Fatalf("%d people voted, and the result is %+v", v.Voted.Len(), r)
+			}
+			for _, x := range v.Roll.Recused {
+				if !strings.Contains(documents["protocols"], x.Reason) || strings.Contains(documents["minutes"], x.Reason) == (item == "staff") {
+					m.t.Fatalf("the recusal %s of item %s is misreported:\n%s", x.Reason, item, documents["minutes"])
+				}
+			}
+		}
+	}
+}
