@@ -195,7 +195,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		return true
 	}
 	seed := 0 // fixed seeds, so that the coverage does not depend on luck
-	for _, name := range []string{"annulled", "winner 2", "adopted, amended in version 1"} {
+	for _, name := range []string{"recusal, lenient true", "recusal, lenient false", "annulled", "winner 2", "adopted, amended in version 1"} {
 		for ; !reached[name]; seed++ {
 			if rapid.Custom(play).Example(seed); seed == 200 {
 				t.Fatalf("the generator never reached the case %q", name)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -82,6 +83,7 @@ func (m *randomMeeting) checkRolls(documents map[string]string) {
 				m.t.Fatalf("%d people voted, and the result is %+v", v.Voted.Len(), r)
 			}
 			for _, x := range v.Roll.Recused {
+				m.reached[fmt.Sprint("recusal, lenient ", m.hasLenientRule)] = true
 				if !strings.Contains(documents["protocols"], x.Reason) || strings.Contains(documents["minutes"], x.Reason) == (item == "staff") {
 					m.t.Fatalf("the recusal %s of item %s is misreported:\n%s", x.Reason, item, documents["minutes"])
 				}
