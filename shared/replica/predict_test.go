@@ -10,7 +10,7 @@ import (
 // Every new event kind must be listed here as predictable or not. A predictable event may be shown before the server
 // confirms it. Other people's actions, tallies and notifications are never predictable.
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
-	server := []string{"vote.posed", "vote.opened", "vote.held_open", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
+	server := []string{"vote.posed", "vote.opened", "vote.held_open", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected", "vote.annulled",
 		"vote.voters_reminded", "consultation.sent", "rsvp.invited_reminded", "submission.submitter_reminded", "followers.recalled", "chair.disconnected", "chair.reconnected",
 		"official.version_submitted", "official.version_approved", "official.version_signed", "official.version_scanned", "official.version_numbered", "official.version_issued"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "rsvp.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
@@ -19,7 +19,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"item.changed", "item.moved", "item.reason_set", "item.removed", "item.state_set", "meeting.cancelled", "meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published", "meeting.taken_over",
 		"page.shown", "seat.assigned", "seats.arranged", "participant.removed", "participant.set", "presence.recorded", "presenter.requested", "presenter.request_cancelled", "presenter.set", "sitting.ended", "sitting.paused",
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.seat_changed", "recusal.set", "vote.cancelled", "vote.cast", "vote.extended",
-		"vote.prepared", "vote.removed", "vote.ballot_sealed", "vote.voter_participated", "projector.view_set", "unit.invited",
+		"vote.prepared", "vote.removed", "vote.tellers_appointed", "vote.ballot_sealed", "vote.voter_participated", "projector.view_set", "unit.invited",
 		"official.comments_requested", "official.commented", "official.version_returned", "official.correction_started", "official.remark_added",
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported", "consultation.answer_recorded",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained", "speaker.corrected"}
