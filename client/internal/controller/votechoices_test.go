@@ -99,11 +99,19 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 }
 
 // After a vote opens, it keeps referring to the document version that was the latest at that moment, even if a newer
-// version is uploaded.
+// version is uploaded. That is possible only after the announcement.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: h.doc, Page: 1}))
 	h.openVote()
+	h.castBallot(h.member, 0)
+	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
+	h.secretary.waitFor("the refusal", func() bool {
+		uploads := h.secretary.MeetingAdmin.MeetingEditorView(h.id).Uploads
+		return len(uploads) == 1 && uploads[0].ErrorCode == string(meeting.VoteUnfinished)
+	})
+	h.closeAndAnnounceVote()
+	h.waitForResult(h.secretary)
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }
 	for _, d := range []*testDevice{h.member, h.chair} {
