@@ -86,7 +86,7 @@ func (h *history) addOrganization() {
 		structure.Units = append(structure.Units, unit)
 	}
 	for n := range historyPeople - len(servertest.People()) {
-		change(roster.SetPerson{Person: roster.Person{ID: staffID(n), Kind: roster.KindPerson, Name: fmt.Sprint("Nguyễn Văn Bình ", n), Position: "Chuyên viên", Unit: unitName(n)}})
+		change(roster.SetPerson{Person: roster.Person{ID: staffID(n), Kind: roster.KindPerson, Name: fmt.Sprint("Nguyễn Văn Bình ", n)}})
 		structure.Positions = append(structure.Positions, org.Position{Person: staffID(n), Unit: unitID(n), Title: "Chuyên viên"})
 	}
 	for n := range historyBodies {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/app"
@@ -74,7 +75,8 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
 		}
-		out = append(out, Person{p.Key, p.Name, org.TitleWithUnit(p.Position, p.Unit), string(p.Role), p.PIN})
+		position := strings.TrimPrefix(p.PartyTitle+", "+org.TitleWithUnit(p.Position, p.Unit), ", ")
+		out = append(out, Person{p.Key, p.Name, position, string(p.Role), p.PIN})
 	}
 	return out, nil
 }
