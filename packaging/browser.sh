@@ -13,11 +13,13 @@ into=${INTO:-server/internal/webclient/files}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# Screens and features have no hot loops, so inlining there only makes the program larger.
+# These packages have no hot loops, so inlining there only makes the program larger.
+cold='client/internal/ui/...screen... client/internal/ui/...form client/internal/feature/... shared/protocol shared/domain/meeting
+    shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task'
 build() {
-    GOOS=js GOARCH=wasm $go build -tags "no_emoji,no_metadata$2" \
-        -gcflags 'phonghop/client/internal/ui/...screen...=-l -dwarf=false' -gcflags 'phonghop/client/internal/feature/...=-l -dwarf=false' \
-        -ldflags "-s -w -X main.version=$version" -o "$work/$1" ./client
+    set -- -o "$work/$1" -tags "no_emoji,no_metadata$2"
+    for pattern in $cold; do set -- "$@" -gcflags "phonghop/$pattern=-l -dwarf=false"; done
+    GOOS=js GOARCH=wasm $go build "$@" -ldflags "-s -w -X main.version=$version" ./client
 }
 build phonghop.wasm ,no_desk
 build phonghop-desk.wasm ''

@@ -25,7 +25,9 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
 
@@ -163,8 +165,12 @@ func (f *verifyLogFixture) runMeeting(hash string) {
 // numberInvitation approves an official document and enters it in the register.
 func (f *verifyLogFixture) numberInvitation(hash string) {
 	ctx, ref := f.t.Context(), meeting.OfficialRef{Type: official.Invitation}
+	office := official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})
 	noError(f.t, errors.Join(
-		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{OfficialRef: ref, Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 12}, TextDigest: hash}),
+		f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: office}),
+		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{OfficialRef: ref, Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 12}, TextDigest: hash,
+			Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
+			Signers: official.Signers{Chair: official.Signer{Person: firstSecretaryID}}}),
 		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.ApproveOfficial{OfficialRef: ref, Version: 1, Hash: hash, TextDigest: hash}),
 		f.Registry.NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{OfficialRef: ref, Version: 1, Number: official.Number{Serial: 7}}),
 	))

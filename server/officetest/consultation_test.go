@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
@@ -42,6 +43,10 @@ func askForWrittenOpinions(o *office) (check func()) {
 
 	const summary = "/v1/meetings/" + id + "/official/opinions/"
 	var status protocol.OfficialStatus
+	issuer := org.Unit{ID: "issuer", Name: "Văn phòng xã", Letterhead: org.Letterhead{Name: []string{"Văn phòng"}, Place: "Tân Minh"}}
+	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{Units: []org.Unit{issuer}}, nil)
+	issuing := org.Issuing{Issuer: issuer.ID, Symbol: "BC-VP", Signer: secretary, Capacity: []org.CapacityLine{{Title: "Chánh Văn phòng"}}}
+	o.call(secretary, http.MethodPut, summary+"settings", protocol.ConfigureOfficial{Version: 1, Settings: official.Settings{Issuing: issuing}}, nil)
 	o.call(secretary, http.MethodPost, summary+"submit", protocol.SubmitOfficial{Version: 1}, &status)
 	o.call(chair, http.MethodPost, summary+"approve", protocol.OfficialFile{Version: 1, Hash: status.Document.Latest().File.Hash}, nil)
 	return func() {

@@ -21,11 +21,14 @@ func setUpUnits(o *office) (check func()) {
 	const id, clerk = "april", "clerk"
 	body := org.Body{ID: committee, Name: "Ủy ban nhân dân xã", Unit: "commune", Members: []org.Membership{
 		{Person: chair, Role: org.Chairman}, {Person: guest, Period: org.Period{Until: "2026-12-31"}}}}
+	body.IssuesForOtherMeetings, body.Documents = true, map[org.DocumentKind]org.Issuing{"report": {Issuer: "commune", Symbol: "BC-UBND"}}
+	letterhead := org.Letterhead{Name: []string{"Ủy ban nhân dân", "xã Tân Minh"}, Place: "Tân Minh"}
 	for _, person := range members[1:] {
 		body.Members = append(body.Members, org.Membership{Person: person})
 	}
 	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{Bodies: []org.Body{body},
-		Units:     []org.Unit{{ID: "commune", Name: "UBND xã Tân Minh"}, {ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{finance}}},
+		Units: []org.Unit{{ID: "commune", Name: "UBND xã Tân Minh", Letterhead: letterhead},
+			{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{finance}}},
 		Positions: []org.Position{{Person: finance, Unit: "economy", Title: "Trưởng phòng"}}}, nil)
 	o.call(finance, http.MethodPost, "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: clerk, Name: "Vũ Thị Chi", Order: 20}, PIN: servertest.PIN,
 		Positions: []org.Position{{Unit: "economy", Title: "Chuyên viên"}}}, nil)

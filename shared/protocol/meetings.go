@@ -14,6 +14,9 @@ const (
 	ExecuteCommand Endpoint[CommandRequest, CommandResponse] = "POST /v1/meetings/{meeting}/commands"
 )
 
+// MaxReceived limits Meetings.Received.
+const MaxReceived = 500
+
 type (
 	// Meetings is the response of GET /v1/meetings.
 	Meetings struct {
@@ -24,6 +27,9 @@ type (
 		OthersConsultations []TakeoverCandidate `json:"others_consultations,omitempty"`
 		// NonMeetings lists the entries that have a Purpose.
 		NonMeetings []MeetingSummary `json:"non_meetings,omitempty"`
+		// Received lists, latest first, up to MaxReceived meetings in which the caller takes no part, but signs or receives an
+		// official document. The entries have only ID, Title, Starts and Official, which includes expired notices.
+		Received []MeetingSummary `json:"received,omitempty"`
 		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`
 		// Bookings is sent only to people who prepare meetings.

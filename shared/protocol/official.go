@@ -6,21 +6,44 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 )
 
 // Endpoints that take an official document from draft to issued. See [O4] to [O8].
 const (
-	GetOfficialStatus Endpoint[None, OfficialStatus]           = "GET /v1/meetings/{meeting}/official/{kind}{?item}"
-	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{kind}/submit{?item}"
-	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{kind}/approve{?item}"
-	NumberDocument    Endpoint[NumberOfficial, OfficialStatus] = "POST /v1/meetings/{meeting}/official/{kind}/number{?item}"
-	AttachScan        Endpoint[OfficialFile, OfficialStatus]   = "POST /v1/meetings/{meeting}/official/{kind}/scan{?item}"
-	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]  = "POST /v1/meetings/{meeting}/official/{kind}/issue{?item}"
-	GetNumberRegister Endpoint[None, NumberRegister]           = "GET /v1/register{?year,kind}"
+	GetOfficialStatus Endpoint[None, OfficialStatus]              = "GET /v1/meetings/{meeting}/official/{kind}{?item,key}"
+	ConfigureDocument Endpoint[ConfigureOfficial, OfficialStatus] = "PUT /v1/meetings/{meeting}/official/{kind}/settings{?item,key}"
+	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/submit{?item,key}"
+	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/approve{?item,key}"
+	NumberDocument    Endpoint[NumberOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/number{?item,key}"
+	AttachScan        Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/scan{?item,key}"
+	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]     = "POST /v1/meetings/{meeting}/official/{kind}/issue{?item,key}"
+	GetNumberRegister Endpoint[None, NumberRegister]              = "GET /v1/register{?year,kind}"
 )
 
-// The routes of an official document are below /v1/meetings/{meeting}/official/{kind}. They take the parameter "item"
-// for the minutes of a restricted item. All of them respond with an OfficialStatus, and all can be retried.
+// The routes of an official document are below /v1/meetings/{meeting}/official/{kind}. They take the rest of its
+// meeting.OfficialRef as parameters. All of them respond with an OfficialStatus, and all can be retried.
+
+// ForDocument adds the parameters that, with the kind in the path, identify an official document.
+func (r Request[Reply]) ForDocument(ref meeting.OfficialRef) Request[Reply] {
+	return r.Query("item", string(ref.Item)).Query("key", ref.Key)
+}
+
+// Error codes for a text that cannot be submitted. The error's "what" quotes the place in the text. See [O15] and [O16].
+const (
+	CodeTextUnfinished = "text_unfinished"  // it has a blank
+	CodeTextNoSpace    = "text_no_space"    // the words for a blank do not fit in it
+	CodeTextIssuer     = "text_issuer"      // its letterhead has another issuer or symbol
+	CodeTextSigner     = "text_signer"      // its signature block has another signer or authority
+	CodeTextNotAdopted = "text_not_adopted" // its words are not those of the adopted version
+	CodeTextUnusable   = "text_unusable"    // the file is signed, encrypted or too large, or a page to be written on is rotated or cropped
+)
+
+// ConfigureOfficial is the body of PUT …/settings. Version is as in SubmitOfficial. Of Settings.Source, only the hash counts.
+type ConfigureOfficial struct {
+	Version  int               `json:"version"`
+	Settings official.Settings `json:"settings"`
+}
 
 // OfficialStatus is the state of an official document as one person sees it.
 type OfficialStatus struct {
@@ -35,13 +58,20 @@ type OfficialStatus struct {
 	// Both are reported only to secretaries.
 	NextSerial int  `json:"next_serial,omitempty"`
 	Mail       bool `json:"mail,omitempty"`
+	// Blanks has the words around each dotted blank of an own or adopted text, in the order of official.Settings.Fills.
+	// HasTemplate is true if the office has a template for the kind. Both are reported only to secretaries, until approval.
+	Blanks      []string `json:"blanks,omitempty"`
+	HasTemplate bool     `json:"has_template,omitempty"`
 }
 
 // OfficialNotice is an entry of MeetingSummary.Official: a document that waits for the person, or was issued recently.
 type OfficialNotice struct {
 	Kind official.Kind `json:"kind"`
 	Item string        `json:"item,omitempty"`
-	Step official.Step `json:"step"`
+	Key  string        `json:"key,omitempty"`
+	// Subject is that of meeting.State.OfficialSubject. A document about a restricted item has none.
+	Subject string        `json:"subject,omitempty"`
+	Step    official.Step `json:"step"`
 	// State, Returned, Number and Symbol describe the version in force for official.StepRead, and otherwise the newest.
 	State    official.State  `json:"state,omitempty"`
 	Returned bool            `json:"returned,omitempty"`
@@ -50,6 +80,11 @@ type OfficialNotice struct {
 	// Until is when the notice expires, or zero if it stays until the step is taken. For official.StepComment it is the
 	// deadline.
 	Until time.Time `json:"until,omitzero"`
+}
+
+// Ref returns the document's reference.
+func (n OfficialNotice) Ref() meeting.OfficialRef {
+	return meeting.OfficialRef{Type: n.Kind, Item: meeting.ItemID(n.Item), Key: n.Key}
 }
 
 // HasExpired reports whether the notice should no longer be shown.
@@ -90,7 +125,7 @@ type IssueOfficial struct {
 	AcceptOutdated bool `json:"accept_outdated,omitempty"`
 }
 
-// NumberRegister is the response of GET /v1/register: the numbers of one year, by kind and then by number.
+// NumberRegister is the response of GET /v1/register: the numbers of one year, by issuer, series and number.
 type NumberRegister struct {
 	Year    int             `json:"year"`
 	Entries []RegisterEntry `json:"entries"`
@@ -98,14 +133,17 @@ type NumberRegister struct {
 
 // RegisterEntry is one number of the register.
 type RegisterEntry struct {
-	Kind official.Kind `json:"kind"`
+	Issuer     org.UnitID    `json:"issuer"`
+	IssuerName string        `json:"issuer_name"`
+	Kind       official.Kind `json:"kind"`
 	official.Number
 	Symbol string         `json:"symbol,omitempty"`
 	State  official.State `json:"state"`
-	// Meeting, Title (of the meeting), Item and Version are set only if the caller takes part in the meeting.
+	// Meeting, Title (of the meeting), Item, Key and Version are set only if the caller takes part in the meeting.
 	Meeting string `json:"meeting,omitempty"`
 	Title   string `json:"title,omitempty"`
 	Item    string `json:"item,omitempty"`
+	Key     string `json:"key,omitempty"`
 	Version int    `json:"version,omitempty"`
 }
 

@@ -8,9 +8,9 @@ const (
 	GetAttendanceList Endpoint[None, File]                = "GET /v1/meetings/{meeting}/attendance{?sitting,format}"
 	GetSeatCards      Endpoint[None, File]                = "GET /v1/meetings/{meeting}/seat-cards{?address}"
 	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/meetings/{meeting}/templates"
-	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/reports/{kind}{?item,custom_template}"
-	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/reports/{kind}/text{?item}"
-	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/reports/{kind}/text{?item}"
+	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/reports/{kind}{?item,key,custom_template}"
+	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/reports/{kind}/text{?item,key}"
+	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/reports/{kind}/text{?item,key}"
 	SaveTemplate      Endpoint[File, None]                = "PUT /v1/templates/{kind}{?name}"
 	GetSampleTemplate Endpoint[None, File]                = "GET /v1/templates/{kind}/sample"
 	DeleteTemplate    Endpoint[None, None]                = "DELETE /v1/templates/{kind}"
@@ -20,13 +20,13 @@ const (
 const (
 	ReportMinutes    = "minutes"
 	ReportNotice     = "notice"     // notice of conclusions
-	ReportResolution = "resolution" // draft resolution from the votes that passed
+	ReportResolution = "resolution" // on one matter that was decided without a text
 	ReportInvitation = "invitation"
 	ReportAttendance = "attendance"
-	ReportOpinions   = "opinions" // summary of a consultation, which has no other report
+	ReportOpinions   = "opinions" // summary of a consultation
 )
 
-// ReportKinds returns the report kinds of a meeting in the order in which a secretary needs them after a meeting.
+// ReportKinds returns the kinds for which the screens offer an office template.
 func ReportKinds() []string {
 	return []string{ReportMinutes, ReportNotice, ReportResolution, ReportAttendance, ReportInvitation}
 }

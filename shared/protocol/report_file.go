@@ -1,17 +1,19 @@
 package protocol
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
 )
 
 // ReportFile describes a generated or issued document for the purpose of naming its file.
 type ReportFile struct {
-	// Kind is one of ReportKinds, or the Vietnamese name of another kind of document, such as "Biểu quyết".
+	// Kind is an official.Kind, or the Vietnamese name of another kind of document, such as "Biểu quyết".
 	Kind string
 	// Part identifies one of several documents of this kind, such as "nội dung 3". It may be empty.
 	Part string
@@ -22,18 +24,10 @@ type ReportFile struct {
 	Date time.Time
 }
 
-var fileStemByReportKind = map[string]string{
-	ReportMinutes: "bien-ban", ReportNotice: "thong-bao-ket-luan", ReportResolution: "nghi-quyet",
-	ReportInvitation: "giay-moi", ReportAttendance: "danh-sach-diem-danh", ReportOpinions: "bao-cao-tong-hop-y-kien",
-}
-
 // Name returns a file name such as "bien-ban_07-BB-UBND_2026-11-24.pdf". The extension has no dot. The name has only
 // ASCII letters, digits, hyphens and underscores before the extension, so every file system and e-mail client accepts it.
 func (f ReportFile) Name(extension string) string {
-	kind, known := fileStemByReportKind[f.Kind]
-	if !known {
-		kind = f.Kind
-	}
+	kind := cmp.Or(official.Kind(f.Kind).Title(), f.Kind)
 	parts := []string{FileNamePart(kind + " " + f.Part)}
 	if number := strings.TrimSpace(f.Number); number != "" && number[0] >= '0' && number[0] <= '9' {
 		parts = append(parts, strings.ToUpper(FileNamePart(number)))

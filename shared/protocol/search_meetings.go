@@ -63,13 +63,14 @@ type (
 		Document string `json:"document,omitempty"`
 		// Official and Hash are set instead of Document for a hit in an issued official document. Item is then empty,
 		// except for the minutes of a restricted item.
-		Official official.Kind `json:"official,omitempty"`
-		Hash     string        `json:"hash,omitempty"`
-		Version  int           `json:"version,omitempty"`
-		Page     int           `json:"page,omitempty"` // 1-based
-		Before   string        `json:"before,omitempty"`
-		Match    string        `json:"match"`
-		After    string        `json:"after,omitempty"`
+		Official    official.Kind `json:"official,omitempty"`
+		OfficialKey string        `json:"official_key,omitempty"`
+		Hash        string        `json:"hash,omitempty"`
+		Version     int           `json:"version,omitempty"`
+		Page        int           `json:"page,omitempty"` // 1-based
+		Before      string        `json:"before,omitempty"`
+		Match       string        `json:"match"`
+		After       string        `json:"after,omitempty"`
 		// Near is true for a near miss; see text.Query.
 		Near bool `json:"near,omitempty"`
 	}

@@ -8,10 +8,10 @@ import (
 
 // Endpoints for digital signatures. See [O11] to [O13], and [Y6].
 const (
-	UploadSignedFile      Endpoint[File, OfficialStatus]           = "POST /v1/meetings/{meeting}/official/{kind}/signed{?item,version,role}"
-	StartSigning          Endpoint[BeginSigning, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing{?item}"
-	ContinueSigning       Endpoint[SignedDigest, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing/{signing}{?item}"
-	CreateSignServiceURLs Endpoint[SigningTarget, SignServiceURLs] = "POST /v1/meetings/{meeting}/official/{kind}/sign-service{?item}"
+	UploadSignedFile      Endpoint[File, OfficialStatus]           = "POST /v1/meetings/{meeting}/official/{kind}/signed{?item,key,version,role}"
+	StartSigning          Endpoint[BeginSigning, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing{?item,key}"
+	ContinueSigning       Endpoint[SignedDigest, SigningProgress]  = "POST /v1/meetings/{meeting}/official/{kind}/signing/{signing}{?item,key}"
+	CreateSignServiceURLs Endpoint[SigningTarget, SignServiceURLs] = "POST /v1/meetings/{meeting}/official/{kind}/sign-service{?item,key}"
 	SignServiceDownload   Endpoint[None, File]                     = "GET /v1/sign-service/{token}/{file}"
 	SignServiceUpload     Endpoint[File, SignServiceReceipt]       = "POST /v1/sign-service/{token}"
 	CreateAnswerForm      Endpoint[None, SigningTarget]            = "POST /v1/meetings/{meeting}/answer-form"
@@ -21,6 +21,7 @@ const (
 const (
 	MaxSignatureImage = 1 << 20  // bytes of the image of a signature or seal
 	MaxSignedFile     = 32 << 20 // bytes of a signed file
+	MaxOwnText        = 25 << 20 // bytes of the PDF of an own or adopted text; it leaves space for signatures
 	// SigningTimeout is how long a signing session and the URLs for VGCA SignService stay valid.
 	SigningTimeout = 10 * time.Minute
 )

@@ -143,6 +143,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes = append(codes, constantValues(t, "identity.go", "Code")...)
 	codes = append(codes, constantValues(t, "security.go", "Code")...)
 	codes = append(codes, constantValues(t, "signing.go", "Code")...)
+	codes = append(codes, constantValues(t, "official.go", "Code")...)
 	codes = append(codes, constantValues(t, "erasure.go", "Code")...)
 	codes = append(codes, constantValues(t, "units.go", "Code")...)
 	codes = append(codes, constantValues(t, "confidential.go", "Code")...)
@@ -201,7 +202,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxRequestsToSpeak": floor.MaxRequestsToSpeak, "MaxPastSpeeches": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsPerPerson": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxNotesSize": secretariat.MaxNotesSize, "MaxServiceRequests": secretariat.MaxServiceRequests, "MaxServiceTextLen": secretariat.MaxServiceTextLen, "MaxAnnouncements": secretariat.MaxAnnouncements, "MaxAnnouncementTextLen": secretariat.MaxAnnouncementTextLen, "MaxRecent": secretariat.MaxRecent, "MaxSubmissions": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxReadingPositions": notes.MaxReadingPositions, "MaxBookmarks": notes.MaxBookmarks,
 		"MaxConsultationQuestions": meeting.MaxConsultationQuestions, "MaxConsultationMembers": meeting.MaxConsultationMembers,
 		"MaxConsultationWorkdays": meeting.MaxConsultationWorkdays, "MaxConsultationText": meeting.MaxConsultationText, "MaxAnswerText": meeting.MaxAnswerText,
-		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": official.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
+		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": org.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
 		"MaxServiceAccounts": protocol.MaxServiceAccounts, "MaxAPIKeys": protocol.MaxAPIKeys, "MaxWebhooks": protocol.MaxWebhooks, "MaxWebhookURL": protocol.MaxWebhookURL,
 		"MaxSignatureImage": protocol.MaxSignatureImage, "MaxSignedFile": protocol.MaxSignedFile, "SigningTimeout": protocol.SigningTimeout,
 		"MaxText": task.MaxText, "MaxSourceTitleLen": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxTasksInTree": task.MaxTasksInTree, "MaxFormerAssignees": task.MaxFormerAssignees,

@@ -112,6 +112,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"PassageChange":        reflect.TypeFor[protocol.PassageChange](),
 	"PaperForms":           reflect.TypeFor[protocol.ReportTemplates](),
 	"OfficialStatus":       reflect.TypeFor[protocol.OfficialStatus](),
+	"ConfigureOfficial":    reflect.TypeFor[protocol.ConfigureOfficial](),
 	"SubmitOfficial":       reflect.TypeFor[protocol.SubmitOfficial](),
 	"OfficialFile":         reflect.TypeFor[protocol.OfficialFile](),
 	"NumberOfficial":       reflect.TypeFor[protocol.NumberOfficial](),

@@ -20,7 +20,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"page.shown", "seat.assigned", "seats.arranged", "participant.removed", "participant.set", "presence.recorded", "presenter.requested", "presenter.request_cancelled", "presenter.set", "sitting.ended", "sitting.paused",
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced", "vote.seat_changed", "recusal.set", "vote.cancelled", "vote.cast", "vote.extended",
 		"vote.prepared", "vote.removed", "vote.tellers_appointed", "vote.ballot_sealed", "vote.voter_participated", "projector.view_set", "unit.invited",
-		"official.comments_requested", "official.commented", "official.version_returned", "official.correction_started", "official.remark_added",
+		"official.configured", "official.removed", "official.comments_requested", "official.commented", "official.version_returned", "official.correction_started", "official.remark_added",
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported", "consultation.answer_recorded",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained", "speaker.corrected"}
 	for _, kind := range meeting.EventKinds() {

@@ -121,7 +121,7 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 				if d.person == "desk" && sim.rnd.IntN(2) == 0 { // refused if it changes the base
 					return meeting.SetParticipant{Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true}}
 				}
-				if slices.Contains(v.Roll.Absent, meeting.PersonID(d.person)) {
+				if slices.Contains(v.Roll.Absent, d.person) {
 					return meeting.RecordPresence{As: attendance.Present}
 				}
 				if sim.rnd.IntN(6) == 0 {

@@ -1,6 +1,7 @@
 package typeset
 
 import (
+	"strings"
 	"time"
 
 	"phonghop/shared/datefmt"
@@ -9,6 +10,8 @@ import (
 // Letterhead is the header of an official document: issuing body and number on the left; national title, motto, place
 // and date on the right.
 type Letterhead struct {
+	// Subject is printed below the number. Only an official letter (công văn), which has no title, has it.
+	Subject  []string
 	Superior []string // name lines of the superior body; none for a city's committee
 	Issuer   []string // name lines of the issuing body, in capitals
 	Number   string   // such as "12/TTr-STC"; if empty, a blank is left before Symbol
@@ -35,15 +38,7 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 	d.drawDeferredContent()
 	top, lh := d.y, LineHeight(letterheadFontSize)-0.4
 	leftW := d.ContentWidth() * issuerWidthFraction
-	left := top
-	for _, line := range h.Superior {
-		d.DrawTextInBox(d.LeftMargin(), left, leftW, line, "", nationalTitleFontSize, "C")
-		left += lh
-	}
-	for _, line := range h.Issuer {
-		d.DrawTextInBox(d.LeftMargin(), left, leftW, line, "B", nationalTitleFontSize, "C")
-		left += lh
-	}
+	left := d.drawIssuerColumn(d.drawIssuerColumn(top, h.Superior, ""), h.Issuer, "B")
 	d.drawHorizontalLine(d.LeftMargin()+leftW*0.34, left+0.4, leftW*0.32)
 	left += 2.6
 	right := d.drawNationalTitle(top, d.LeftMargin()+leftW, d.ContentWidth()-leftW)
@@ -60,11 +55,28 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 		when = placeAndDate(h.Place, h.Date)
 	}
 	d.drawLetterheadLine(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", h.LeaveBlanks)
-	d.y = bottom + lh
+	d.y = d.drawIssuerColumn(bottom+lh, h.Subject, "")
 	if h.Draft {
 		d.drawDraftMark(d.LeftMargin()+leftW/2, d.y+1)
 	}
 	d.y += 6
+}
+
+// drawIssuerColumn draws centred lines in the left column of the letterhead, and wraps those that are too long. It returns the y
+// position below them.
+func (d *Doc) drawIssuerColumn(y float64, lines []string, style string) float64 {
+	width := d.ContentWidth() * issuerWidthFraction
+	for _, line := range lines {
+		for words := strings.Fields(line); len(words) > 0; y += LineHeight(letterheadFontSize) - 0.4 {
+			n := 1
+			for n < len(words) && d.TextWidth(strings.Join(words[:n+1], " "), style, nationalTitleFontSize) <= width {
+				n++
+			}
+			d.DrawTextInBox(d.LeftMargin(), y, width, strings.Join(words[:n], " "), style, nationalTitleFontSize, "C")
+			words = words[n:]
+		}
+	}
+	return y
 }
 
 func (h Letterhead) numberText() string {

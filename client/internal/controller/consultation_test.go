@@ -65,8 +65,8 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	return id, secretary, chair, member
 }
 
-func (d *testDevice) signWithKey(doc signing.Document, name string) error {
-	choice := signing.Choice{Method: signing.KeyFile, FilePath: signtest.New(name, signtest.ECDSA()).WritePKCS12(d.t)}
+func (d *testDevice) signWithKey(r *servertest.Room, doc signing.Document, name string) error {
+	choice := signing.Choice{Method: signing.KeyFile, FilePath: boundIdentity(r, name, signtest.ECDSA()).WritePKCS12(d.t)}
 	return awaitError(func(done func(error)) { d.Signing.Sign(doc, choice, signtest.Password, done) })
 }
 
@@ -79,8 +79,8 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, File: <-uploaded, Late: true}))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
 	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: mustFetch(member, protocol.CreateAnswerForm.At(id))}
-	expectErrorCode(t, member.signWithKey(form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
-	member.mustSucceed(member.signWithKey(form, "Lưu Thị Hoài Ngân"))
+	expectErrorCode(t, member.signWithKey(r, form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
+	member.mustSucceed(member.signWithKey(r, form, "Lưu Thị Hoài Ngân"))
 
 	chair.mustSucceed(chair.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, Late: true}))
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveParticipant{Person: servertest.Guest}))
@@ -92,7 +92,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 		t.Errorf("%+v", v.Questions)
 	}
 	signedForm := chair.readOfficial(t, officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Item: meeting.ConsultationItem}, Hash: v.AnswerDocuments[0].Hash})
-	issueSummary(t, id, secretary, chair)
+	issueSummary(t, r, id, secretary, chair)
 
 	desk := consultations.Desk{Service: secretary.Consultations}
 	next, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng sau"})
@@ -110,7 +110,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 }
 
 // issueSummary takes the summary through the steps that the home screen lists.
-func issueSummary(t *testing.T, id string, secretary, chair *testDevice) {
+func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair *testDevice) {
 	ref := meeting.OfficialRef{Type: official.OpinionSummary}
 	await := func(d *testDevice, step official.Step) (v officialdocs.View) {
 		d.waitFor("the step "+string(step), func() bool {
@@ -119,9 +119,14 @@ func issueSummary(t *testing.T, id string, secretary, chair *testDevice) {
 		})
 		return v
 	}
+	r.AddOffice()
+	issuing := org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BC-UBND", Signer: servertest.Chair, Capacity: []org.CapacityLine{{Title: "Chủ tịch"}}}
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Official.Configure(await(secretary, official.StepSubmit).Target, official.Settings{Issuing: issuing}, nil, done)
+	}))
 	sign := func(d *testDevice, step official.Step, name string) {
 		v := await(d, step)
-		d.mustSucceed(d.signWithKey(signing.Document{MeetingID: id, Ref: ref, SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.Hash, Role: v.SignerRole}}, name))
+		d.mustSucceed(d.signWithKey(r, signing.Document{MeetingID: id, Ref: ref, SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.Hash, Role: v.SignerRole}}, name))
 	}
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Official.Submit(await(secretary, official.StepSubmit).Target, time.Time{}, done)

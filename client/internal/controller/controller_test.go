@@ -140,7 +140,7 @@ func openTestMeeting(d *testDevice, pages int) testMeeting {
 
 func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.t.Helper()
-	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
+	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Now()})
 	d.mustSucceed(err)
 	item, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
 	d.mustSucceed(err)

@@ -139,6 +139,7 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	})
 
 	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
+	r.AddOffice()
 	draft := secretary.waitForMinutes(m.id, "the draft", func(v officialdocs.View) bool { return v.Step == official.StepSubmit && v.InSync })
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(draft.Target, time.Time{}, done) }))
 	issueOnPaper(t, m.id, secretary, chair, 0)

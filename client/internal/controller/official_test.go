@@ -89,6 +89,7 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.Close{}))
+	r.AddOffice()
 	draft := secretary.openFromInbox(m.id, official.StepSubmit)
 	chair.signIn(r, servertest.Chair, false)
 	member.signIn(r, servertest.Delegate, false)
@@ -175,6 +176,7 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 // The chair signs with another program, and the secretary signs and seals on the device.
 func TestMinutesAreSignedDigitally(t *testing.T) {
 	r := servertest.New(t)
+	r.AddOffice()
 	secretary, chair := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	chair.signIn(r, servertest.Chair, false)
@@ -192,10 +194,10 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 	}
 	approved := chair.readOfficial(t, v.Target)
 	expectErrorCode(t, upload(approved), "signature_missing")
-	chair.mustSucceed(upload(signtest.New(v.Approved.Name, signtest.RSA(2048)).SignWithPdfsig(t, approved)))
+	chair.mustSucceed(upload(boundIdentity(r, v.Approved.Name, signtest.RSA(2048)).SignWithPdfsig(t, approved)))
 
 	sign := func(name string) {
-		choice := signing.Choice{Method: signing.KeyFile, FilePath: signtest.New(name, signtest.ECDSA()).WritePKCS12(t)}
+		choice := signing.Choice{Method: signing.KeyFile, FilePath: boundIdentity(r, name, signtest.ECDSA()).WritePKCS12(t)}
 		doc := signing.Document{MeetingID: m.id, Ref: minutesRef, SigningTarget: protocol.SigningTarget{Version: v.Version, Hash: v.Hash, Role: v.SignerRole}}
 		secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Signing.Sign(doc, choice, signtest.Password, done) }))
 	}

@@ -4,6 +4,7 @@ package controller
 
 import (
 	"context"
+	"crypto"
 	"errors"
 	"io"
 	"reflect"
@@ -18,6 +19,8 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
 )
@@ -39,6 +42,7 @@ func newSigningFixture(t *testing.T) *signingFixture {
 	f.meetingID = openTestMeeting(f.secretary, 1).id
 	f.secretary.mustSucceed(f.secretary.Chair.SubmitForSitting(f.meetingID, meeting.Close{}))
 	f.secretary.waitFor("closing", func() bool { return f.secretary.Agenda.Meeting(f.meetingID).Status.PendingCommands == 0 })
+	f.room.AddOffice()
 	mustFetch(f.secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
 	mustFetch(f.chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash}, f.meetingID, string(minutesToSign.Type)))
 	return f
@@ -75,14 +79,21 @@ func (f *signingFixture) latestFile() []byte {
 	return data
 }
 
+// boundIdentity returns a new certificate that is confirmed for the person with the name, or else as the office's seal.
+func boundIdentity(r *servertest.Room, name string, key crypto.Signer) signtest.Identity {
+	id := signtest.New(name, key)
+	r.BindCertificate(id.Certificate, roster.NewMatcher(org.State{}, servertest.People()).Match(name, org.Post{}).Person.ID)
+	return id
+}
+
 func keyFileChoice(t *testing.T, id signtest.Identity) signing.Choice {
 	return signing.Choice{Method: signing.KeyFile, FilePath: id.WritePKCS12(t)}
 }
 
 func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
-	token := signtest.NewToken(t, signtest.New("Ủy ban nhân dân xã Tân Minh", signtest.RSA(2048)))
 	f := newSigningFixture(t)
-	secretaryFile, chairFile := keyFileChoice(t, signtest.New("Trần Thu Vân", signtest.ECDSA())), keyFileChoice(t, signtest.New("Đỗ Khắc Tường", signtest.ECDSA()))
+	token := signtest.NewToken(t, boundIdentity(f.room, "Ủy ban nhân dân xã Tân Minh", signtest.RSA(2048)))
+	secretaryFile, chairFile := keyFileChoice(t, boundIdentity(f.room, "Trần Thu Vân", signtest.ECDSA())), keyFileChoice(t, boundIdentity(f.room, "Đỗ Khắc Tường", signtest.ECDSA()))
 	seenByChair := f.document(official.ChairSigner)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, "wrong", signing.CodeWrongPassword)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, signtest.Password, "")
@@ -117,7 +128,7 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 
 func TestSigningChoiceIsKeptPerPersonAcrossSignIns(t *testing.T) {
 	f := newSigningFixture(t)
-	choice := keyFileChoice(t, signtest.New("Đỗ Khắc Tường", signtest.ECDSA()))
+	choice := keyFileChoice(t, boundIdentity(f.room, "Đỗ Khắc Tường", signtest.ECDSA()))
 	choice.Image = signtest.SignatureImage()
 	f.sign(f.chair, f.document(official.ChairSigner), choice, signtest.Password, "")
 	choiceOf := func(person meeting.PersonID) signing.Choice {
@@ -146,7 +157,7 @@ func TestSignAndSealWithSignService(t *testing.T) {
 		d.Signing.SignServiceClient = signservice.Client{Origin: origin, RootCAs: roots}
 	}
 	signAs := func(d *testDevice, role official.SignerRole, name string) signtest.SignServiceRequest {
-		signed := signtest.New(name, key).SignWithPdfsig(t, f.latestFile())
+		signed := boundIdentity(f.room, name, key).SignWithPdfsig(t, f.latestFile())
 		useProgram(d, func([]byte) []byte { return signed })
 		f.sign(d, f.document(role), choice, "", "")
 		return <-requests

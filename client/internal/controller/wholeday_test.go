@@ -111,6 +111,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var err error
+	d.room.AddOffice()
 	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
 	d.mustSucceed(err)
 	for n := 1; n <= 19; n++ {

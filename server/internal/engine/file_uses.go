@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -42,6 +43,7 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 		}
 		topic, _, _ := strings.Cut(body.Kind, ".")
 		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "submission"}
+		use.IsRecord = use.IsRecord && body.Kind != official.Configured{}.Kind() // until it is submitted
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
 			use.Hash, use.Name = hash, name

@@ -11,6 +11,8 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -24,15 +26,17 @@ type officialSummary struct {
 	Version int             `json:"version"`
 	State   official.State  `json:"state"`
 	Number  official.Number `json:"number,omitzero"`
+	Issuer  org.UnitID      `json:"issuer"`
 	Symbol  string          `json:"symbol,omitempty"`
 	// MailedAt is when the version was issued, if it is sent by e-mail.
 	MailedAt time.Time `json:"mailed_at,omitzero"`
 }
 
 func officialSummaries(s meeting.State) (out []officialSummary) {
-	for _, ref := range s.OfficialRefs() {
+	for _, ref := range s.RecordedOfficialRefs() {
 		for _, v := range s.OfficialDocument(ref).Versions {
-			entry := officialSummary{OfficialRef: ref, Version: v.Version, State: v.State, Number: v.Number, Symbol: v.Symbol}
+			entry := officialSummary{OfficialRef: ref, Version: v.Version, State: v.State, Number: v.Number,
+				Issuer: v.Issuing.Issuer, Symbol: v.Issuing.Symbol}
 			if v.Mail {
 				entry.MailedAt = v.Issued.At
 			}
@@ -47,7 +51,7 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 // officialTimesByPerson returns the value of protocol.MeetingSummary.OfficialAt for each person who has one.
 func officialTimesByPerson(s meeting.State) map[string]time.Time {
 	out := map[string]time.Time{}
-	for _, ref := range s.OfficialRefs() {
+	for _, ref := range s.RecordedOfficialRefs() {
 		for _, v := range s.OfficialDocument(ref).Versions {
 			at := laterTime(v.Submitted.At, laterTime(v.Approved.At, v.Issued.At))
 			for who := range s.People {
@@ -70,7 +74,7 @@ func (reg *Registry) UnfilteredState(ctx context.Context, id string) (meeting.St
 // permissions of person. It returns once the events are durable. A refusal is a *meeting.Refusal. After any other error
 // the command may still be executed; it is safe to repeat.
 func (reg *Registry) ExecuteTrusted(ctx context.Context, id string, person meeting.PersonID, cmd meeting.Command) error {
-	return reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error { return actor.executeTrusted(person, cmd) })
+	return reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error { return actor.executeTrusted(reg.rosterActor.State(), person, cmd) })
 }
 
 // errMeetingChanged reports that a meeting changed while a command was being prepared.
@@ -98,7 +102,7 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(ctx context.Context, id string, p
 			if actor != before || actor.stateVersion != stateVersion {
 				return errMeetingChanged
 			}
-			return actor.executeTrusted(person, cmd)
+			return actor.executeTrusted(reg.rosterActor.State(), person, cmd)
 		})
 		if !errors.Is(err, errMeetingChanged) {
 			return err
@@ -119,9 +123,9 @@ func (reg *Registry) runOnMeeting(ctx context.Context, id string, f func(*Meetin
 }
 
 // executeTrusted decides and commits one command. These commands are idempotent by state, so the ID can be random.
-func (a *MeetingActor) executeTrusted(person meeting.PersonID, cmd meeting.Command) error {
+func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID, cmd meeting.Command) error {
 	var result CommandResult
-	(&Command{Key: CommandKey{PersonID: string(person), ClientID: "room", CommandID: rand.Text()}, Actor: meeting.Actor{Person: person, IsServer: true},
+	(&Command{Key: CommandKey{PersonID: string(person), ClientID: "room", CommandID: rand.Text()}, Actor: meeting.Actor{Person: person, IsServer: true, Roster: room},
 		Payload: cmd, OnResult: func(r CommandResult) { result = r }}).handle(a)
 	a.commit()
 	switch result.Code {
@@ -135,7 +139,7 @@ func (a *MeetingActor) executeTrusted(person meeting.PersonID, cmd meeting.Comma
 	return &meeting.Refusal{Code: meeting.Code(result.Code), What: result.RefusalSubject}
 }
 
-// NumberOfficial executes cmd with a number that no other version of that kind and year has in this room; a typed
+// NumberOfficial executes cmd with a number that no other version of that issuer, series and year has; a typed
 // duplicate is refused with meeting.IDAlreadyUsed. An empty date or serial keeps the version's own, or else becomes
 // today or the next free number. Other errors are those of ExecuteTrusted.
 func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeting.PersonID, cmd meeting.NumberOfficial) error {
@@ -150,32 +154,32 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 		if year == current.Number.Day().Year() {
 			number.Serial = cmp.Or(number.Serial, current.Number.Serial)
 		}
-		number.Serial = cmp.Or(number.Serial, reg.NextSerial(cmd.Type, year))
+		number.Serial = cmp.Or(number.Serial, reg.NextSerial(current.Issuing.Issuer, cmd.Type, year))
 		if _, err := meeting.Decide(actor.state, meeting.Actor{Person: person, IsServer: true}, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
 		}
 		if slices.ContainsFunc(reg.NumberRegister(year), func(e protocol.RegisterEntry) bool {
-			isOwn := e.Meeting == id && e.Item == string(cmd.Item) && e.Version == cmd.Version
-			return e.Kind == cmd.Type && e.Serial == number.Serial && !isOwn
+			isOwn := e.Meeting == id && e.Kind == cmd.Type && e.Item == string(cmd.Item) && e.Key == cmd.Key && e.Version == cmd.Version
+			return e.Issuer == current.Issuing.Issuer && e.Kind.Series() == cmd.Type.Series() && e.Serial == number.Serial && !isOwn
 		}) {
 			return &meeting.Refusal{Code: meeting.IDAlreadyUsed, What: "serial"}
 		}
-		return actor.executeTrusted(person, cmd)
+		return actor.executeTrusted(reg.rosterActor.State(), person, cmd)
 	})
 }
 
-// NextSerial returns the highest number of a kind in a year, plus one. It does not reserve that number.
-func (reg *Registry) NextSerial(kind official.Kind, year int) int {
+// NextSerial returns the highest number in an issuer's series for a kind and year, plus one. It does not reserve that number.
+func (reg *Registry) NextSerial(issuer org.UnitID, kind official.Kind, year int) int {
 	highest := 0
 	for _, e := range reg.NumberRegister(year) {
-		if e.Kind == kind {
+		if e.Issuer == issuer && e.Kind.Series() == kind.Series() {
 			highest = max(highest, e.Serial)
 		}
 	}
 	return highest + 1
 }
 
-// NumberRegister lists the numbers of a year, by kind and then by number. It checks no permissions.
+// NumberRegister lists the numbers of a year, by issuer, series and number. It checks no permissions.
 func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
@@ -183,14 +187,14 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
 			if v.Number.Serial > 0 && v.Number.Day().Year() == year {
-				out = append(out, protocol.RegisterEntry{Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
-					Meeting: id, Title: s.body.Title, Item: string(v.Item), Version: v.Version})
+				out = append(out, protocol.RegisterEntry{Issuer: v.Issuer, Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
+					Meeting: id, Title: s.body.Title, Item: string(v.Item), Key: v.Key, Version: v.Version})
 			}
 		}
 	}
 	kinds := official.AllKinds()
 	slices.SortFunc(out, func(a, b protocol.RegisterEntry) int {
-		return cmp.Or(cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind)), cmp.Compare(a.Serial, b.Serial))
+		return cmp.Or(cmp.Compare(a.Issuer, b.Issuer), slices.Index(kinds, a.Kind.Series())-slices.Index(kinds, b.Kind.Series()), a.Serial-b.Serial)
 	})
 	return out
 }

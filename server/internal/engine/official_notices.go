@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -28,48 +29,40 @@ type officialNoticeGroup struct {
 	People []meeting.PersonID      `json:"people"`
 }
 
-// officialNoticesOf returns the next steps of all participants. A summary must not depend on the clock, so the steps
+// officialNoticesOf returns the next steps of participants, signers and recipients. A summary must not depend on the clock, so the steps
 // are those before any deadline, and officialNoticesFor removes the expired ones.
 func officialNoticesOf(s meeting.State) (out []officialNotices) {
-	for _, ref := range s.OfficialRefs() {
+	for _, ref := range s.RecordedOfficialRefs() {
 		doc := s.OfficialDocument(ref)
 		if len(doc.Versions) == 0 {
 			continue
 		}
 		peopleByStep := map[official.Step][]meeting.PersonID{}
-		for _, who := range slices.Sorted(maps.Keys(s.People)) {
-			if step := s.NextOfficialStep(who, ref, time.Time{}); step.NeedsAction() || step == official.StepRead {
+		people := slices.Collect(maps.Keys(s.People))
+		for _, v := range doc.Versions {
+			people = append(append(people, v.Readers...), v.Signers.Secretary.Person, v.Signers.Chair.Person)
+		}
+		slices.Sort(people)
+		for _, who := range slices.Compact(people) {
+			step := s.NextOfficialStep(who, ref, time.Time{})
+			if step.NeedsAction() || step == official.StepRead || step == official.StepWait && !s.MaySeeMeeting(who) {
 				peopleByStep[step] = append(peopleByStep[step], who)
 			}
 		}
 		entry := officialNotices{OfficialRef: ref}
 		for _, step := range slices.Sorted(maps.Keys(peopleByStep)) {
-			entry.Groups = append(entry.Groups, officialNoticeGroup{newOfficialNotice(ref, doc, step), peopleByStep[step]})
+			entry.Groups = append(entry.Groups, officialNoticeGroup{newOfficialNotice(s, ref, step), peopleByStep[step]})
 		}
 		out = append(out, entry)
 	}
 	return out
 }
 
-// conclusionNoticesOf returns the notices for chairs whose approval a conclusion lacks, in minutes that were never
-// submitted. officialNoticesOf covers the other minutes.
-func conclusionNoticesOf(s meeting.State, closedAt time.Time) (out []officialNoticeGroup) {
-	for _, ref := range s.OfficialRefs() {
-		if s.Phase != meeting.Closed || ref.Type != official.Minutes || len(s.OfficialDocument(ref).Versions) > 0 {
-			continue
-		}
-		chairs := slices.DeleteFunc(slices.Sorted(maps.Keys(s.People)), func(who meeting.PersonID) bool {
-			return s.NextOfficialStep(who, ref, time.Time{}) != official.StepConclude
-		})
-		if len(chairs) > 0 {
-			notice := protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Step: official.StepConclude, Until: closedAt.Add(unsubmittedNoticePeriod)}
-			out = append(out, officialNoticeGroup{notice, chairs})
-		}
+func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.Step) protocol.OfficialNotice {
+	doc, subject := s.OfficialDocument(ref), ""
+	if ref.Item == "" {
+		subject = s.OfficialSubject(ref)
 	}
-	return out
-}
-
-func newOfficialNotice(ref meeting.OfficialRef, doc official.Document, step official.Step) protocol.OfficialNotice {
 	v, until := doc.Latest(), time.Time{}
 	switch step {
 	case official.StepComment:
@@ -78,13 +71,14 @@ func newOfficialNotice(ref meeting.OfficialRef, doc official.Document, step offi
 		v, _ = doc.InForce()
 		until = v.Issued.At.Add(issuedNoticePeriod)
 	}
-	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Step: step, State: v.State, Returned: !v.Returned.At.IsZero(),
-		Number: v.Number, Symbol: v.Symbol, Until: until}
+	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Key: ref.Key, Subject: subject, Step: step, State: v.State,
+		Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Until: until}
 }
 
 // officialNoticesFor returns the notices that a person has at the given time.
 func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (out []protocol.OfficialNotice) {
-	hasMinutes, groups, minutes := false, slices.Clip(b.ConclusionNotices), official.Minutes
+	var groups []officialNoticeGroup
+	hasMinutes, minutes := false, official.Minutes
 	if b.Purpose == string(meeting.ForOpinions) {
 		minutes = official.OpinionSummary // it takes the place of the minutes
 	}
@@ -101,4 +95,22 @@ func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (ou
 		out = slices.Insert(out, 0, protocol.OfficialNotice{Kind: minutes, Step: official.StepSubmit, Until: b.Since.Add(unsubmittedNoticePeriod)})
 	}
 	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.HasExpired(now) })
+}
+
+// Received returns the value of protocol.Meetings.Received for a person.
+func (reg *Registry) Received(person string) (out []protocol.MeetingSummary) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for id, s := range reg.summaryByMeeting {
+		if _, takesPart := s.body.RolesByPerson[person]; takesPart {
+			continue
+		}
+		if notices := s.body.officialNoticesFor(person, time.Time{}); len(notices) > 0 {
+			out = append(out, protocol.MeetingSummary{ID: id, Title: s.body.Title, Starts: s.body.Starts, Official: notices})
+		}
+	}
+	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return out[:min(len(out), protocol.MaxReceived)]
 }

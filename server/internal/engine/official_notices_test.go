@@ -52,38 +52,3 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		}
 	}
 }
-
-func TestChairIsToldOfUnapprovedConclusions(t *testing.T) {
-	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
-	unapproved := meeting.Content{Conclusions: []meeting.Conclusion{{Text: "Agreed"}}}
-	chair := meeting.Participant{Roles: []meeting.Role{meeting.Chair}}
-	s := meeting.State{Phase: meeting.Closed, Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
-		People: map[meeting.PersonID]meeting.Participant{"chair": chair, "outsider": chair, "member": {}},
-		Agenda: []meeting.ItemID{"open", "closed"}, Contents: map[meeting.ItemID]meeting.Content{"open": unapproved, "closed": unapproved},
-		Items: map[meeting.ItemID]meeting.AgendaItem{"open": {}, "closed": {Restricted: true, Audience: []meeting.PersonID{"chair"}}}}
-	expect := func(person string, after time.Duration, want string) {
-		t.Helper()
-		var body meetingSummaryBody
-		if stored, err := summaryOf("m", s); err != nil || json.Unmarshal(stored, &body) != nil {
-			t.Fatalf("summary %s: %v", stored, err)
-		}
-		var got []string
-		for _, n := range body.officialNoticesFor(person, closed.Add(after)) {
-			got = append(got, fmt.Sprintf("%s/%s", n.Item, n.Step))
-		}
-		if fmt.Sprint(got) != want {
-			t.Errorf("%s after %s: got %s, want %s", person, after, got, want)
-		}
-	}
-	expect("chair", 0, "[/conclude closed/conclude]")
-	expect("chair", unsubmittedNoticePeriod, "[]")
-	expect("outsider", 0, "[/conclude]")
-	expect("member", 0, "[]")
-
-	s.Official = official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Submitted}}}}
-	expect("outsider", 0, "[/approve]")
-	s.Official[0].Versions[0].State = official.Draft
-	expect("outsider", 0, "[/conclude]")
-	s.Contents["open"] = meeting.Content{Conclusions: []meeting.Conclusion{{Text: "Agreed", ApprovedAt: closed}}}
-	expect("outsider", 0, "[]")
-}

@@ -107,7 +107,7 @@ func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.M
 	if state, ref := m.indexedMeeting.state, d.Official; ref.Type != "" {
 		v, _ := state.OfficialDocument(ref).Version(d.Version)
 		return protocol.MeetingHit{In: protocol.HitInPage, Item: string(ref.Item), Number: state.Items[ref.Item].Number, Title: state.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v}),
-			Official: ref.Type, Hash: d.Hash, Version: d.Version, Page: page}
+			Official: ref.Type, OfficialKey: ref.Key, Hash: d.Hash, Version: d.Version, Page: page}
 	}
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
 	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.indexedMeeting.state.ItemNumber(d.Item), Title: doc.Title,

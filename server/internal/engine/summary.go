@@ -23,8 +23,6 @@ type meetingSummaryBody struct {
 	RSVPByPerson map[string]string `json:"rsvp_by_person,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
 	OfficialNotices []officialNotices `json:"official_notices,omitempty"`
-	// ConclusionNotices has the next steps for conclusions that await approval.
-	ConclusionNotices []officialNoticeGroup `json:"conclusion_notices,omitempty"`
 	// AnswerByPerson maps the ID of a member who was asked in a consultation to that member's Consultation.Answer.
 	AnswerByPerson map[string]string `json:"answer_by_person,omitempty"`
 	// WasSubmitted is true for a consultation that its leaders may see although it may be a draft.
@@ -67,7 +65,6 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			b.Since = s.Sittings[n-1].Started
 		}
 	}
-	b.ConclusionNotices = conclusionNoticesOf(s, b.Since)
 	for id, p := range s.People {
 		roles := make([]string, len(p.Roles))
 		for i, f := range p.Roles {

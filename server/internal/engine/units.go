@@ -180,6 +180,9 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 		for _, unit := range slices.AppendSeq(slices.Clone(s.body.Preparers.Units), maps.Keys(s.body.UnitInvitations)) {
 			c.UsedUnits[unit] = true
 		}
+		for _, v := range s.body.OfficialVersions {
+			c.UsedUnits[v.Issuer] = true
+		}
 	}
 	return c
 }

@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -57,7 +58,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	if !slices.ContainsFunc(s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).Versions, official.Version.WasIssued) && s.Purpose == meeting.ForMeeting {
 		j.Warn(protocol.WarningMinutesNotIssued, "")
 	}
-	entries := j.issuedDocuments(s, data.Issuer())
+	entries := j.issuedDocuments(s, data.Office.Org)
 	for _, id := range s.Agenda {
 		ofItem, err := j.itemDocuments(s, id, data)
 		if err != nil {
@@ -113,16 +114,17 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 }
 
 // issuedDocuments lists every version that was issued. A scan is followed by the approved PDF/A, which has the text.
-func (j *Job) issuedDocuments(s meeting.State, issuer string) (out []dossierEntry) {
+func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierEntry) {
 	for _, v := range s.ReadableOfficialVersions(j.Person.ID) {
 		if !v.WasIssued() || v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item) {
 			continue
 		}
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.LatestFile().Hash, Document: sip.Document{
-			Kind: v.Ref.Type.Title(), Date: v.Issued.At, Issuer: issuer, Subject: s.OfficialTitle(v) + ": " + s.Title,
-			Pages: v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
+			Kind: v.Ref.Type.Title(), Date: v.Issued.At, Issuer: office.Units[v.Issuing.Issuer].Name,
+			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref), s.Title),
+			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
 		if v.Number.Serial > 0 {
-			e.Number, e.Symbol, e.Date = v.Number.Text(""), v.Symbol, v.Number.Day()
+			e.Number, e.Symbol, e.Date = v.Number.Text(""), v.Issuing.Symbol, v.Number.Day()
 		}
 		if v.State == official.Replaced {
 			e.Remark = "đã được thay thế"

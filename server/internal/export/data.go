@@ -171,6 +171,9 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 	}
 	for _, v := range s.ReadableOfficialVersions(who) {
 		name := fmt.Sprintf("%s_v%d", strings.TrimSuffix(protocol.OfficialFileName(s, v), ".pdf"), v.Version.Version)
+		if v.Ref.Key != "" { // several documents of a kind may have no number yet
+			name += "_" + v.File.Hash[:8]
+		}
 		files = append(files, storedFile{"official", name, v.LatestFile().Hash, false})
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
 			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash, false})

@@ -73,9 +73,9 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 				event.Type = protocol.EventMeetingCancelled
 			}
 		case official.VersionIssued:
-			event.Type, subject = protocol.EventDocumentIssued, fmt.Sprint(body.Type, "/", body.Version)
+			event.Type, subject = protocol.EventDocumentIssued, fmt.Sprint(body.Type, "/", body.Key, "/", body.Version)
 			for _, d := range issuedDocuments(id, state) {
-				if d.Kind == string(body.Type) && d.Version == body.Version {
+				if d.Kind == string(body.Type) && d.Key == body.Key && d.Version == body.Version {
 					event.Data.Document = &d
 				}
 			}

@@ -180,8 +180,8 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 			if !version.WasIssued() {
 				continue
 			}
-			v, f := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind}, Version: version}, version.LatestFile()
-			out = append(out, IssuedDocument{Kind: string(d.Kind), Version: version.Version, Title: s.OfficialTitle(v), Number: v.NumberText(), Date: v.Number.Date,
+			v, f := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind, Key: d.Key}, Version: version}, version.LatestFile()
+			out = append(out, IssuedDocument{Kind: string(d.Kind), Key: d.Key, Version: version.Version, Title: s.OfficialTitle(v), Number: v.NumberText(), Date: v.Number.Date,
 				IssuedAt: v.Issued.At, Replaced: version.Version != inForce.Version,
 				File: File{Name: protocol.OfficialFileName(s, v), SHA256: f.Hash, Pages: f.Pages, Bytes: f.Bytes, Path: filePath(id, f.Hash)}})
 		}

@@ -110,7 +110,8 @@ type Document struct {
 
 // IssuedDocument is an issued version of an official document.
 type IssuedDocument struct {
-	Kind     string    `json:"kind" doc:"minutes, notice (of conclusions), resolution, attendance or invitation. More kinds may be added."`
+	Kind     string    `json:"kind" doc:"minutes, notice (of conclusions), resolution, vote_protocol, attendance, invitation, decision, plan, report, submission or letter. More kinds may be added."`
+	Key      string    `json:"key,omitempty" doc:"Distinguishes several documents of one kind in a meeting."`
 	Version  int       `json:"version"`
 	Title    string    `json:"title"`
 	Number   string    `json:"number,omitempty" doc:"Such as \"07/BB-UBND\"."`

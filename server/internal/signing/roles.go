@@ -1,39 +1,49 @@
 package signing
 
 import (
+	"cmp"
 	"slices"
 
 	"phonghop/server/internal/document/signature"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
+// UnboundError refuses a signature whose certificate has no confirmed holder. Proposal is a suggestion to confirm.
+type UnboundError struct{ Proposal roster.Certificate }
+
+func (*UnboundError) Error() string { return protocol.CodeCertificateUnbound }
+
 // AssignRoles returns one signature for each new signer of a version, in the order of signing. Several signatures with
-// one name count once, because programs sign the number, the date and the seal separately.
+// one certificate count once, because programs sign the number, the date and the seal separately.
 //
-// A signature block that has a name accepts only a certificate with that name. A block without a name goes to a secretary
-// or chair by their role in the meeting. A certificate with none of these names gets the preferred role, or else the
-// first missing one, unless that role's block has a name. Signers beyond the missing roles are not listed. AssignRoles
-// also refuses a signer who has signed in another role that is not their own, a seal with a participant's certificate,
-// and a signature that forbids the ones still missing.
-func AssignRoles(state meeting.State, kind official.Kind, v official.Version, preferred official.SignerRole, added []signature.Added) ([]official.Signature, error) {
-	var earlier, out []official.Signature
-	for _, r := range v.Revisions {
-		earlier = append(earlier, r.Signatures...)
-	}
-	missing := v.MissingSignatures(kind)
+// A signature counts for a missing role only if bindings, which is roster.State.Certificates, binds its certificate to
+// that role's signer or, for the seal, to the issuer. A person with two roles gets the preferred one. Signers beyond the
+// missing roles are not listed. Any other signature is refused, with an *UnboundError if a confirmation could help. So is
+// a signature that forbids the ones still missing.
+func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v official.Version, preferred official.SignerRole,
+	added []signature.Added,
+) ([]official.Signature, error) {
+	var out []official.Signature
+	missing, counted := v.MissingSignatures(kind), map[string]bool{}
 	for _, s := range added {
-		sameName := func(o official.Signature) bool { return o.Name == s.SignerName }
-		if len(missing) == 0 || slices.ContainsFunc(out, sameName) {
+		bound, known := bindings[roster.FingerprintOf(s.Certificate)]
+		if len(missing) == 0 || counted[bound.Fingerprint] {
 			continue
 		}
-		own, takesPart := rolesOfName(state, v.Signers, s.SignerName)
-		role := chooseRole(missing, own, preferred)
-		isOpenToOthers := v.Signers.Name(role) == "" && len(own) == 0 && !slices.ContainsFunc(earlier, sameName) && (role != official.Seal || !takesPart)
-		if !slices.Contains(own, role) && !isOpenToOthers {
+		role := chooseRole(missing, preferred, func(r official.SignerRole) bool { return bound.IsHeldBy(holderOf(v, r)) })
+		switch proposal := propose(v, missing, preferred, s); {
+		case bound.Revoked && proposal.IsHeldBy(bound.Person, bound.Unit):
+			return nil, refuse(protocol.CodeCertificateWithdrawn)
+		case !known || bound.Revoked:
+			return nil, &UnboundError{proposal}
+		case role == "":
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
+		counted[bound.Fingerprint] = true
 		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted})
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == role })
 	}
@@ -45,32 +55,31 @@ func AssignRoles(state meeting.State, kind official.Kind, v official.Version, pr
 	return out, nil
 }
 
-// chooseRole returns the missing role that fits best. own holds the roles that belong to the signer.
-func chooseRole(missing, own []official.SignerRole, preferred official.SignerRole) official.SignerRole {
-	candidates := slices.DeleteFunc(slices.Clone(missing), func(r official.SignerRole) bool { return !slices.Contains(own, r) })
-	if len(candidates) == 0 {
-		candidates = missing
+// chooseRole returns the preferred role if it is missing and fits, or else the first that does, or "".
+func chooseRole(missing []official.SignerRole, preferred official.SignerRole, fits func(official.SignerRole) bool) (out official.SignerRole) {
+	for _, role := range missing {
+		if fits(role) && (out == "" || role == preferred) {
+			out = role
+		}
 	}
-	if slices.Contains(candidates, preferred) {
-		return preferred
-	}
-	return candidates[0]
+	return out
 }
 
-// rolesOfName returns the roles that belong to the holder of a certificate, and whether a participant has that name.
-func rolesOfName(state meeting.State, blocks official.Signers, name string) (roles []official.SignerRole, takesPart bool) {
-	var meetingRoles []meeting.Role
-	for _, p := range state.People {
-		if official.SameName(name, p.Name) && !p.HasRole(meeting.Projector) {
-			meetingRoles, takesPart = append(meetingRoles, p.Roles...), true
-		}
+// holderOf returns whose certificate a role needs: the signer's or, for the seal, the issuer's.
+func holderOf(v official.Version, role official.SignerRole) (roster.PersonID, org.UnitID) {
+	if role == official.Seal {
+		return "", v.Issuing.Issuer
 	}
-	add := func(role official.SignerRole, meetingRole meeting.Role) {
-		if printed := blocks.Name(role); official.SameName(name, printed) || printed == "" && slices.Contains(meetingRoles, meetingRole) {
-			roles = append(roles, role)
-		}
+	return v.Signers.Of(role).Person, ""
+}
+
+// propose returns the binding that a signature probably lacks.
+func propose(v official.Version, missing []official.SignerRole, preferred official.SignerRole, s signature.Added) roster.Certificate {
+	byName := chooseRole(missing, preferred, func(r official.SignerRole) bool { return roster.SubjectResembles(s.SignerName, v.Signers.Of(r).Name) })
+	c := roster.Certificate{Fingerprint: roster.FingerprintOf(s.Certificate)}
+	c.Person, c.Unit = holderOf(v, cmp.Or(byName, chooseRole(missing, preferred, func(official.SignerRole) bool { return true })))
+	if subject, ok := text.CleanLine(s.SignerName, 0, org.MaxText); ok {
+		c.Subject = subject
 	}
-	add(official.SecretarySigner, meeting.Secretary)
-	add(official.ChairSigner, meeting.Chair)
-	return roles, takesPart
+	return c
 }

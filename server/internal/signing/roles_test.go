@@ -5,46 +5,46 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/signature"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
 func TestAssignRoles(t *testing.T) {
-	state := meeting.State{People: map[meeting.PersonID]meeting.Participant{
-		"van":  {Name: "Vân", Roles: []meeting.Role{meeting.Secretary}},
-		"hung": {Name: "Hùng", Roles: []meeting.Role{meeting.Chair}},
-		"both": {Name: "Lan", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}},
-	}}
-	bySecretary := func(name string) []official.Signature {
-		return []official.Signature{{Role: official.SecretarySigner, Name: name}}
+	bindings := map[string]roster.Certificate{}
+	for name, c := range map[string]roster.Certificate{"Vân": {Person: "van"}, "Hùng": {Person: "hung"}, "Hưng": {Person: "other"},
+		"lost": {Person: "hung", Revoked: true}, "UBND": {Unit: "committee"}, "HĐND": {Unit: "council"}} {
+		c.Fingerprint = roster.FingerprintOf([]byte(name))
+		bindings[c.Fingerprint] = c
 	}
-	byBoth := append(bySecretary("An"), official.Signature{Role: official.ChairSigner, Name: "Bình"})
 	for name, c := range map[string]struct {
-		earlier   []official.Signature
-		preferred official.SignerRole
-		signers   string // "!" marks a signature that forbids later ones
-		want      string
+		chair   roster.PersonID
+		signers string // "!" marks a signature that forbids later ones
+		want    string
 	}{
-		"unknown name":                      {nil, official.ChairSigner, "An", "An:chair"},
-		"the secretary uploads the chair's": {nil, official.SecretarySigner, "HUNG", "HUNG:chair"},
-		"all in one file":                   {nil, "", "Hùng Vân UBND UBND UBND!", "Hùng:chair Vân:secretary UBND:seal"},
-		"more signers than roles":           {byBoth, "", "UBND Chi", "UBND:seal"},
-		"secretary and chair in one person": {bySecretary("Lan"), official.ChairSigner, "Lan", "Lan:chair"},
-		"secretary signs for the chair":     {bySecretary("Vân"), official.ChairSigner, "Vân", protocol.CodeCertificateReused},
-		"seal with an earlier certificate":  {byBoth, official.Seal, "An", protocol.CodeCertificateReused},
-		"seal with a personal certificate":  {byBoth, official.Seal, "Vân", protocol.CodeCertificateReused},
-		"a secretary in the chair's block":  {bySecretary("An"), official.ChairSigner, "Vân", protocol.CodeCertificateReused},
-		"locked too early":                  {nil, "", "Vân!", protocol.CodeSignatureFinal},
+		"all in one file":         {"hung", "Vân Hùng UBND UBND UBND!", "Vân:secretary Hùng:chair UBND:seal"},
+		"more signers than roles": {"hung", "Hùng Vân UBND Chi", "Hùng:chair Vân:secretary UBND:seal"},
+		"two roles in one person": {"van", "Vân", "Vân:chair"},
+		"the right name, unbound": {"hung", "HÙNG", protocol.CodeCertificateUnbound},
+		"a similar name":          {"hung", "Hưng", protocol.CodeCertificateReused},
+		"a namesake's account":    {"namesake", "Hùng", protocol.CodeCertificateReused},
+		"revoked":                 {"hung", "lost", protocol.CodeCertificateWithdrawn},
+		"another body's seal":     {"hung", "Hùng Vân HĐND", protocol.CodeCertificateReused},
+		"a personal key as seal":  {"hung", "Hùng Vân Hưng", protocol.CodeCertificateReused},
+		"locked too early":        {"hung", "Vân!", protocol.CodeSignatureFinal},
 	} {
 		var added []signature.Added
 		for signer := range strings.FieldsSeq(c.signers) {
 			signer, final := strings.CutSuffix(signer, "!")
-			added = append(added, signature.Added{Signature: document.Signature{SignerName: signer}, Final: final})
+			s := signature.Added{Final: final}
+			s.SignerName, s.Certificate = signer, []byte(signer)
+			added = append(added, s)
 		}
-		signatures, err := AssignRoles(state, official.Minutes, official.Version{Revisions: []official.Revision{{Signatures: c.earlier}}}, c.preferred, added)
+		var v official.Version
+		v.Issuing.Issuer = "committee"
+		v.Signers = official.Signers{Secretary: official.Signer{Person: "van", Name: "Vân"}, Chair: official.Signer{Person: c.chair, Name: "Hùng"}}
+		signatures, err := AssignRoles(bindings, official.Minutes, v, official.ChairSigner, added)
 		var got []string
 		for _, s := range signatures {
 			got = append(got, fmt.Sprint(s.Name, ":", s.Role))

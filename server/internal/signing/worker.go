@@ -19,7 +19,21 @@ var (
 	// VerifyJob runs signature.VerifyAdded with the size of the earlier file, and returns the added signatures as JSON. It
 	// refuses with protocol.CodeSignatureMissing, CodeSignedFileDiffers or CodeSignatureInvalid.
 	VerifyJob = document.Job{Name: "verify added signatures", Do: verifyAdded}
+	// OverlayJob runs pades.AddOverlays. It refuses with protocol.CodeTextUnusable.
+	OverlayJob = document.Job{Name: "add overlays", Do: addOverlays}
 )
+
+func addOverlays(file, args []byte) ([]byte, error) {
+	var overlays []pades.Overlay
+	if err := json.Unmarshal(args, &overlays); err != nil {
+		return nil, err
+	}
+	out, err := pades.AddOverlays(file, overlays)
+	if err != nil {
+		return nil, document.Refuse(protocol.CodeTextUnusable, "%v", document.FirstLine(err))
+	}
+	return out, nil
+}
 
 func prepare(file, args []byte) ([]byte, error) {
 	var field pades.Field

@@ -151,7 +151,7 @@ const testMeetingID = "m1"
 func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, publicHash, restrictedHash string) {
 	t.Helper()
 	s := newSignedInDevice(t, r, servertest.Secretary)
-	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Hội trường"}})
 	for person, f := range map[string]meeting.Role{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
 		p := meeting.Participant{Person: meeting.PersonID(person)}
 		if f != "" {

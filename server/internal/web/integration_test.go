@@ -339,6 +339,7 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 	}
 	assign("t-personal", hidden, task.Source{})
 	chair.runCommand(testMeetingID, meeting.Close{})
+	r.AddOffice()
 	f = &officialFixture{t: t, room: r, meetingID: testMeetingID, secretary: secretary, chair: chair}
 	state, err := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
 	if err != nil {

@@ -44,9 +44,9 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 	prereq.RequirePrograms(t, "pdftotext")
 	f := newOfficialFixture(t, servertest.New(t))
 	f.mustEdit("/BB", "99/BB-HĐND")
-	f.mustEdit("…, ngày", "Tân Minh, ngày 01 tháng 01 năm 2020")
+	f.mustEdit("Hải Lam, ngày", "Tân Minh, ngày 01 tháng 01 năm 2020")
 	text := map[official.Kind]string{}
-	for _, kind := range []official.Kind{official.Minutes, official.Notice, official.Resolution, official.AttendanceList} {
+	for _, kind := range []official.Kind{official.Minutes, official.Notice, official.AttendanceList} {
 		ref := meeting.OfficialRef{Type: kind}
 		text[kind] = pdfText(t, string(kind), f.read(f.delegate, ref, f.issue(ref, 1).File.Hash))
 		if found := regexp.MustCompile(`(?i)dự thảo|khám bệnh|nhân sự|99/BB|năm 2020`).FindString(text[kind]); found != "" {
@@ -56,11 +56,11 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 			t.Errorf("%s has no blank date: %s", kind, text[kind])
 		}
 	}
-	if !strings.Contains(text[official.AttendanceList], "Vắng có lý do") || !strings.Contains(text[official.Minutes], "Tân Minh, ngày tháng năm") {
-		t.Errorf("the excuse or the edited place is missing: %v", text)
+	if !strings.Contains(text[official.AttendanceList], "Vắng có lý do") || !strings.Contains(text[official.Minutes], "Hải Lam, ngày tháng năm") {
+		t.Errorf("the excuse or the recorded place is missing: %v", text)
 	}
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
-	if got := pdfText(t, "correction", f.read(f.delegate, minutesRef, f.issue(minutesRef, 2).File.Hash)); !strings.Contains(got, "(Thay thế Biên bản số 01/BB-HĐND ngày ") {
+	if got := pdfText(t, "correction", f.read(f.delegate, minutesRef, f.issue(minutesRef, 2).File.Hash)); !strings.Contains(got, "(Thay thế Biên bản số 01/BB-UBND ngày ") {
 		t.Errorf("the correction does not name the old version: %s", got)
 	}
 	old := f.status(f.delegate, minutesRef).Document.Versions[0]
@@ -125,8 +125,8 @@ func TestIssuedDocumentsAreMailedOnce(t *testing.T) { // [O8]
 	f.issue(minutesRef, 1)
 	f.wantEmails(once...)
 
-	resolution := meeting.OfficialRef{Type: official.Resolution}
-	f.step(f.secretary, resolution, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.scan(resolution, 1).Scan.Hash, NoMail: true})
+	list := meeting.OfficialRef{Type: official.AttendanceList}
+	f.step(f.secretary, list, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.scan(list, 1).Scan.Hash, NoMail: true})
 	// The server crashes after it has committed the event, and before it queues the e-mails.
 	notice := meeting.OfficialRef{Type: official.Notice}
 	issue := meeting.IssueOfficial{OfficialRef: notice, Version: 1, Hash: f.scan(notice, 1).Scan.Hash, Mail: true}

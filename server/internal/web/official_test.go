@@ -38,6 +38,7 @@ type officialFixture struct {
 func newOfficialFixture(t *testing.T, r *servertest.Room) *officialFixture {
 	t.Helper()
 	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
+	r.AddOffice()
 	f.secretary, _, _ = prepareMeeting(t, r)
 	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
 	f.delegate.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.Absent, Reason: "Đi khám bệnh"})
@@ -51,7 +52,8 @@ func newOfficialFixture(t *testing.T, r *servertest.Room) *officialFixture {
 // withAnotherMeeting returns a fixture for a new closed meeting of only the secretary and the chair.
 func (f officialFixture) withAnotherMeeting(id string) *officialFixture {
 	f.meetingID = id
-	f.secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp " + id}})
+	f.secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp " + id, Place: "Hội trường"}})
+	f.secretary.runCommand(id, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	f.secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
 	f.secretary.runCommand(id, meeting.Publish{})
 	f.chair.runCommand(id, meeting.OpenSitting{})
@@ -61,7 +63,7 @@ func (f officialFixture) withAnotherMeeting(id string) *officialFixture {
 
 // path returns the URL of a step, such as "/submit", or of the status if step is "".
 func (f *officialFixture) path(ref meeting.OfficialRef, step string) string {
-	return fmt.Sprintf("/v1/meetings/%s/official/%s%s?item=%s", f.meetingID, ref.Type, step, ref.Item)
+	return fmt.Sprintf("/v1/meetings/%s/official/%s%s?item=%s&key=%s", f.meetingID, ref.Type, step, ref.Item, ref.Key)
 }
 
 func (f *officialFixture) filePath(ref meeting.OfficialRef, hash string) string {
@@ -201,8 +203,8 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	wantSteps("wait", "approve", "", "")
 	f.wantReaders(minutesRef, v.File.Hash, "chair secretary")
-	if a := v.Anchors; a.Secretary.Page*a.Chair.Page*a.Seal.Page*a.Number.Page*a.Day.Page == 0 || !strings.HasPrefix(v.Symbol, "BB") {
-		t.Errorf("a place to sign or number is missing: %+v, symbol %q", a, v.Symbol)
+	if a := v.Anchors; a.Secretary.Page*a.Chair.Page*a.Seal.Page*a.Number.Page*a.Day.Page == 0 || !strings.HasPrefix(v.Issuing.Symbol, "BB") {
+		t.Errorf("a place to sign or number is missing: %+v, symbol %q", a, v.Issuing.Symbol)
 	}
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, 409, "bad_state")
 	f.step(f.chair, minutesRef, "/approve", protocol.OfficialFile{Version: 1, Hash: v.File.Hash})
@@ -283,7 +285,7 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 
 func TestClientsCannotSendTheServersFacts(t *testing.T) { // [O4]
 	f := newOfficialFixture(t, servertest.New(t))
-	for n, c := range []meeting.Command{meeting.SubmitOfficial{}, meeting.ApproveOfficial{}, meeting.SignOfficial{}, meeting.AttachOfficialScan{}, meeting.NumberOfficial{}, meeting.IssueOfficial{}} {
+	for n, c := range []meeting.Command{meeting.ConfigureOfficial{}, meeting.SubmitOfficial{}, meeting.ApproveOfficial{}, meeting.SignOfficial{}, meeting.AttachOfficialScan{}, meeting.NumberOfficial{}, meeting.IssueOfficial{}} {
 		f.secretary.expectError("POST", "/v1/meetings/"+testMeetingID+"/commands", protocol.CommandRequest{Client: "forger", Command: commandID(n), Body: encodeCommand(t, c)}, 400, "unknown_kind")
 	}
 }

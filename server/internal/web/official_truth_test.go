@@ -10,6 +10,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
 )
@@ -19,6 +20,7 @@ var invitationRef = meeting.OfficialRef{Type: official.Invitation}
 // newPublishedFixture returns a meeting that has not been opened.
 func newPublishedFixture(t *testing.T) *officialFixture {
 	r := servertest.New(t)
+	r.AddOffice()
 	f := &officialFixture{t: t, room: r, meetingID: testMeetingID}
 	f.secretary, _, _ = prepareMeeting(t, r)
 	f.chair, f.delegate, f.guest = newSignedInDevice(t, r, servertest.Chair), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Guest)
@@ -39,38 +41,45 @@ func TestVersionThatChangedAfterApprovalIsIssuedOnlyOnRequest(t *testing.T) { //
 	}
 }
 
-func TestOnlyThePersonNamedInTheBlockSigns(t *testing.T) { // [O11]
+func TestOnlyAConfirmedCertificateSigns(t *testing.T) { // [O11] [U13]
 	f := newApprovedMinutes(t, servertest.New(t))
-	for name, key := range map[string]signtest.Identity{"a stranger": signtest.New("Lê Văn Bình", signtest.ECDSA()), "the office": officeKey} {
-		f.wantSigned(name+" as the chair", f.signWithKey(f.chair, official.ChairSigner, key), protocol.CodeCertificateReused, "")
-		f.wantSigned(name+" as the secretary", f.signWithKey(f.secretary, official.SecretarySigner, key), protocol.CodeCertificateReused, "")
+	const path = "/v1/signing-certificates"
+	proposal := func(d *testDevice) roster.SetCertificate {
+		var all protocol.Bindings
+		if d.callJSON("GET", path, nil, &all); len(all.Bindings) == 0 || !all.Bindings[0].Own {
+			t.Fatalf("%+v", all)
+		}
+		return roster.SetCertificate(all.Bindings[0].Certificate)
 	}
-	f.wantSigned("a name without accents", f.signWithKey(f.chair, official.ChairSigner, signtest.New("DO KHAC TUONG - Chu tich", signtest.ECDSA())), "", "chair")
+	renewed := signtest.New("Đỗ Khắc Tường", signtest.ECDSA())
+	f.wantSigned("the office as the chair", f.signWithKey(f.chair, official.ChairSigner, officeKey), protocol.CodeCertificateReused, "")
+	f.wantSigned("only the name", f.signWithKey(f.chair, official.ChairSigner, renewed), protocol.CodeCertificateUnbound, "")
+	f.delegate.expectStatus("PUT", path, proposal(f.chair), http.StatusForbidden)
+	f.chair.expectStatus("PUT", path, proposal(f.chair), http.StatusOK)
+	f.chair.expectStatus("PUT", path, roster.SetCertificate{Fingerprint: roster.FingerprintOf(chairKey.Certificate.Raw), Person: servertest.Chair, Revoked: true}, http.StatusOK)
+	f.wantSigned("revoked", f.signWithKey(f.chair, official.ChairSigner, chairKey), protocol.CodeCertificateWithdrawn, "")
+	f.wantSigned("confirmed", f.signWithKey(f.chair, official.ChairSigner, renewed), "", "chair")
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
-	f.wantSigned("a member's key as the seal", f.signWithKey(f.secretary, official.Seal, signtest.New("Lưu Thị Hoài Ngân", signtest.ECDSA())), protocol.CodeCertificateReused, "chair secretary")
-}
-
-// mustEditPassage replaces the text of the passage of the minutes that has the given ID.
-func (f *officialFixture) mustEditPassage(id, replacement string) {
-	f.t.Helper()
-	var text protocol.ReportText
-	f.secretary.callJSON("GET", f.textPath(), nil, &text)
-	p, _ := text.Passage(id)
-	if code := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: id, ETag: p.ETag, Text: replacement}, nil); code != http.StatusOK {
-		f.t.Fatalf("edit of %q: %d", id, code)
-	}
+	seal := signtest.New("HĐND", signtest.ECDSA())
+	f.wantSigned("a new seal", f.signWithKey(f.secretary, official.Seal, seal), protocol.CodeCertificateUnbound, "chair secretary")
+	ofCouncil := proposal(f.secretary)
+	ofCouncil.Unit = official.CouncilUnit
+	f.secretary.expectStatus("PUT", path, ofCouncil, http.StatusOK)
+	f.wantSigned("the council's seal", f.signWithKey(f.secretary, official.Seal, seal), protocol.CodeCertificateReused, "chair secretary")
 }
 
 func TestChairIsNotAskedToSignForAnotherPerson(t *testing.T) { // [O7]
 	f := newOfficialFixture(t, servertest.New(t))
-	f.mustEditPassage("right name", "Lưu Thị Hoài Ngân")
+	key := signtest.New("Lưu Thị Hoài Ngân", signtest.ECDSA())
+	f.room.BindCertificate(key.Certificate, servertest.Delegate)
+	f.configure(minutesRef, official.Settings{Issuing: signedBy(servertest.Delegate)})
 	f.approve(minutesRef, 1)
 	if step := f.status(f.chair, minutesRef).Step; step != official.StepWait {
 		t.Errorf("the chair's step is %q", step)
 	}
-	f.wantSigned("the chair", f.signWithKey(f.chair, official.ChairSigner, chairKey), protocol.CodeCertificateReused, "")
-	f.wantSigned("the named person", f.signWithKey(f.secretary, official.ChairSigner, signtest.New("Lưu Thị Hoài Ngân", signtest.ECDSA())), "", "chair")
+	f.wantSigned("the chair", f.signWithKey(f.chair, official.ChairSigner, chairKey), string(meeting.NotAllowed), "")
+	f.wantSigned("the named person", f.signWithKey(f.delegate, official.ChairSigner, key), "", "chair")
 }
 
 func TestScanOfAnotherVersionOrDocumentIsRefused(t *testing.T) { // [O7]

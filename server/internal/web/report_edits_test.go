@@ -36,7 +36,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
 	minutes := newEditor(d, "minutes")
 	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
-	minutes.mustWrite("item a/concluded/blank.0", "Đồng ý với ông Y.")
+	minutes.mustWrite("item a/outcome/text.0", "Đồng ý với ông Y.")
 
 	d.runCommand(testMeetingID, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
 	for name, e := range map[string]*reportEditor{"invitation": invitation, "minutes": minutes} {

@@ -73,7 +73,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	d.runCommand(testMeetingID, meeting.Publish{})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Running})
-	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
+	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/outcome/text.0", "item a/subheading.0+"
 	first := &reportEditor{testDevice: d, path: "/v1/meetings/" + testMeetingID + "/reports/minutes/text"}
 	second := &reportEditor{testDevice: other, path: first.path}
 	first.load()
@@ -107,6 +107,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
 	d.runCommand(testMeetingID, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
 	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Done})
 	d.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
 	if p := first.passage(place); !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {

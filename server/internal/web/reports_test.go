@@ -43,7 +43,7 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand(testMeetingID, meeting.RecordPresence{As: "present"})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
-	for _, name := range protocol.ReportKinds() {
+	for _, name := range []string{protocol.ReportMinutes, protocol.ReportNotice, protocol.ReportAttendance, protocol.ReportInvitation} {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
 		}
@@ -69,7 +69,7 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 		}
 	}
 	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
-		"resolution.docx": `nghi-quyet-du-thao_20[\d-]+\.docx`, "../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
+		"invitation.docx": `giay-moi(_20[\d-]+)?\.docx`, "../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
 		resp := d.do("GET", strings.Replace(path+name, "reports/../", "", 1), nil, nil)
 		_ = resp.Body.Close()
 		if got := resp.Header.Get("Content-Disposition"); !regexp.MustCompile("''" + want + "$").MatchString(got) {

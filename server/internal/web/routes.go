@@ -44,10 +44,11 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
+		Worker: c.Annotator, Statistics: c.Statistics,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)
-	(&api.StatisticsHandler{Statistics: c.Statistics, Reports: reports}).Register(router)
+	(&api.StatisticsHandler{Reports: reports}).Register(router)
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
 	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)

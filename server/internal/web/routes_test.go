@@ -212,6 +212,7 @@ var routeCases = []routeCase{
 	route(protocol.GetReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)),
 	route(protocol.EditReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)).withBody("{}"),
 	route(protocol.GetOfficialStatus, "O4", allowParticipants),
+	route(protocol.ConfigureDocument, "O14", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).withBody("no JSON"),
 	route(protocol.NumberDocument, "O6", allowSecretaryOnly).withBody("no JSON"),

@@ -26,8 +26,15 @@ var (
 func newApprovedMinutes(t *testing.T, r *servertest.Room) *officialFixture {
 	t.Helper()
 	f := newOfficialFixture(t, r)
+	f.bindKeys()
 	f.approve(minutesRef, 1)
 	return f
+}
+
+func (f *officialFixture) bindKeys() {
+	f.room.BindCertificate(secretaryKey.Certificate, servertest.Secretary)
+	f.room.BindCertificate(chairKey.Certificate, servertest.Chair)
+	f.room.BindCertificate(officeKey.Certificate, "")
 }
 
 func (f *officialFixture) latestMinutes() official.Version {

@@ -128,6 +128,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"conclusion.approve":            {personAn, "open", []string{"p-vp EXAMPLE conclusion.record"}},
 	"official.request_comments":     {personOffice, "open", submitMinutesSteps},
 	"official.comment":              {personBinh, "open", append(slices.Clip(submitMinutesSteps), "p-vp EXAMPLE official.request_comments")},
+	"official.remove":               {personOffice, "open", []string{"p-vp ADD"}},
 	"official.return":               {personAn, "open", submitMinutesSteps},
 	"official.correct":              {personOffice, "open", append(slices.Clip(submitMinutesSteps), "p-an APPROVE")},
 	"chair.pass":                    {personAn, "open", nil},
@@ -320,6 +321,7 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 	for _, step := range append(steps, before...) {
 		who, body, _ := strings.Cut(step, " ")
 		if cmd, ok := s.serverCommand(body); ok {
+			s.room.AddOffice()
 			if err := s.room.Services().Registry.ExecuteTrusted(s.t.Context(), id, meeting.PersonID(who), cmd); err != nil {
 				s.t.Fatalf("%s: before the example: %s: %v", id, body, err)
 			}
@@ -338,7 +340,11 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 func (s *specExampleRunner) serverCommand(step string) (meeting.Command, bool) {
 	hash := s.replacer.Replace("FIRST")
 	cmd, ok := map[string]meeting.Command{
-		"SUBMIT":  meeting.SubmitOfficial{OfficialRef: minutesRef, Version: 1, File: official.File{Hash: hash, Pages: 20, Bytes: 1}, TextDigest: hash},
+		"SUBMIT": meeting.SubmitOfficial{OfficialRef: minutesRef, Version: 1, File: official.File{Hash: hash, Pages: 20, Bytes: 1}, TextDigest: hash,
+			Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
+			Signers: official.Signers{Chair: official.Signer{Person: personAn}, Secretary: official.Signer{Person: personOffice}}},
+		"ADD": meeting.ConfigureOfficial{OfficialRef: meeting.OfficialRef{Type: official.Plan, Key: "kh-1"}, Version: 1,
+			Settings: official.Settings{Subject: "Kế hoạch", Source: official.File{Hash: hash, Pages: 20, Bytes: 1}}},
 		"APPROVE": meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: hash, TextDigest: hash},
 	}[step]
 	return cmd, ok

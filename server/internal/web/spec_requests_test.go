@@ -65,7 +65,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
-		if slices.Contains([]string{"SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial", "BeginSigning", "SignedDigest", "SigningTarget"}, body) ||
+		if slices.Contains([]string{"ConfigureOfficial", "SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial", "BeginSigning", "SignedDigest", "SigningTarget"}, body) ||
 			strings.HasSuffix(route, "/signed") {
 			continue // each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and TestServerAcceptsSpecSigningSteps
 		}
@@ -105,6 +105,7 @@ func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
 		body = strings.NewReplacer("2026-11-26T", now.AddDate(0, 0, 2).Format("2006-01-02T"), "2026-11-26", now.Format(time.DateOnly)).Replace(body)
 		v = f.step(d, minutesRef, name, json.RawMessage(body))
 	}
+	f.secretary.expectStatus("PUT", f.path(minutesRef, "/settings"), json.RawMessage(specExamplesWithLabel(t, "ConfigureOfficial")[0].body), 200)
 	step(f.secretary, "/submit", "SubmitOfficial", "")
 	step(f.chair, "/approve", "OfficialFile", v.File.Hash)
 	step(f.secretary, "/number", "NumberOfficial", "")

@@ -27,7 +27,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 	if s.Phase != meeting.Closed || s.Cancelled != (meeting.CancellationRecord{Reason: "Bão số 9", By: secondSecretary, At: w.now}) {
 		t.Errorf("phase %s, %+v", s.Phase, s.Cancelled)
 	}
-	if s.MayRSVP(member) || s.AwaitsSubmission("gamma") || s.AcceptsOfficialSubmission(official.Minutes) {
+	if s.MayRSVP(member) || s.AwaitsSubmission("gamma") || s.AcceptsOfficialSubmission(minutesRef) {
 		t.Error("a reply, a document or minutes are still expected")
 	}
 	for id, c := range s.Contents {

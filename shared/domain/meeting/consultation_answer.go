@@ -73,7 +73,7 @@ func (s State) AnswerDocument(who PersonID) official.Document {
 		return doc
 	}
 	v := official.Version{Version: 1, State: official.Approved, File: a.Form.File, Anchors: official.Anchors{Chair: a.Form.Anchor},
-		Signers: official.Signers{Chair: s.People[who].Name}}
+		Signers: official.Signers{Chair: official.Signer{Person: who, Name: s.People[who].Name}}}
 	if a.IsSigned() {
 		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
 	}

@@ -97,7 +97,7 @@ func (d *decision) checkCorrection(c Command, item ItemID, reason string) (strin
 // checkRecordIsOpen returns an error if no further correction can be recorded in the secretaries' stream of an item.
 // statesFact reports whether the minutes of a restricted item, or the main minutes for "", state the corrected fact.
 func (d *decision) checkRecordIsOpen(item ItemID, statesFact func(minutesOf ItemID) bool) error {
-	for _, ref := range d.state.OfficialRefs() {
+	for _, ref := range d.state.RecordedOfficialRefs() {
 		if ref.Type == official.Minutes && statesFact(ref.Item) && d.state.IsOfficialFrozen(ref) {
 			return newRefusal(MinutesApproved, "minutes")
 		}

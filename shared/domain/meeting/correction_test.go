@@ -121,7 +121,7 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 	minutes := meeting.OfficialRef{Type: official.Minutes}
 	viaServer := func(who meeting.PersonID, c meeting.Command) {
 		t.Helper()
-		events, err := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true}, c, w.now)
+		events, err := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -129,9 +129,9 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 			w.state = meeting.Apply(w.state, e)
 		}
 	}
-	viaServer(secretary, meeting.SubmitOfficial{OfficialRef: minutes, Version: 1, File: official.File{Hash: fakeHash("a"), Pages: 1, Bytes: 1}, TextDigest: fakeHash("b")})
+	viaServer(secretary, submitCommand(minutes, 1))
 	w.mustDo(t, secretary, correction(guest, attendance.Present))
-	viaServer(viceChair, meeting.ApproveOfficial{OfficialRef: minutes, Version: 1, Hash: fakeHash("a"), TextDigest: fakeHash("b")})
+	viaServer(viceChair, approveCommand(minutes, 1))
 	corrections := []meeting.Command{correction(guest, attendance.Absent), meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "Ghi nhầm"}}
 	for _, c := range corrections {
 		wantRefusal(t, w, secretary, c, meeting.MinutesApproved)

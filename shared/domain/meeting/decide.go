@@ -120,7 +120,7 @@ func (d *decision) decideByCommandType(c Command) error {
 		return d.decidePresenceCommand(c)
 	case RecordConclusion, ApproveConclusion:
 		return d.decideConclusionCommand(c)
-	case RequestOfficialComments, CommentOnOfficial, ReturnOfficial, CorrectOfficial:
+	case RequestOfficialComments, CommentOnOfficial, ReturnOfficial, CorrectOfficial, RemoveOfficial:
 		return d.decideOfficialCommand(c.(officialCommand))
 	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
 		return d.decideSubmission(c)

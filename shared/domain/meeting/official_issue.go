@@ -14,8 +14,8 @@ import (
 type (
 	// SignOfficial appends a revision whose new signatures the server has verified. It is refused with
 	// ChangedSinceRead unless PreviousHash is the hash of the version's latest file and, for a seal, Number is the
-	// version's number. A secretary may add signatures in any role, for example from an uploaded file. A chair may add
-	// only the chair's.
+	// version's number. A secretary may add signatures in any role, for example from an uploaded file. A signer may add
+	// only their own.
 	SignOfficial struct {
 		OfficialRef
 		Version      int
@@ -68,12 +68,13 @@ func (NumberOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretar
 
 func (IssueOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
 
-func (c SignOfficial) isAllowedFor(w official.Viewer) bool {
-	return w.IsSecretary || w.IsChair && !slices.ContainsFunc(c.Signatures, func(s official.Signature) bool { return s.Role != official.ChairSigner })
-}
+func (SignOfficial) isAllowedFor(w official.Viewer) bool { return w.Person != "" }
 
 func (c SignOfficial) decide(o officialDecision) error {
+	isOthers := func(s official.Signature) bool { return !o.viewer.IsSigner(o.version, s.Role) }
 	switch {
+	case !o.viewer.IsSecretary && slices.ContainsFunc(c.Signatures, isOthers):
+		return newRefusal(NotAllowed, c.Kind())
 	case slices.ContainsFunc(o.version.Revisions, func(r official.Revision) bool { return r.File == c.File }):
 		return nil
 	case o.version.State != official.Approved:
@@ -130,7 +131,7 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 
 // hasOfficialFile reports whether any version of any of the meeting's documents has the file.
 func (s State) hasOfficialFile(file official.File) bool {
-	return slices.ContainsFunc(s.OfficialRefs(), func(ref OfficialRef) bool {
+	return slices.ContainsFunc(s.RecordedOfficialRefs(), func(ref OfficialRef) bool {
 		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool { return slices.Contains(v.Files(), file) })
 	})
 }
@@ -168,6 +169,6 @@ func (c IssueOfficial) decide(o officialDecision) error {
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "approved_text")
 	}
-	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail})
+	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail, Readers: o.readers()})
 	return nil
 }

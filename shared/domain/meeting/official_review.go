@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
 )
 
@@ -48,12 +49,14 @@ type (
 	// SubmitOfficial sends a file that the server has rendered to the chair. Until, if set, also asks for comments.
 	SubmitOfficial struct {
 		OfficialRef
-		Version            int
-		File               official.File
-		TextDigest, Symbol string
-		Anchors            official.Anchors
-		Signers            official.Signers
-		Until              time.Time
+		Version    int
+		File       official.File
+		TextDigest string
+		Issuing    org.Issuing
+		Source     official.File
+		Anchors    official.Anchors
+		Signers    official.Signers
+		Until      time.Time
 	}
 	// ApproveOfficial approves the file with the given hash. TextDigest is the digest of the document's current text.
 	// If either differs from what was submitted, the command is refused with ChangedSinceRead.
@@ -61,6 +64,8 @@ type (
 		OfficialRef
 		Version          int
 		Hash, TextDigest string
+		// Concluded lists the items whose current conclusion the file prints in full. These conclusions are approved with it.
+		Concluded []ItemID
 	}
 )
 
@@ -102,19 +107,26 @@ func (ApproveOfficial) isAllowedFor(w official.Viewer) bool { return w.IsChair }
 
 func (c SubmitOfficial) decide(o officialDecision) error {
 	unchanged := o.version.TextDigest == c.TextDigest
-	symbol, err := cleanLine("symbol", c.Symbol, 0, official.MaxSymbol)
+	issuing, err := o.checkIssuing(c.Issuing)
+	lacksSigner := slices.ContainsFunc(c.Type.SignerRoles(), func(role official.SignerRole) bool {
+		return role != official.Seal && !o.isInAudience(c.Signers.Of(role).Person)
+	})
 	hasChair := o.state.firstByPrecedence(func(p Participant) bool { return o.state.OfficialViewer(p.Person, o.ref).IsChair }) != ""
 	switch {
 	case o.version.IsFrozen() && unchanged:
 		return nil // a late retry
 	case o.version.IsFrozen():
 		return o.badState()
-	case !o.state.AcceptsOfficialSubmission(c.Type):
+	case !o.state.AcceptsOfficialSubmission(o.ref):
 		return newRefusal(BadState, string(o.state.Phase))
 	case !hasChair:
 		return newRefusal(NoChair, "audience")
 	case err != nil:
 		return err
+	case lacksSigner:
+		return newRefusal(NotFound, "signer")
+	case c.IsAdded() && o.document.Settings.Subject == "":
+		return newRefusal(NotFound, "key")
 	case !validHash(c.TextDigest):
 		return newRefusal(Invalid, "text_digest")
 	}
@@ -122,8 +134,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return err
 	}
 	if o.version.State != official.Submitted || !unchanged {
-		signers := official.Signers{Secretary: cleanSignerName(c.Signers.Secretary), Chair: cleanSignerName(c.Signers.Chair)}
-		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Symbol: symbol, Anchors: c.Anchors, Signers: signers})
+		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Issuing: issuing, Source: c.Source,
+			Anchors: c.Anchors, Signers: c.Signers})
 	}
 	if c.Until.IsZero() {
 		return nil
@@ -212,7 +224,7 @@ func (c CorrectOfficial) decide(o officialDecision) error {
 		return nil // already corrected
 	case !o.version.IsFrozen():
 		return o.badState()
-	case !o.state.AcceptsOfficialSubmission(c.Type):
+	case !o.state.AcceptsOfficialSubmission(o.ref):
 		return newRefusal(BadState, string(o.state.Phase))
 	case c.Version >= official.MaxVersions:
 		return newRefusal(TooMany, "versions")
@@ -231,6 +243,11 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
+	}
+	for _, item := range o.state.ItemsConcludedIn(o.ref) {
+		if last, n := o.state.Contents[item].Conclusion(); n > 0 && last.ApprovedAt.IsZero() && slices.Contains(c.Concluded, item) {
+			o.emit(item, ConclusionApproved{n})
+		}
 	}
 	o.record(official.VersionApproved{Target: o.target, Hash: c.Hash})
 	return nil

@@ -12,12 +12,15 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 var (
 	minutesRef           = meeting.OfficialRef{Type: official.Minutes}
 	noticeRef            = meeting.OfficialRef{Type: official.Notice}
 	restrictedMinutesRef = meeting.OfficialRef{Type: official.Minutes, Item: "beta"}
+	issuingRoster        = roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
 	commentDeadline      = meetingStartTime.Add(48 * time.Hour)
 )
 
@@ -28,7 +31,7 @@ func fakeFile(c string, size int64) official.File {
 // doTrusted runs a command as an HTTP handler gives it for the person.
 func (w *meetingFixture) doTrusted(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
-	events, err := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true}, c, w.now)
+	events, err := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now)
 	for _, e := range events {
 		w.state = meeting.Apply(w.state, e)
 	}
@@ -44,7 +47,12 @@ func (w *meetingFixture) mustDoTrusted(t testing.TB, who meeting.PersonID, c mee
 }
 
 func submitCommand(ref meeting.OfficialRef, version int) meeting.SubmitOfficial {
-	return meeting.SubmitOfficial{OfficialRef: ref, Version: version, File: fakeFile("1", 100), TextDigest: fakeHash("d"), Symbol: "BB-UBND"}
+	signers := official.Signers{Secretary: official.Signer{Person: secretary}, Chair: official.Signer{Person: chair}}
+	if ref.Item != "" {
+		signers.Chair.Person = viceChair
+	}
+	return meeting.SubmitOfficial{OfficialRef: ref, Version: version, File: fakeFile("1", 100), TextDigest: fakeHash("d"),
+		Signers: signers, Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"}}
 }
 
 func approveCommand(ref meeting.OfficialRef, version int) meeting.ApproveOfficial {
@@ -67,6 +75,7 @@ func sampleOfficialCommands() []meeting.Command {
 		meeting.CommentOnOfficial{OfficialRef: minutesRef, Version: 1, ID: "k1", Text: "Sai số liệu"},
 		meeting.ReturnOfficial{OfficialRef: minutesRef, Version: 1, Hash: fakeHash("1"), Reason: "Thiếu ý kiến"},
 		meeting.CorrectOfficial{OfficialRef: noticeRef, Version: 1, Reason: "Sai thời hạn"},
+		meeting.RemoveOfficial{OfficialRef: meeting.OfficialRef{Type: official.Plan, Key: "p1"}},
 	}
 }
 
@@ -86,7 +95,9 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	}
 	switch step {
 	case official.StepSubmit:
-		return meeting.SubmitOfficial{OfficialRef: ref, Version: number, File: file, TextDigest: file.Hash}
+		submit := submitCommand(ref, number)
+		submit.File, submit.TextDigest = file, file.Hash
+		return submit
 	case official.StepApprove:
 		return meeting.ApproveOfficial{OfficialRef: ref, Version: number, Hash: v.File.Hash, TextDigest: v.TextDigest}
 	case official.StepSign:
@@ -159,7 +170,7 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 			}
 			before := w.state.OfficialDocument(ref)
 			events, err := w.doTrusted(who, c)
-			if again, errAgain := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true}, c, w.now); err == nil && (errAgain != nil || len(again) > 0) {
+			if again, errAgain := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now); err == nil && (errAgain != nil || len(again) > 0) {
 				rt.Fatalf("%s, repeated: %v, %v", c.Kind(), again, errAgain)
 			}
 			for _, e := range events {

@@ -76,7 +76,7 @@ type Content struct {
 	Announcements secretariat.Announcements `json:"announcements,omitempty"`
 	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
-	// Official holds a restricted item's own minutes.
+	// Official holds a restricted item's own documents.
 	Official official.Documents `json:"official,omitempty"`
 	// Secrets is the item's part of the register of state secrets, oldest first.
 	Secrets []SecretRecord `json:"secrets,omitempty"`
@@ -133,7 +133,7 @@ type State struct {
 	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
 	// their names.
 	FormerParticipants map[PersonID]Participant `json:"former_participants,omitempty"`
-	// Official holds the official documents of the whole meeting that have been submitted.
+	// Official holds the official documents of the whole meeting that have settings or versions.
 	Official official.Documents `json:"official,omitempty"`
 	// Consultation is set if the purpose is ForOpinions.
 	Consultation Consultation `json:"consultation,omitzero"`
@@ -164,4 +164,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 19
+const ReducerVersion = 20

@@ -3,12 +3,16 @@ package official
 import (
 	"slices"
 	"time"
+
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 // Target identifies the version that an event changes. The event's stream identifies the meeting and the item.
 type Target struct {
-	Type    Kind `json:"type"`
-	Version int  `json:"version"`
+	Type    Kind   `json:"type"`
+	Key     string `json:"key,omitempty"`
+	Version int    `json:"version"`
 }
 
 func (t Target) target() Target { return t }
@@ -19,17 +23,25 @@ type Event interface {
 	target() Target
 }
 
-// Events of the meeting's stream, or of a restricted item's stream for that item's minutes.
+// Events of the meeting's stream, or of a restricted item's stream for that item's documents.
 type (
+	// Configured replaces a document's settings, and creates the document if necessary.
+	Configured struct {
+		Target
+		Settings Settings `json:"settings,omitzero"`
+	}
+	// Removed deletes an added document that was never approved.
+	Removed struct{ Target }
 	// VersionSubmitted sends a file to the chair. It creates version 1, or replaces the file of a version that is not
 	// approved.
 	VersionSubmitted struct {
 		Target
-		File       File    `json:"file"`
-		TextDigest string  `json:"text_digest"`
-		Symbol     string  `json:"symbol,omitempty"`
-		Anchors    Anchors `json:"anchors,omitzero"`
-		Signers    Signers `json:"signers,omitzero"`
+		File       File        `json:"file"`
+		TextDigest string      `json:"text_digest"`
+		Issuing    org.Issuing `json:"issuing"`
+		Source     File        `json:"source,omitzero"`
+		Anchors    Anchors     `json:"anchors,omitzero"`
+		Signers    Signers     `json:"signers,omitzero"`
 	}
 	// CommentsRequested lets the members read the submitted file, and comment on it until the deadline.
 	CommentsRequested struct {
@@ -64,8 +76,9 @@ type (
 	// VersionIssued issues a version, which replaces the one issued before.
 	VersionIssued struct {
 		Target
-		Hash string `json:"hash"` // of the issued file
-		Mail bool   `json:"mail,omitempty"`
+		Hash    string            `json:"hash"` // of the issued file
+		Mail    bool              `json:"mail,omitempty"`
+		Readers []roster.PersonID `json:"readers,omitempty"`
 	}
 	// CorrectionStarted appends a draft, whose number is in Target. RemarkAdded has the reason.
 	CorrectionStarted struct{ Target }
@@ -81,6 +94,8 @@ type RemarkAdded struct {
 }
 
 // Kind returns the event's stored name, which must never change.
+func (Configured) Kind() string        { return "official.configured" }
+func (Removed) Kind() string           { return "official.removed" }
 func (VersionSubmitted) Kind() string  { return "official.version_submitted" }
 func (CommentsRequested) Kind() string { return "official.comments_requested" }
 func (Commented) Kind() string         { return "official.commented" }
@@ -112,7 +127,14 @@ type Remark struct {
 // Apply returns the documents after an event. It ignores an event for any version but the newest.
 func (all Documents) Apply(e Event, action Action) Documents {
 	t := e.target()
-	d := all.Find(t.Type)
+	d := all.Find(t.Type, t.Key)
+	switch e := e.(type) {
+	case Configured:
+		d.Settings = e.Settings
+		return all.with(d)
+	case Removed:
+		return append(Documents(nil), slices.DeleteFunc(slices.Clone(all), d.is)...)
+	}
 	d.Versions = slices.Clone(d.Versions)
 	_, submits := e.(VersionSubmitted)
 	_, corrects := e.(CorrectionStarted)
@@ -127,7 +149,13 @@ func (all Documents) Apply(e Event, action Action) Documents {
 		d.changeStates(Issued, Replaced)
 	}
 	d.Versions[t.Version-1] = d.Latest().apply(e, action)
-	at := slices.IndexFunc(all, func(o Document) bool { return o.Kind == d.Kind })
+	return all.with(d)
+}
+
+func (d Document) is(o Document) bool { return o.Kind == d.Kind && o.Key == d.Key }
+
+func (all Documents) with(d Document) Documents {
+	at := slices.IndexFunc(all, d.is)
 	if at < 0 {
 		return append(slices.Clip(all), d)
 	}
@@ -147,7 +175,7 @@ func (v Version) apply(e Event, action Action) Version {
 	switch e := e.(type) {
 	case VersionSubmitted:
 		v.State, v.Submitted, v.Returned = Submitted, action, Action{}
-		v.File, v.TextDigest, v.Symbol, v.Anchors, v.Signers = e.File, e.TextDigest, e.Symbol, e.Anchors, e.Signers
+		v.File, v.TextDigest, v.Issuing, v.Source, v.Anchors, v.Signers = e.File, e.TextDigest, e.Issuing, e.Source, e.Anchors, e.Signers
 	case CommentsRequested:
 		v.CommentsUntil = e.Until
 	case Commented:
@@ -163,7 +191,7 @@ func (v Version) apply(e Event, action Action) Version {
 	case VersionNumbered:
 		v.Number, v.Scan = e.Number, File{}
 	case VersionIssued:
-		v.State, v.Issued, v.Mail = Issued, action, e.Mail
+		v.State, v.Issued, v.Mail, v.Readers = Issued, action, e.Mail, e.Readers
 	}
 	return v
 }

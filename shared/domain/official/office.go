@@ -105,12 +105,19 @@ func (o Office) committeeDefaults(b org.Body, office, council org.UnitID) map[or
 	forCommittee := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, chairman}
 	members, invited := org.Recipient{Body: b.ID}, org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
-		Minutes:        issuing(b.Unit, "BB-UBND", "", nil, members),
-		Notice:         issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, org.Recipient{Unit: office}),
-		Resolution:     issuing(b.Unit, "NQ-UBND", o.Chairman, forCommittee, org.Recipient{Unit: council, Note: "để báo cáo"}, members),
+		Minutes:        issuing(b.Unit, "BB-UBND", "", nil, members, invited),
+		Notice:         issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, invited, org.Recipient{Unit: office}),
+		Resolution:     issuing(b.Unit, "NQ-UBND", o.Chairman, forCommittee, org.Recipient{Unit: council, Note: "để báo cáo"}, members, invited),
 		AttendanceList: issuing(b.Unit, "", "", nil),
 		Invitation:     issuing(b.Unit, "GM-UBND", o.HeadOfOffice, byOrder, invited),
 		OpinionSummary: issuing(office, "BC-VP", o.HeadOfOffice, []org.CapacityLine{head}, members),
+		VoteProtocol:   issuing(b.Unit, "BB-UBND", "", nil, members),
+		OpinionRequest: issuing(b.Unit, "UBND-VP", o.HeadOfOffice, byOrder, invited),
+		Decision:       issuing(b.Unit, "QĐ-UBND", o.Chairman, forCommittee, members),
+		Plan:           issuing(b.Unit, "KH-UBND", o.Chairman, forCommittee, members),
+		Report:         issuing(b.Unit, "BC-UBND", o.Chairman, forCommittee, members),
+		Submission:     issuing(b.Unit, "TTr-UBND", o.Chairman, forCommittee, org.Recipient{Unit: council}, members),
+		Letter:         issuing(b.Unit, "UBND-VP", o.HeadOfOffice, byOrder, members),
 	})
 }
 
@@ -119,12 +126,19 @@ func (o Office) councilDefaults(b org.Body, office, committee org.UnitID) map[or
 	forStanding := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Thường trực HĐND"}, chairman}
 	members, invited := org.Recipient{Body: b.ID}, org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
-		Minutes:        issuing(b.Unit, "BB-HĐND", "", nil, members),
-		Notice:         issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, org.Recipient{Unit: office}),
-		Resolution:     issuing(b.Unit, "NQ-HĐND", o.CouncilChairman, []org.CapacityLine{chairman}, org.Recipient{Unit: committee}, members),
+		Minutes:        issuing(b.Unit, "BB-HĐND", "", nil, members, invited),
+		Notice:         issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, invited, org.Recipient{Unit: office}),
+		Resolution:     issuing(b.Unit, "NQ-HĐND", o.CouncilChairman, []org.CapacityLine{chairman}, org.Recipient{Unit: committee}, members, invited),
 		AttendanceList: issuing(b.Unit, "", "", nil),
 		Invitation:     issuing(b.Unit, "GM-HĐND", o.CouncilChairman, forStanding, invited),
 		OpinionSummary: issuing(b.Unit, "BC-HĐND", o.CouncilChairman, forStanding, members),
+		VoteProtocol:   issuing(b.Unit, "BB-HĐND", "", nil, members),
+		OpinionRequest: issuing(b.Unit, "HĐND-VP", o.CouncilChairman, forStanding, invited),
+		Decision:       issuing(b.Unit, "QĐ-HĐND", o.CouncilChairman, forStanding, members),
+		Plan:           issuing(b.Unit, "KH-HĐND", o.CouncilChairman, forStanding, members),
+		Report:         issuing(b.Unit, "BC-HĐND", o.CouncilChairman, forStanding, members),
+		Submission:     issuing(b.Unit, "TTr-HĐND", o.CouncilChairman, forStanding, members),
+		Letter:         issuing(b.Unit, "HĐND-VP", o.CouncilChairman, forStanding, members),
 	})
 }
 

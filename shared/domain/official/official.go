@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
 
@@ -19,7 +20,6 @@ import (
 const (
 	MaxVersions          = 20        // per document
 	MaxSerial            = 9999      // highest number of a kind in a year; the letterhead has space for four digits
-	MaxSymbol            = 40        // runes of a number's suffix
 	MaxRemarkText        = 2000      // runes
 	MaxRemarksSize       = 512 << 10 // bytes of the remarks in one stream; comments may use half of it
 	MaxCommentsPerPerson = 10        // per version
@@ -28,51 +28,6 @@ const (
 
 // RouteItem takes the place of the agenda item in the document routes, for files that belong to the whole meeting.
 const RouteItem = "official"
-
-// Kind is a kind of official document. The values equal the report kinds of package protocol.
-type Kind string
-
-// Kinds of official document.
-const (
-	Minutes        Kind = "minutes"
-	Notice         Kind = "notice" // notice of conclusions
-	Resolution     Kind = "resolution"
-	AttendanceList Kind = "attendance"
-	Invitation     Kind = "invitation"
-	// OpinionSummary is the report on written opinions that were given without a meeting.
-	OpinionSummary Kind = "opinions"
-	// Answer is a member's form with their written opinion. It is only signed, by that member as ChairSigner.
-	Answer Kind = "answer"
-)
-
-// Kinds returns the kinds that a meeting has, in the order in which a secretary needs them after a meeting.
-func Kinds() []Kind { return []Kind{Minutes, Notice, Resolution, AttendanceList, Invitation} }
-
-// AllKinds returns all kinds that are approved and issued.
-func AllKinds() []Kind { return append(Kinds(), OpinionSummary) }
-
-// Title returns the Vietnamese name of the kind, or "" for an unknown kind.
-func (k Kind) Title() string {
-	return map[Kind]string{Minutes: "Biên bản", Notice: "Thông báo kết luận", Resolution: "Nghị quyết",
-		AttendanceList: "Danh sách điểm danh", Invitation: "Giấy mời", OpinionSummary: "Báo cáo tổng hợp ý kiến", Answer: "Phiếu ghi ý kiến"}[k]
-}
-
-// IsNumbered reports whether documents of this kind get a number from the register.
-func (k Kind) IsNumbered() bool { return k != AttendanceList }
-
-// SignerRoles returns the digital signatures that a document of this kind needs. The secretary and the chair may sign
-// in either order, so that the chair can approve and sign in one action. The seal is always last.
-func (k Kind) SignerRoles() []SignerRole {
-	switch k {
-	case Minutes:
-		return []SignerRole{SecretarySigner, ChairSigner, Seal}
-	case AttendanceList:
-		return []SignerRole{SecretarySigner, ChairSigner}
-	case Answer:
-		return []SignerRole{ChairSigner}
-	}
-	return []SignerRole{ChairSigner, Seal}
-}
 
 // SignerRole is the purpose of a digital signature.
 type SignerRole string
@@ -148,7 +103,7 @@ type Revision struct {
 	Action
 }
 
-// Number is an entry of the register, which counts per kind and year. The zero value means no number.
+// Number is an entry of the register, which counts per issuer, Kind.Series and year. The zero value means no number.
 type Number struct {
 	Serial int    `json:"serial"` // 1 to MaxSerial
 	Date   string `json:"date"`   // the document's date, as 2006-01-02
@@ -181,8 +136,10 @@ type Version struct {
 	TextDigest string  `json:"text_digest,omitempty"`
 	Anchors    Anchors `json:"anchors,omitzero"`
 	Signers    Signers `json:"signers,omitzero"`
-	// Symbol is the suffix of the number, such as "BB-UBND".
-	Symbol    string `json:"symbol,omitempty"`
+	// Issuing is what File prints as its issuer, symbol, signing authority and recipients.
+	Issuing org.Issuing `json:"issuing,omitzero"`
+	// Source is the own or adopted text whose bytes File begins with. It is zero for a generated text.
+	Source    File   `json:"source,omitzero"`
 	Submitted Action `json:"submitted,omitzero"`
 	// CommentsUntil is the deadline for the members' comments, or zero if they were not asked. Commenters has the
 	// author of each comment. The texts are Remarks.
@@ -196,6 +153,8 @@ type Version struct {
 	Scan      File       `json:"scan,omitzero"`
 	Number    Number     `json:"number,omitzero"`
 	Issued    Action     `json:"issued,omitzero"`
+	// Readers are the recipients' accounts at the time of issue, without the participants who read the document anyway. Sorted.
+	Readers []roster.PersonID `json:"readers,omitempty"`
 	// Mail is true if the issued document is sent by e-mail.
 	Mail bool `json:"mail,omitempty"`
 }
@@ -212,7 +171,7 @@ func (v Version) AcceptsComments(now time.Time) bool {
 }
 
 // NumberText returns the number as it is printed, or "" if there is none.
-func (v Version) NumberText() string { return v.Number.Text(v.Symbol) }
+func (v Version) NumberText() string { return v.Number.Text(v.Issuing.Symbol) }
 
 // LatestFile returns the file to show: the scan, or else the last signed revision, or else the submitted file.
 func (v Version) LatestFile() File {
@@ -258,8 +217,11 @@ func (v Version) MissingSignatures(kind Kind) []SignerRole {
 
 // Document is an official document with its versions, oldest first.
 type Document struct {
-	Kind     Kind      `json:"kind"`
-	Versions []Version `json:"versions"`
+	Kind Kind `json:"kind"`
+	// Key distinguishes several documents of one kind. It is empty for a kind's main document.
+	Key      string    `json:"key,omitempty"`
+	Settings Settings  `json:"settings,omitzero"`
+	Versions []Version `json:"versions,omitempty"`
 }
 
 // Latest returns the newest version, or the zero Version if there is none.
@@ -292,15 +254,15 @@ func (d Document) Predecessor() (v Version, ok bool) {
 	return d.Version(len(d.Versions) - 1)
 }
 
-// Documents holds the documents of a meeting, or of a restricted item, in the order of their first submission.
+// Documents holds the documents of a meeting, or of a restricted item, in the order of their first event.
 type Documents []Document
 
-// Find returns the document of a kind. It has no versions if it was never submitted.
-func (all Documents) Find(kind Kind) Document {
+// Find returns a document. It has no versions if it was never submitted.
+func (all Documents) Find(kind Kind, key string) Document {
 	for _, d := range all {
-		if d.Kind == kind {
+		if d.Kind == kind && d.Key == key {
 			return d
 		}
 	}
-	return Document{Kind: kind}
+	return Document{Kind: kind, Key: key}
 }

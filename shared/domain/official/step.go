@@ -12,18 +12,17 @@ type Step string
 
 // Steps. A screen shows the step as the main action; other actions may be allowed too.
 const (
-	StepNone     Step = ""         // the document does not concern the person now
-	StepSubmit   Step = "submit"   // secretary: finish the text and send it to the chair
-	StepConclude Step = "conclude" // chair: approve the conclusions that the draft would print as unapproved
-	StepComment  Step = "comment"  // member: read it and comment
-	StepApprove  Step = "approve"  // chair: approve or return it
-	StepSign     Step = "sign"     // sign digitally; a secretary may instead take a number, to sign on paper
-	StepNumber   Step = "number"   // secretary: take or type the number
-	StepSeal     Step = "seal"     // secretary: add the office's digital seal
-	StepScan     Step = "scan"     // secretary: attach the scan of the signed, numbered and stamped paper
-	StepIssue    Step = "issue"    // secretary: issue it
-	StepWait     Step = "wait"     // someone else has the next step
-	StepRead     Step = "read"     // it is issued
+	StepNone    Step = ""        // the document does not concern the person now
+	StepSubmit  Step = "submit"  // secretary: finish the text and send it to the chair
+	StepComment Step = "comment" // member: read it and comment
+	StepApprove Step = "approve" // chair: approve or return it
+	StepSign    Step = "sign"    // sign digitally; a secretary may instead take a number, to sign on paper
+	StepNumber  Step = "number"  // secretary: take or type the number
+	StepSeal    Step = "seal"    // secretary: add the office's digital seal
+	StepScan    Step = "scan"    // secretary: attach the scan of the signed, numbered and stamped paper
+	StepIssue   Step = "issue"   // secretary: issue it
+	StepWait    Step = "wait"    // someone else has the next step
+	StepRead    Step = "read"    // it is issued
 )
 
 // NeedsAction reports whether the step asks the person to do something.
@@ -31,45 +30,72 @@ func (s Step) NeedsAction() bool { return s != StepNone && s != StepWait && s !=
 
 // Viewer describes a person's relation to one document.
 type Viewer struct {
+	// Person is empty if the document has nothing for the person. A signer or recipient who takes no part in the meeting has
+	// only this field.
 	Person roster.PersonID
-	Name   string
 	// IsSecretary and IsChair are the person's roles in the meeting. IsMember is true for every participant except
-	// guests and projectors. IsReader is true if the person may read the issued document. All are false for a person
-	// outside the document's audience.
+	// guests and projectors. IsReader is true for a participant who reads every issued version, whatever its recipients.
 	IsSecretary, IsChair, IsMember, IsReader bool
 }
 
 // MayRead reports whether the viewer may read the files of a version.
 func (w Viewer) MayRead(v Version) bool {
 	wasAskedForComments := !v.CommentsUntil.IsZero() && v.State != Cancelled
-	return w.IsSecretary || w.IsChair || w.IsMember && wasAskedForComments || w.IsReader && v.WasIssued()
+	return w.IsSecretary || w.IsChair || w.IsMember && wasAskedForComments || w.Signs(v) || w.Receives(v)
+}
+
+// Signs reports whether the viewer is a signer of a version that has a current file.
+func (w Viewer) Signs(v Version) bool { return v.State != Draft && v.Signers.Has(w.Person) }
+
+// Receives reports whether a version was issued to the viewer.
+func (w Viewer) Receives(v Version) bool {
+	_, isRecipient := slices.BinarySearch(v.Readers, w.Person)
+	return v.WasIssued() && (w.IsReader || isRecipient || w.Signs(v))
+}
+
+// ReadableBy returns the document as a person outside its meeting gets it: without its settings, the other readers, and the
+// details of the versions that the viewer may not read.
+func (d Document) ReadableBy(w Viewer) Document {
+	out := Document{Kind: d.Kind, Key: d.Key}
+	for _, v := range d.Versions {
+		if !w.MayRead(v) {
+			v = Version{Version: v.Version, State: v.State}
+		} else if v.Commenters, v.Readers = nil, nil; v.WasIssued() {
+			v.Readers = []roster.PersonID{w.Person}
+		}
+		out.Versions = append(out.Versions, v)
+	}
+	return out
 }
 
 // NextStep returns what the viewer should do next with the document.
 func (d Document) NextStep(w Viewer, now time.Time) Step {
 	v := d.Latest()
-	_, inForce := d.InForce()
+	inForce, _ := d.InForce()
 	switch {
 	case w.IsSecretary && (v.State == "" || v.State == Draft):
 		return StepSubmit
 	case w.IsChair && v.State == Submitted:
 		return StepApprove
 	case w.IsSecretary && v.State == Approved:
-		return v.nextStepOfSecretary(d.Kind, w.IsSigner(d.Kind, v, ChairSigner))
-	case v.awaitsChairSignature(d.Kind) && w.IsSigner(d.Kind, v, ChairSigner):
+		return v.nextStepOfSecretary(d.Kind, w.IsSigner(v, ChairSigner))
+	case v.awaitsSignatureOf(d.Kind, w):
 		return StepSign
 	case (w.IsSecretary || w.IsChair) && v.State != "" && v.State != Issued:
 		return StepWait
 	case w.IsMember && v.AcceptsComments(now):
 		return v.nextStepOfCommenter(w)
-	case w.IsReader && inForce:
+	case w.Signs(v) && v.State != Issued:
+		return StepWait
+	case w.Receives(inForce):
 		return StepRead
 	}
 	return StepNone
 }
 
-func (v Version) awaitsChairSignature(kind Kind) bool {
-	return v.State == Approved && !v.isSignedOnPaper() && slices.Contains(v.MissingSignatures(kind), ChairSigner)
+func (v Version) awaitsSignatureOf(kind Kind, w Viewer) bool {
+	return v.State == Approved && !v.isSignedOnPaper() &&
+		slices.ContainsFunc(v.MissingSignatures(kind), func(role SignerRole) bool { return w.IsSigner(v, role) })
 }
 
 func (v Version) nextStepOfCommenter(w Viewer) Step {

@@ -95,10 +95,49 @@ func (s State) IssuingBody(body BodyID) Body {
 }
 
 // DefaultIssuing returns the saved default for a kind of document of a body's meetings; see IssuingBody. ok is false if
-// nobody has saved one.
+// nobody has saved one. A meeting without a body sends nothing to the members of the body that issues for it.
 func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok bool) {
 	out, ok = s.IssuingBody(body).Documents[kind]
+	if body == "" {
+		out.Recipients = filter(out.Recipients, func(r Recipient) bool { return r.Body == "" })
+	}
 	return out, ok
+}
+
+// HasLeftOffice reports whether a default's signer no longer holds, on a day, the office for which they were chosen: all
+// their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman.
+func (s State) HasLeftOffice(signer PersonID, body BodyID, day Date) bool {
+	wasChairman, leads := false, false
+	for _, m := range s.IssuingBody(body).Members {
+		if m.Person == signer {
+			wasChairman = wasChairman || m.Role == Chairman && m.EndedBefore(day)
+			leads = leads || m.Role != OrdinaryMember && m.Contains(day)
+		}
+	}
+	positions := s.PositionsOf(signer)
+	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
+	return !leads && (wasChairman || hasRetired)
+}
+
+// AccountsOf returns who receives a document for a recipient on a day: the person, the body's members, or the
+// administrators of the unit and those who hold a position in the unit itself. It does not know a meeting's participants.
+func (s State) AccountsOf(r Recipient, day Date) []PersonID {
+	out := append([]PersonID{r.Person}, s.Units[r.Unit].Admins...)
+	for _, m := range s.MembersOn(r.Body, day) {
+		out = append(out, m.Person)
+	}
+	for _, p := range s.Positions {
+		if r.Unit != "" && p.Unit == r.Unit && p.Contains(day) {
+			out = append(out, p.Person)
+		}
+	}
+	return filter(out, func(id PersonID) bool { return id != "" })
+}
+
+// Equal reports whether two values are the same.
+func (i Issuing) Equal(o Issuing) bool {
+	return i.Issuer == o.Issuer && i.Symbol == o.Symbol && i.Signer == o.Signer && slices.Equal(i.Capacity, o.Capacity) &&
+		slices.Equal(i.Recipients, o.Recipients)
 }
 
 // Normalize returns the value in its stored form, or a *Refusal. See also State.CheckIssuing.

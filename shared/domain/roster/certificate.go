@@ -68,13 +68,12 @@ func (s State) MayBind(by PersonID, c Certificate) bool {
 
 func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	old, exists := s.Certificates[c.Fingerprint]
-	sum, _ := hex.DecodeString(c.Fingerprint) // an error shows in the comparison below
 	isAdmin, sameHolder := s.ScopeOf(a).Everything, old.Person == c.Person && old.Unit == c.Unit
 	subject, ok := text.CleanLine(cmp.Or(old.Subject, c.Subject), 0, org.MaxText)
 	switch {
 	case !a.IsOwner && !s.MayBind(a.Person, c):
 		return nil, &Refusal{"not_allowed", "certificate"}
-	case !ok || len(sum) != sha256.Size || hex.EncodeToString(sum) != c.Fingerprint || (c.Person == "") == (c.Unit == ""):
+	case !ok || !c.isWellFormed():
 		return nil, &Refusal{"invalid", "certificate"}
 	case sameHolder && old.Revoked == c.Revoked:
 		return nil, nil
@@ -87,11 +86,20 @@ func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 		return nil, &Refusal{"certificate_withdrawn", "certificate"}
 	case s.People[c.Person].Kind != KindPerson && !s.Org.Units[c.Unit].IsIssuer():
 		return nil, &Refusal{"not_found", "holder"}
-	case !exists && (len(s.Certificates) >= MaxCertificates || !isAdmin && s.countCertificatesLike(c) >= MaxCertificatesPerHolder):
+	case !exists && s.hasNoSpaceFor(c, isAdmin):
 		return nil, &Refusal{"too_many", "certificates"}
 	}
 	c.Subject, c.By, c.Day = subject, a.Person, a.Today
 	return []Event{CertificateSet(c)}, nil
+}
+
+func (c Certificate) isWellFormed() bool {
+	sum, _ := hex.DecodeString(c.Fingerprint) // an error shows in the comparison below
+	return len(sum) == sha256.Size && hex.EncodeToString(sum) == c.Fingerprint && (c.Person == "") != (c.Unit == "")
+}
+
+func (s State) hasNoSpaceFor(c Certificate, isAdmin bool) bool {
+	return len(s.Certificates) >= MaxCertificates || !isAdmin && s.countCertificatesLike(c) >= MaxCertificatesPerHolder
 }
 
 func (s State) countCertificatesLike(c Certificate) (n int) {

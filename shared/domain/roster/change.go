@@ -242,11 +242,9 @@ func Apply(s State, e Event) State {
 	case RoomNamed:
 		s.Name = e.Name
 	case PersonSet:
-		s.People = maps.Clone(s.People)
-		if s.People == nil {
-			s.People = map[PersonID]Person{}
-		}
-		s.People[e.Person.ID] = e.Person
+		people := make(map[PersonID]Person, len(s.People)+1)
+		maps.Copy(people, s.People)
+		s.People, people[e.Person.ID] = people, e.Person
 		s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
 		if s.RemovedPersonIDs[e.Person.ID] { // a returning person
 			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)

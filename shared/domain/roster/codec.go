@@ -39,6 +39,10 @@ func DecodeEvent(b []byte) (Event, error) {
 	if e.V != 1 {
 		return UnknownEvent{e}, nil
 	}
+	return decodeByKind(e)
+}
+
+func decodeByKind(e envelope) (Event, error) {
 	switch e.Kind {
 	case RoomNamed{}.Kind():
 		return decode[RoomNamed](e)
@@ -99,7 +103,7 @@ func (s State) Snapshot() ([]byte, error) {
 
 // ReducerVersion is the version of the logic in Apply. Increase it when State or Apply changes: snapshots of another version
 // are discarded.
-const ReducerVersion = 8
+const ReducerVersion = 9
 
 // Restore decodes a snapshot.
 func Restore(b []byte) (State, error) {

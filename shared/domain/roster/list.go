@@ -15,14 +15,11 @@ const (
 	ListOfMeetingKinds  ListName = "meetings"  // kinds of meeting
 	ListOfPositions     ListName = "positions" // job titles
 	ListOfDocumentKinds ListName = "documents" // kinds of document
-	ListOfIssuers       ListName = "issuers"   // bodies that issue invitations and documents
-	// ListOfRecipients lists the recipients of notices and resolutions ("Nơi nhận"), in order.
-	ListOfRecipients ListName = "recipients"
 )
 
 // ListNames returns all list names in display order.
 func ListNames() []ListName {
-	return []ListName{ListOfMeetingKinds, ListOfPositions, ListOfDocumentKinds, ListOfIssuers, ListOfRecipients}
+	return []ListName{ListOfMeetingKinds, ListOfPositions, ListOfDocumentKinds}
 }
 
 // Limits on a list.

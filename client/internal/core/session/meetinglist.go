@@ -53,7 +53,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.recordLostMeetings(list)
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
-		s.bookings, s.nonMeetings = list.Bookings, list.NonMeetings
+		s.bookings, s.nonMeetings, s.received = list.Bookings, list.NonMeetings, list.Received
 		s.unitInvitations = list.UnitInvitations
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {

@@ -77,7 +77,7 @@ type Session struct {
 	sessionEndReason       *Error
 	view                   View
 	meetingList            []protocol.MeetingSummary
-	nonMeetings            []protocol.MeetingSummary
+	nonMeetings, received  []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
 	unitInvitations        int
 	takeoverCandidates     []protocol.TakeoverCandidate

@@ -68,6 +68,8 @@ type View struct {
 	MeetingListLoaded bool
 	// NonMeetings lists the written opinions and libraries; see meeting.Purpose.
 	NonMeetings []protocol.MeetingSummary
+	// Received is protocol.Meetings.Received. It is not cached.
+	Received []protocol.MeetingSummary
 	// SubmissionsDue lists the agenda items for which the user must submit documents.
 	SubmissionsDue []protocol.SubmissionRequest
 	// UnitInvitations counts the invitations for which the user's units have named nobody.

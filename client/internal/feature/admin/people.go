@@ -105,10 +105,6 @@ func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
 		return lists.Meetings()
 	case roster.ListOfPositions:
 		return lists.Positions()
-	case roster.ListOfDocumentKinds:
-		return lists.Documents()
-	case roster.ListOfRecipients:
-		return lists.Recipients()
 	}
-	return lists.Issuers()
+	return lists.Documents()
 }

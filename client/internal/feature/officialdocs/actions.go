@@ -25,11 +25,17 @@ const (
 	ActionIssue            Action = "issue"
 	ActionIssueWithoutMail Action = "issue_without_mail"
 	ActionCorrect          Action = "correct"
+	ActionChooseIssuing    Action = "choose_issuing"
+	ActionFillBlanks       Action = "fill_blanks"
+	ActionUploadText       Action = "upload_text"
+	ActionUseTemplate      Action = "use_template"
+	ActionResetText        Action = "reset_text" // back to the generated or adopted text, in the standard layout
+	ActionRemove           Action = "remove"
 )
 
 // mainActionsByStep lists the ways to take each step. View.actions removes those that are not allowed.
 var mainActionsByStep = map[official.Step][]Action{
-	official.StepSubmit:  {ActionSubmit, ActionEdit},
+	official.StepSubmit:  {ActionSubmit, ActionEdit, ActionFillBlanks},
 	official.StepComment: {ActionComment},
 	official.StepApprove: {ActionApprove, ActionReturn},
 	official.StepSign:    {ActionSign, ActionNumber, ActionAttachScan, ActionDownload, ActionUploadSigned},
@@ -69,10 +75,10 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	frozen, submitted, approved := !v.Approved.At.IsZero(), v.State == official.Submitted, v.State == official.Approved
 	needsNumber := v.Ref.Type.IsNumbered() && v.Number == ""
 	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
-	allow(ActionEdit, secretary, !frozen)
+	allow(ActionEdit, secretary, !frozen, v.IsGenerated)
 	allow(ActionSubmit, secretary, !frozen, acceptsSubmission)
 	allow(ActionRequestComments, (secretary || chair) && submitted || slices.Contains(out, ActionSubmit))
-	allow(ActionComment, !secretary, !chair, !v.CommentsUntil.IsZero())
+	allow(ActionComment, v.Viewer.IsMember, !secretary, !chair, !v.CommentsUntil.IsZero())
 	allow(ActionApprove, chair, submitted, !v.Outdated)
 	allow(ActionReturn, chair, submitted)
 	allow(ActionSign, v.SignerRole != "")
@@ -83,6 +89,12 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
 	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
 	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue), v.CanMail)
+	allow(ActionFillBlanks, secretary, !frozen, len(v.Blanks) > 0)
+	allow(ActionChooseIssuing, secretary, !frozen)
+	allow(ActionUploadText, secretary, !frozen)
+	allow(ActionUseTemplate, secretary, !frozen, v.IsGenerated, v.HasTemplate, !v.Settings.UseTemplate)
+	allow(ActionResetText, secretary, !frozen, !v.Ref.IsAdded(), v.Settings.UseTemplate || v.Settings.Source.Hash != "")
+	allow(ActionRemove, secretary, !frozen, v.Ref.IsAdded(), v.Version == 1)
 	allow(ActionCorrect, secretary, frozen, acceptsSubmission)
 	return out
 }
@@ -93,7 +105,7 @@ func (v View) signerRole(version official.Version) official.SignerRole {
 		return ""
 	}
 	for _, role := range v.MissingSignatures {
-		if v.Viewer.IsSigner(v.Ref.Type, version, role) && (role != official.Seal || len(v.MissingSignatures) == 1 && v.Number != "") {
+		if v.Viewer.IsSigner(version, role) && (role != official.Seal || len(v.MissingSignatures) == 1 && v.Number != "") {
 			return role
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -35,7 +36,8 @@ type Service struct {
 type cachedStatus struct {
 	meetingID string
 	ref       meeting.OfficialRef
-	document  official.Document // the device's state when the request started
+	document  official.Document       // the device's state when the request started
+	notice    protocol.OfficialNotice // likewise, if the device does not have the meeting
 	stale     bool
 	status    protocol.OfficialStatus
 	errorCode string
@@ -73,7 +75,7 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 			svc.mu.Unlock()
 			svc.device.MarkChanged()
 		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {
-			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).Query("item", string(ref.Item)))
+			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).ForDocument(ref))
 		})
 	}
 	out := BuildView(c, ref, known.status)
@@ -90,11 +92,12 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 		svc.cached = &cachedStatus{meetingID: c.ID, ref: ref, stale: true}
 	}
 	document := c.State.OfficialDocument(ref)
+	notice, _, isReceived := receivedNotice(c, ref)
 	switch {
-	case !isInSync(c.View) || c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
+	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
 		svc.cached.stale = true
-	case svc.cached.stale || !reflect.DeepEqual(document, svc.cached.document):
-		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, status: svc.cached.status}
+	case svc.cached.stale || notice != svc.cached.notice || !reflect.DeepEqual(document, svc.cached.document):
+		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, status: svc.cached.status}
 		svc.cached = fetch
 	}
 	return *svc.cached, fetch
@@ -145,6 +148,23 @@ func (svc *Service) Submit(t Target, commentsUntil time.Time, done func(error)) 
 	svc.post(step(t, protocol.SubmitForApproval, protocol.SubmitOfficial{Version: t.Version, CommentsUntil: commentsUntil}), done)
 }
 
+// Configure replaces a document's settings, or adds the document. If source is not nil, it is uploaded as the document's text.
+func (svc *Service) Configure(t Target, settings official.Settings, source *session.UploadFile, done func(error)) {
+	svc.runStep(done, func(ctx context.Context, s *session.Server) error {
+		if source != nil {
+			uploaded, err := s.Upload(ctx, *source)
+			if err != nil {
+				return err
+			}
+			settings.Source = official.File{Hash: uploaded.Hash}
+		}
+		return s.Send(ctx, step(t, protocol.ConfigureDocument, protocol.ConfigureOfficial{Version: t.Version, Settings: settings}), nil)
+	})
+}
+
+// Office returns the accounts, units and bodies from which the issuer, signer and recipients are chosen.
+func (svc *Service) Office() roster.State { return svc.device.SessionView().Roster }
+
 // Approve approves exactly the file that t names.
 func (svc *Service) Approve(t Target, done func(error)) {
 	svc.post(step(t, protocol.ApproveDocument, protocol.OfficialFile{Version: t.Version, Hash: t.Hash}), done)
@@ -185,7 +205,7 @@ func (svc *Service) AttachSignedFile(t Target, role official.SignerRole, file se
 
 // step returns the call for a step of SPEC [O4] to [O11]. Repeating a step changes nothing.
 func step[Body any](t Target, e protocol.Endpoint[Body, protocol.OfficialStatus], body Body) protocol.Call {
-	return e.With(body, t.Meeting, string(t.Ref.Type)).Query("item", string(t.Ref.Item)).Call
+	return e.With(body, t.Meeting, string(t.Ref.Type)).ForDocument(t.Ref).Call
 }
 
 func (svc *Service) post(call protocol.Call, done func(error)) {
@@ -204,6 +224,10 @@ func (svc *Service) runStep(done func(error), send func(context.Context, *sessio
 var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.ChangedSinceRead, What: "text"}:          "official_outdated",
 	{Code: meeting.ChangedSinceRead, What: "approved_text"}: "official_changed_since_approval",
+	{Code: meeting.NotFound, What: "issuer"}:                "official_no_issuer",
+	{Code: meeting.NotFound, What: "signer"}:                "official_no_signer",
+	{Code: meeting.NotFound, What: "recipients"}:            "official_no_recipients",
+	{Code: meeting.Invalid, What: "template"}:               "official_template",
 	{Code: meeting.NoChair, What: "audience"}:               "official_no_chair",
 	{Code: meeting.IDAlreadyUsed, What: "serial"}:           "official_number_taken",
 	{Code: meeting.Invalid, What: "date"}:                   "official_date",

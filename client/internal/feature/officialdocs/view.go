@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -22,10 +23,14 @@ type Target struct {
 // Row is one version of a document, and the user's next step.
 type Row struct {
 	Target
-	// ItemNumber and ItemTitle are set for the minutes of a restricted item.
+	// ItemNumber and ItemTitle are set for a document about a restricted item.
 	ItemNumber, ItemTitle string
-	State                 official.State // empty if the document was never submitted
-	Step                  official.Step
+	// Subject distinguishes several documents of a kind.
+	Subject string
+	// IsGenerated is true if the text comes from the record of the meeting, and can be edited.
+	IsGenerated bool
+	State       official.State // empty if the document was never submitted
+	Step        official.Step
 	// Number is the printed number, such as "07/BB-UBND", and Date is the document's date. Both are zero until it is
 	// numbered.
 	Number string
@@ -55,6 +60,8 @@ type View struct {
 	MeetingTitle string
 	// Loaded is false until the device has the meeting. Visible is false if the document has nothing for the user.
 	Loaded, Visible bool
+	// IsExternal is true if the user takes no part in the meeting.
+	IsExternal bool
 	// Row is the newest version for a secretary or a chair. For others it is the version that they are asked to
 	// comment on, or else the one in force.
 	Row
@@ -70,8 +77,11 @@ type View struct {
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
-	// CanApproveConclusions is true if the user may approve those that are written.
-	CanApproveConclusions bool
+	Settings        official.Settings
+	// Issuing is what the next submission prints, or what the approved file does.
+	Issuing org.Issuing
+	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
+	AdoptedVersion int
 
 	// MainActions are the ways to take the next step, the usual one first. OtherActions are also allowed.
 	MainActions, OtherActions []Action
@@ -88,6 +98,8 @@ type View struct {
 	// ChangedSinceApproval takes the place of Outdated once the version is approved.
 	ChangedSinceApproval bool
 	NextSerial           int
+	Blanks               []string
+	HasTemplate          bool
 	StatusErrorCode      string
 }
 
@@ -111,11 +123,11 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 // shownVersion returns the version that View.Row describes.
 func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
 	doc, viewer := c.State.OfficialDocument(ref), c.State.OfficialViewer(c.Me, ref)
-	if viewer.IsSecretary || viewer.IsChair || viewer.IsMember && doc.Latest().AcceptsComments(c.Now) {
+	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.Now) {
 		return doc.Latest(), true
 	}
-	v, inForce := doc.InForce()
-	return v, inForce && viewer.IsReader
+	v, _ = doc.InForce()
+	return v, viewer.Receives(v)
 }
 
 func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Version) Row {
@@ -124,6 +136,9 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 	if v.State != official.Draft { // a returned file no longer matches the text
 		row.Hash = v.LatestFile().Hash
 	}
+	_, _, isAdopted := c.State.AdoptedText(ref)
+	row.Subject = c.State.OfficialSubject(ref)
+	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
 	if v.AcceptsComments(c.Now) {
 		row.CommentsUntil = v.CommentsUntil
 	}
@@ -135,6 +150,19 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 
 // BuildView returns the view of a document. status is the server's last answer about it, or zero.
 func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
+	notice, title, isReceived := receivedNotice(c, ref)
+	if !isReceived || len(status.Document.Versions) == 0 {
+		return buildView(c, ref, status)
+	}
+	// The device does not get the meeting, so the server's answer takes its place.
+	c.State = meeting.State{Description: meeting.Description{Title: title}, Phase: meeting.Closed, Official: official.Documents{status.Document}}
+	out := buildView(c, ref, status)
+	out.Step, out.Subject, out.IsExternal = status.Step, notice.Subject, true
+	out.MainActions, out.OtherActions = out.actions(false)
+	return out
+}
+
+func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
 	out := View{Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Loaded: c.State.Exists(), InSync: isInSync(c.View)}
 	v, visible := shownVersion(c, ref)
 	if out.Ref = ref; !visible {
@@ -163,14 +191,17 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		}
 	}
 	out.Outdated = status.Outdated && v.State == official.Submitted && status.Document.Latest().File == v.File
-	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref.Type)
+	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
 	out.ChangedSinceApproval = status.Outdated && canStillAct && status.Document.Latest().File == v.File
-	out.NextSerial, out.CanMail = status.NextSerial, status.Mail
-	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() {
-		out.OpenConclusions, out.CanApproveConclusions = openConclusions(c, ref), out.Viewer.IsChair && c.State.MayChair(c.Me)
+	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
+	_, adopted, _ := c.State.AdoptedText(ref)
+	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number
+	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
+	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
+		out.OpenConclusions = openConclusions(c, ref)
 	}
 	out.SignerRole = out.signerRole(v)
-	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref.Type))
+	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
 }
 

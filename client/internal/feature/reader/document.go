@@ -50,6 +50,7 @@ func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string)
 		return nil, device.NewError(code)
 	}
 	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
+		slices.ContainsFunc(view.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) ||
 		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
 			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
 		})

@@ -150,7 +150,7 @@ func openKey(choice Choice, secret string) (signkey.Key, error) {
 }
 
 func signingRequest[Body, Reply any](doc Document, e protocol.Endpoint[Body, Reply], body Body, more ...string) protocol.Request[Reply] {
-	return e.With(body, append([]string{doc.MeetingID, string(doc.Ref.Type)}, more...)...).Query("item", string(doc.Ref.Item))
+	return e.With(body, append([]string{doc.MeetingID, string(doc.Ref.Type)}, more...)...).ForDocument(doc.Ref)
 }
 
 // maxDigests is how many digests one PIN may sign. A seal needs two.

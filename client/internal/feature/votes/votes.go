@@ -125,8 +125,7 @@ func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, r
 		out.BallotState = BallotWaitingForConnection
 	case rec.Stage == ballotStageRefused && rec.ErrorCode == string(meeting.BadState):
 		out.BallotState = BallotLate
-	case rec.Stage == ballotStageRefused && !taken && v.State == meeting.AcceptingBallots &&
-		(rec.ErrorCode == string(meeting.NotPresent) || rec.ErrorCode == string(meeting.SeatTaken)):
+	case wasRefusedWithoutSeat(rec) && !taken && v.State == meeting.AcceptingBallots:
 		out.OwnBallot = nil // the user votes again once they hold the seat
 	case rec.Stage == ballotStageRefused && !taken:
 		out.BallotState = BallotRefused
@@ -135,6 +134,10 @@ func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, r
 	case taken, rec.Stage == ballotStageRefused:
 		out.BallotState = BallotOnOtherDevice
 	}
+}
+
+func wasRefusedWithoutSeat(r ballotRecord) bool {
+	return r.Stage == ballotStageRefused && (r.ErrorCode == string(meeting.NotPresent) || r.ErrorCode == string(meeting.SeatTaken))
 }
 
 // fillUserChoice sets the user's choice, if the device still knows it.

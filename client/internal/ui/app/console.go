@@ -75,6 +75,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
 	a.Settings.OpenServerConsole = func() { open("/console/server") }
 	a.Home.OpenStatistics = func() { open("/console/statistics") }
+	a.Reports.LoadDesk = func(id string) { open("/meeting/" + id) }
 	a.Home.OpenAuditLog = func() { open("/console/audit") }
 	a.Settings.OpenAuditLog = a.Home.OpenAuditLog
 }

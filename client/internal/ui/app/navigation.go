@@ -111,7 +111,7 @@ type selectedSearchHit struct {
 func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
 	if hit.Official != "" {
 		a.Agenda.Open(meetingID)
-		a.Reports.OpenOfficial(meetingID, meeting.OfficialRef{Type: hit.Official, Item: meeting.ItemID(hit.Item)}, hit.Page)
+		a.Reports.OpenOfficial(meetingID, meeting.OfficialRef{Type: hit.Official, Item: meeting.ItemID(hit.Item), Key: hit.OfficialKey}, hit.Page)
 		return
 	}
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase

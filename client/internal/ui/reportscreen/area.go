@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -27,6 +28,8 @@ type Area struct {
 	OpenAgenda     func(meetingID string)
 	OpenConclusion func(meetingID string, item meeting.ItemID)
 	AddToLibrary   func(t officialdocs.Target)
+	// LoadDesk restarts at a meeting in the program that has the secretary's forms. It is nil in that program.
+	LoadDesk func(meetingID string)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
 	// document's screen updates itself when the signature is recorded.
 	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string)
@@ -67,6 +70,8 @@ type OfficialService interface {
 	Rows(meetingID string) []officialdocs.Row
 	Document(meetingID string, ref meeting.OfficialRef) officialdocs.View
 	Reload()
+	Office() roster.State
+	Configure(t officialdocs.Target, settings official.Settings, source *session.UploadFile, done func(error))
 	Submit(t officialdocs.Target, commentsUntil time.Time, done func(error))
 	RequestComments(t officialdocs.Target, until time.Time) error
 	Comment(t officialdocs.Target, text string) error

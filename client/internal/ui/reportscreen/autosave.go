@@ -20,12 +20,12 @@ const (
 
 // documentKey identifies a generated document.
 type documentKey struct {
-	meetingID, kind string
-	item            meeting.ItemID
+	meetingID string
+	ref       meeting.OfficialRef
 }
 
 func (k documentKey) draftName() string {
-	return "text/" + k.meetingID + "/" + k.kind + "/" + string(k.item)
+	return "text/" + k.meetingID + "/" + string(k.ref.Type) + "/" + string(k.ref.Item) + "/" + k.ref.Key
 }
 
 // autosaver keeps the edits of one document on the device and sends them to the server, one request at a time. It
@@ -133,13 +133,13 @@ func (s *autosaver) sync() {
 	k := s.key
 	if s.stale {
 		s.busy, s.stale = true, false
-		pane.Fetch(s.area.Shell.Host, protocol.GetReportText.At(k.meetingID, k.kind).Query("item", string(k.item)), s.onResponse(s.handleText))
+		pane.Fetch(s.area.Shell.Host, protocol.GetReportText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref), s.onResponse(s.handleText))
 		return
 	}
 	if c, ok := s.edits.NextChange(); ok {
 		s.busy = true
 		s.saveDraft() // it now records that the change may be on the server
-		pane.Fetch(s.area.Shell.Host, protocol.EditReportText.With(c, k.meetingID, k.kind).Query("item", string(k.item)),
+		pane.Fetch(s.area.Shell.Host, protocol.EditReportText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
 			s.onResponse(func(t protocol.ReportText, err error) { s.handleSave(c, t, err) }))
 		return
 	}

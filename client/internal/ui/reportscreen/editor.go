@@ -44,8 +44,8 @@ type editor struct {
 }
 
 // openEditor shows the editor of a generated document.
-func (v *reportsPage) openEditor(kind string, item meeting.ItemID, title string) {
-	e := &editor{Area: v.Area, reports: v, title: title, saver: v.autosaverFor(documentKey{v.meetingID, kind, item})}
+func (v *reportsPage) openEditor(ref meeting.OfficialRef, title string) {
+	e := &editor{Area: v.Area, reports: v, title: title, saver: v.autosaverFor(documentKey{v.meetingID, ref})}
 	e.saver.editorOpen, e.saver.loaded, e.saver.err = true, false, nil
 	e.saver.reload()
 	v.Shell.Push(e)
@@ -225,7 +225,7 @@ func (v *editor) buildFooter(toReview int) fyne.CanvasObject {
 
 // correctionButtons returns the button that opens the corrections, or nothing if they do not apply.
 func (v *editor) correctionButtons() []fyne.CanvasObject {
-	if !v.saver.edits.MayEdit() || v.saver.key.kind == protocol.ReportInvitation {
+	if !v.saver.edits.MayEdit() || v.saver.key.ref.Type == protocol.ReportInvitation {
 		return nil
 	}
 	correct := widget.NewButton(i18n.T("correct.title"), widget.ButtonOutlined, func() {
@@ -239,10 +239,10 @@ func (v *editor) correctionButtons() []fyne.CanvasObject {
 func (v *editor) downloads() []fyne.CanvasObject {
 	key := v.saver.key
 	button := func(labelKey, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() { v.reports.export(key.kind, format, key.item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() { v.reports.export(key.ref, format) }).WithIcon(icons.Download)
 	}
 	out := []fyne.CanvasObject{button("reports.pdf", "pdf"), button("reports.word", "docx")}
-	if _, exists := v.reports.customTemplate(key.kind); exists {
+	if _, exists := v.reports.customTemplate(string(key.ref.Type)); exists {
 		out = append(out, button("reports.word_own", formatCustomTemplate))
 	}
 	return out

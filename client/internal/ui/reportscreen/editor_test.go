@@ -332,7 +332,7 @@ func BenchmarkKeystroke(b *testing.B) {
 			start := time.Now()
 			screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
 			screensUnderTest(s).Open("m")
-			s.TopView().(*reportsPage).openEditor(protocol.ReportMinutes, "", "")
+			s.TopView().(*reportsPage).openEditor(minutesRef, "")
 			for i := 0; i < len(queue); i++ {
 				queue[i]()
 			}

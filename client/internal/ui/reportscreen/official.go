@@ -122,7 +122,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 		case v.pages != nil && wide:
 			return pane.WithSidebar(v.pages.DrawBelow(nil), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...), officialSidebarWidth)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
-			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(append(v.buildNotices(), v.buildConclusionsBanner()...))), v.buildFooter())
+			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(v.buildNotices())), v.buildFooter())
 		}
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
 	}), nil)
@@ -169,7 +169,7 @@ func (v *officialPage) read() {
 
 // buildNotices returns the banners that the user must see before acting.
 func (v *officialPage) buildNotices() []fyne.CanvasObject {
-	out := v.Shell.StatusBanners(v.view.Status)
+	out := append(v.Shell.StatusBanners(v.view.Status), v.buildConclusionsBanner()...)
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":
@@ -202,10 +202,11 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out := append(v.buildNotices(), widget.NewText(v.view.MeetingTitle, widget.StyleSecondary), v.buildNextStep(withReadButton))
 	out = append(out, v.buildRemarks()...)
 	out = append(out, v.buildOpenConclusions()...)
+	out = append(out, v.buildSettings()...)
 	out = append(out, v.buildProgress()...)
 	out = append(out, titled("issuing.other_versions", v.buildOtherVersions())...)
 	buttons := v.buildButtons(v.view.OtherActions, false)
-	if v.view.State == official.Issued {
+	if v.view.State == official.Issued && !v.view.IsExternal {
 		buttons = append(buttons, widget.NewButton(i18n.T("library.add_official"), widget.ButtonOutlined, func() { v.AddToLibrary(v.view.Target) }).WithIcon(icons.FolderOpen))
 	}
 	if len(buttons) > 0 {

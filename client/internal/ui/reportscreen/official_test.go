@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -47,7 +48,8 @@ func fakeWithOfficialDocuments() *screentest.Fake {
 	f := fakeClosedMeeting()
 	f.Doc, f.MeetingView.IsChair, f.MeetingView.Items[1].Restricted = &screentest.FakeDocument{PageCount: 3}, false, false
 	o := &f.Official
-	o.User = secretaryID
+	o.User, o.State, o.Roster = secretaryID, meeting.State{}, roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
+	o.Signers = official.Signers{Secretary: official.Signer{Person: secretaryID, Name: "Trần Thu Vân"}, Chair: official.Signer{Person: chairID, Name: "Trần Minh Khôi"}}
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime}, Creator: meeting.Participant{Person: secretaryID, Name: "Trần Thu Vân"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: chairID, Name: "Trần Minh Khôi", Member: true, Roles: []meeting.Role{meeting.Chair}}},
@@ -261,7 +263,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
 			t.Run(name, func(t *testing.T) {
 				c := newClickCounter(t, size, name == "digital")
-				c.click("reports.kind.minutes", "issuing.submit", "issuing.submit_anyway")
+				c.click("reports.kind.minutes", "issuing.submit")
 				c.comeBackAs(chairID)
 				signAndNumber(c)
 				c.click("issuing.issue", "issuing.issue_and_mail")
@@ -350,12 +352,12 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	s.TypeText(" Một")
 	s.Pop()
 	s.RunQueuedWork()
-	press(s.Harness, "reports.kind.minutes", "issuing.submit", "issuing.submit_anyway")
+	press(s.Harness, "reports.kind.minutes", "issuing.submit")
 	if latestMinutes(s.Harness).State != "" {
 		t.Fatal("the minutes were submitted without the edit")
 	}
 	s.server.offline = false
-	press(s.Harness, "issuing.submit", "issuing.submit_anyway")
+	press(s.Harness, "issuing.submit")
 	if s.wantStored("chair", chairText+" Một"); latestMinutes(s.Harness).State != official.Submitted {
 		t.Error("the minutes were not submitted after the edit was saved")
 	}

@@ -38,6 +38,12 @@ var actionButtons = map[officialdocs.Action]actionButton{
 	officialdocs.ActionIssue:            {"issuing.issue", icons.Send, (*officialPage).issue, true},
 	officialdocs.ActionIssueWithoutMail: {"issuing.issue_without_mail", icons.Check, (*officialPage).issueWithoutMail, true},
 	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*officialPage).openCorrectionForm, false},
+	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*officialPage).openIssuingForm, true},
+	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*officialPage).openBlanksForm, true},
+	officialdocs.ActionUploadText:       {"issuing.upload_text", icons.Upload, (*officialPage).uploadText, true},
+	officialdocs.ActionUseTemplate:      {"issuing.use_template", icons.FileText, func(v *officialPage) { v.resetText(true) }, true},
+	officialdocs.ActionResetText:        {"issuing.reset_text", icons.RotateCcw, func(v *officialPage) { v.resetText(false) }, true},
+	officialdocs.ActionRemove:           {"issuing.remove", icons.Trash2, (*officialPage).remove, false},
 }
 
 // buildButtons returns the buttons of the actions that this device supports. If fillFirst is true, the first one is
@@ -65,7 +71,7 @@ func (v *officialPage) supports(a officialdocs.Action) bool {
 		return v.OpenSignDialog != nil
 	case officialdocs.ActionDownload:
 		return v.Shell.Options.SaveFile != nil
-	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan:
+	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan, officialdocs.ActionUploadText:
 		return v.Shell.Options.PickFiles != nil
 	}
 	return true
@@ -98,7 +104,7 @@ func (v *officialPage) startRequest(busyKey string) func(error) {
 	return func(err error) {
 		mainthread.DoAfterTap(func() {
 			if v.busyKey = ""; err != nil {
-				v.failure = i18n.ErrorMessage(err)
+				v.failure = failureText(err)
 				v.scroll.ScrollToTop()
 			}
 			if err != nil && v.Shell.TopView() != v {
@@ -116,19 +122,12 @@ func (v *officialPage) edit() {
 
 // afterSaving calls f once the server has this device's edits of the text.
 func (v *officialPage) afterSaving(f func()) {
-	v.afterEditsAreSaved(documentKey{v.meetingID, string(v.ref.Type), v.ref.Item}, f)
+	v.afterEditsAreSaved(documentKey{v.meetingID, v.ref}, f)
 }
 
 func (v *officialPage) submit() {
 	t := v.view.Target
-	send := func() { v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) }) }
-	warning := v.unapprovedConclusionsText()
-	if warning == "" {
-		send()
-		return
-	}
-	v.Shell.Confirm(widget.Confirmation{Title: warning, HelpText: i18n.T("issuing.unapproved_help"),
-		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("issuing.submit_later")}, send)
+	v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
 }
 
 func (v *officialPage) requestComments() { v.afterSaving(v.openDeadlineForm) }

@@ -9,39 +9,20 @@ import (
 	"phonghop/shared/domain/official"
 )
 
-func TestSecretaryIsWarnedOfUnapprovedConclusions(t *testing.T) {
-	s := startOnMinutes(t, fakeAfter(secretaryID))
-	if press(s, "issuing.submit", "issuing.submit_later"); latestMinutes(s).State != "" || isEnabled(s, "conclusion.approve") {
-		t.Fatal("the minutes were submitted, or the secretary may approve the conclusion")
-	}
-	press(s, "issuing.request_comments")
-	expectText(s, i18n.T("issuing.unapproved_items", "2"))
+func TestChairIsToldThatApprovingIncludesTheConclusions(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(chairID, submitted))
+	expectText(s, i18n.T("issuing.approves_conclusions", "2"))
 }
 
-func TestChairApprovesAConclusionBeforeTheSubmission(t *testing.T) {
-	s := screentest.New(t, fakeAfter(chairID)(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	expectText(s, i18n.T("issuing.step_conclude"))
-	press(s, "reports.kind.minutes")
-	expectText(s, "Thống nhất kế hoạch.")
-	press(s, "conclusion.approve")
-	expectText(s, i18n.T("issuing.help_not_submitted"))
-	s.Fake.Official.User = secretaryID
-	s.Update()
-	if press(s, "issuing.submit"); latestMinutes(s).State != official.Submitted {
-		t.Error("the minutes were not submitted with one click")
+func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
+	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	openReports(s)
+	press(s, "issuing.add_statistics", "common.save", "issuing.choose_issuing", "common.save")
+	if all := s.Fake.Official.State.Official; len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
+		t.Fatalf("documents: %+v", all)
 	}
-}
-
-func TestApprovingAConclusionReturnsTheSubmittedFile(t *testing.T) {
-	s := screentest.New(t, fakeAfter(chairID, submitted)(), screentest.VietnameseOptions(1), portraitSize)
-	openMinutes(s)
-	press(s, "common.open", "conclusion.approve")
-	s.Fake.Official.User = secretaryID
-	s.Update()
-	expectText(s, i18n.T("issuing.conclusion_approved_reason", "2"), i18n.T("issuing.resubmit"))
-	if open := s.Fake.Official.Document("m", minutesRef).UnapprovedItemNumbers(); len(open) > 0 {
-		t.Errorf("still unapproved: %v", open)
+	if press(s, "issuing.remove", "issuing.remove"); len(s.Fake.Official.State.Official) > 0 {
+		t.Error("the document is still there")
 	}
 }
 

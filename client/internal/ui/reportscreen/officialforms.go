@@ -26,7 +26,6 @@ type stepForm struct {
 	shell.BaseView
 	shell                    *shell.Shell
 	title, help, submitLabel string
-	warning                  string // may be empty
 	fields                   []*input.TextField
 	otherButtons             []fyne.CanvasObject
 	// send validates the fields. If they are valid, it takes the step and passes the result to done, on any goroutine.
@@ -53,9 +52,6 @@ func (v *stepForm) Model() any { return []any{v.busy, v.failure} }
 
 func (v *stepForm) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.help, widget.StyleBody)}
-	if v.warning != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, v.warning, "", nil))
-	}
 	for _, f := range v.fields {
 		objects = append(objects, f)
 	}
@@ -89,7 +85,7 @@ func (v *stepForm) showResult(err error) {
 	case v.shell.TopView() != shell.View(v):
 		v.shell.ShowCommandResult(err)
 	case err != nil:
-		v.failure = i18n.ErrorMessage(err)
+		v.failure = failureText(err)
 		v.shell.Update()
 	default:
 		v.shell.Pop()
@@ -123,7 +119,7 @@ func (v *officialPage) openCorrectionForm() {
 // openRemarkForm asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
 func (v *officialPage) openRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) {
 	t, field := v.view.Target, input.NewTextArea(i18n.T(labelKey), "", 5)
-	draftKey := fmt.Sprintf("%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Version)
+	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
 	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
 	f.send = func(done func(error)) bool {
 		text := strings.TrimSpace(field.Text())
@@ -158,7 +154,7 @@ func (v *officialPage) openDeadlineForm() {
 	}
 	f := &stepForm{title: i18n.T("issuing.request_comments"), help: i18n.T("issuing.deadline_help"), submitLabel: i18n.T("common.send"), fields: []*input.TextField{date, clock}}
 	if m.State != official.Submitted {
-		f.submitLabel, f.warning = i18n.T("issuing.submit_and_request"), v.unapprovedConclusionsText()
+		f.submitLabel = i18n.T("issuing.submit_and_request")
 	}
 	f.send = func(done func(error)) bool {
 		day, isDate := form.ParseDate(date.Text(), now)

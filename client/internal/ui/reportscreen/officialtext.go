@@ -1,26 +1,42 @@
 package reportscreen
 
 import (
+	"errors"
+	"slices"
 	"time"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
-// documentName returns the kind of a document, or the name of a restricted item's minutes.
+// documentName returns the kind of a document, and what distinguishes it from others of that kind.
 func documentName(r officialdocs.Row) string {
+	kind := i18n.T("reports.kind." + string(r.Ref.Type))
 	switch {
+	case r.Subject != "":
+		return kind + ": " + r.Subject
 	case r.ItemTitle != "":
-		return i18n.T("reports.apart", r.ItemNumber, r.ItemTitle)
+		return i18n.T("reports.apart", kind, r.ItemNumber, r.ItemTitle)
 	case r.Ref.Item != "":
-		return i18n.T("issuing.item_minutes")
+		return i18n.T("issuing.of_restricted_item", kind)
 	}
-	return i18n.T("reports.kind." + string(r.Ref.Type))
+	return kind
+}
+
+// failureText returns the message of a failed step, with the place in the text that it is about.
+func failureText(err error) string {
+	quoting := []string{protocol.CodeTextUnfinished, protocol.CodeTextNoSpace, protocol.CodeTextIssuer, protocol.CodeTextSigner, protocol.CodeTextNotAdopted}
+	if refused, ok := errors.AsType[*session.Error](err); ok && refused.Detail != "" && slices.Contains(quoting, refused.Code) {
+		return i18n.ErrorMessage(err) + "\n" + i18n.T("issuing.in_text", refused.Detail)
+	}
+	return i18n.ErrorMessage(err)
 }
 
 func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
@@ -54,7 +70,7 @@ func stateChip(r officialdocs.Row) *widget.Chip {
 var stepKeys = map[official.Step]string{
 	official.StepSubmit: "issuing.step_submit", official.StepApprove: "issuing.step_approve", official.StepSign: "issuing.step_sign",
 	official.StepNumber: "issuing.step_number", official.StepSeal: "issuing.step_seal", official.StepScan: "issuing.step_scan",
-	official.StepIssue: "issuing.step_issue", official.StepConclude: "issuing.step_conclude",
+	official.StepIssue: "issuing.step_issue",
 }
 
 // stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.
@@ -79,8 +95,6 @@ func stepText(r officialdocs.Row) string {
 func stepHelp(v officialdocs.View) string {
 	notStarted := v.Step == official.StepNone && v.State == ""
 	switch {
-	case v.Step == official.StepConclude:
-		return i18n.T("issuing.help_conclude")
 	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
 		return i18n.T("issuing.help_not_submitted")
 	case v.Step == official.StepSign && v.Viewer.IsSecretary:
@@ -93,7 +107,7 @@ func stepHelp(v officialdocs.View) string {
 		return i18n.T("issuing.help_scan", v.Number, datefmt.Date(v.Date))
 	case v.Step == official.StepWait && v.State == official.Approved && v.Viewer.IsSecretary:
 		return i18n.T("issuing.help_wait_chair")
-	case notStarted && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation:
+	case notStarted && v.Viewer.IsSecretary && v.Ref.Type != official.Invitation && !v.Ref.IsAdded():
 		return i18n.T("issuing.help_after_closing")
 	case v.Step != official.StepComment && !v.CommentsUntil.IsZero():
 		return i18n.T("issuing.help_comments", deadlineText(v.CommentsUntil))
@@ -138,7 +152,7 @@ func signaturesText(v officialdocs.View) string {
 		lines = append(lines, line)
 	}
 	for _, role := range v.MissingSignatures {
-		if name := v.Signers.Name(role); name != "" && v.State == official.Approved {
+		if name := v.Signers.Of(role).Name; name != "" && v.State == official.Approved {
 			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))
 		}
 	}

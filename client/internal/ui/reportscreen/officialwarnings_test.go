@@ -25,7 +25,7 @@ func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
 
 func TestOnlyTheNamedPersonIsOfferedSigning(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(secretaryID))
-	s.Fake.Official.Signers = official.Signers{Secretary: "Lê Thu Hà", Chair: "Trần Minh Khôi"}
+	s.Fake.Official.Signers.Secretary = official.Signer{Person: memberID, Name: "Lê Thu Hà"}
 	advance(&s.Fake.Official, submitted, approved)
 	s.Update()
 	expectText(s, i18n.T("issuing.to_be_signed_by", "Lê Thu Hà"))

@@ -141,6 +141,9 @@ func (v *editor) textRows() []row {
 		return widget.WithPadding(14, 6, widget.NewText(i18n.T("reports.tap"), widget.StyleSecondary))
 	}})
 	for _, p := range v.passages {
+		if p.Style == "issuer" || p.Style == "signature" || p.Style == "recipients" {
+			continue // recorded data, which is chosen on the document's screen
+		}
 		if o := v.open; p.ID == o.passageID() {
 			out = append(out, row{key: p.ID, model: o, live: true, build: func() fyne.CanvasObject {
 				return widget.WithPadding(0, 4, widget.Column(8, o.content, o.controls.Object()))

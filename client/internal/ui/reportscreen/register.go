@@ -13,11 +13,10 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
-// registerPage lists the document numbers of one year by kind, highest first.
+// registerPage lists the document numbers of one year by series, highest first.
 type registerPage struct {
 	shell.BaseView
 	*Area
@@ -55,16 +54,16 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	if objects = append(objects, v.register.Status()...); v.register.IsLoaded && len(v.register.Value.Entries) == 0 {
 		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.year)), "", nil))
 	}
-	for _, kind := range official.AllKinds() {
-		objects = append(objects, titled("reports.kind."+string(kind), v.buildEntries(kind))...)
-	}
+	objects = append(objects, v.buildEntries()...)
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
-func (v *registerPage) buildEntries(kind official.Kind) (out []fyne.CanvasObject) {
-	for _, e := range slices.Backward(v.register.Value.Entries) {
-		if e.Kind != kind {
-			continue
+func (v *registerPage) buildEntries() (out []fyne.CanvasObject) {
+	series, start := "", 0
+	for _, e := range v.register.Value.Entries {
+		if name := i18n.JoinWithDots(i18n.T("reports.kind."+string(e.Kind.Series())), e.IssuerName); name != series {
+			out = append(out, widget.WithPadding(0, 4, widget.NewText(name, widget.StyleCardTitle)))
+			series, start = name, len(out)
 		}
 		row := officialdocs.Row{State: e.State, Number: e.Text(e.Symbol), Date: e.Day()}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: numberText(row), Subtitle: e.Title, Chips: []*widget.Chip{stateChip(row)}, Compact: true}
@@ -72,9 +71,9 @@ func (v *registerPage) buildEntries(kind official.Kind) (out []fyne.CanvasObject
 		case e.Meeting == "":
 			data.Subtitle = i18n.T("register.other_meeting")
 		case e.Item != "":
-			data.Subtitle = i18n.JoinWithDots(i18n.T("issuing.item_minutes"), e.Title)
+			data.Subtitle = i18n.JoinWithDots(i18n.T("issuing.of_restricted_item", i18n.T("reports.kind."+string(e.Kind))), e.Title)
 		}
-		out = append(out, widget.NewCard(data, nil))
+		out = slices.Insert(out, start, fyne.CanvasObject(widget.NewCard(data, nil)))
 	}
 	return out
 }

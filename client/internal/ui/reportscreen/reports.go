@@ -56,23 +56,20 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 		}
 	}
 	headerLen := len(objects)
-	for _, report := range protocol.ReportKinds() {
-		objects = append(objects, v.buildReportRow(report, agenda.ItemRow{}))
-		if report != protocol.ReportMinutes {
-			continue
-		}
-		for _, i := range v.view.Items { // a restricted item has separate minutes
-			if i.Restricted && i.CanReadDocuments {
-				objects = append(objects, v.buildReportRow(report, i))
-			}
-		}
+	for _, row := range v.rows {
+		objects = append(objects, v.buildReportRow(row))
+	}
+	if v.view.IsSecretary && v.Shell.Options.PickFiles != nil {
+		objects = append(objects, linkCard(icons.Plus, "issuing.add", "issuing.add_what", func() { v.addOwnText(v.meetingID) }))
+	}
+	if v.view.IsSecretary {
+		objects = append(objects, linkCard(icons.ChartColumn, "issuing.add_statistics", "issuing.add_statistics_what", func() { v.addStatistics(v.meetingID) }))
 	}
 	if v.Agenda.Meetings().CanCreate {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("register.title"), Subtitle: i18n.T("register.what"), ShowChevron: true},
-			func() { v.openRegister(v.view.Now.Year()) }))
+		objects = append(objects, linkCard(icons.List, "register.title", "register.what", func() { v.openRegister(v.view.Now.Year()) }))
 	}
 	if v.Agenda.Meetings().CanCreate && v.Shell.Options.PickFiles != nil {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("reports.own"), Subtitle: i18n.T("reports.own_what"), ShowChevron: true},
+		objects = append(objects, linkCard(icons.FileText, "reports.own", "reports.own_what",
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
 	objects = append(objects[:headerLen:headerLen], inRowsOfTwo(objects[headerLen:])...)
@@ -102,25 +99,20 @@ func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool
 	return v.templates.Value.Templates[at], true
 }
 
-// buildReportRow shows a document, or the minutes of a restricted item. Once it is approved, only the frozen file is
-// offered, on the document's own screen.
-func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.CanvasObject {
-	ref := meeting.OfficialRef{Type: official.Kind(kind), Item: item.ID}
-	row := officialdocs.Row{Target: officialdocs.Target{Ref: ref}, ItemNumber: item.Number, ItemTitle: item.Title}
-	if at := slices.IndexFunc(v.rows, func(r officialdocs.Row) bool { return r.Ref == ref }); at >= 0 {
-		row = v.rows[at]
-	}
-	if row.State == "" && ref.Type != official.Minutes {
+// buildReportRow shows a document. Once it is approved, only the frozen file is offered, on the document's own screen.
+func (v *reportsPage) buildReportRow(row officialdocs.Row) fyne.CanvasObject {
+	ref := row.Ref
+	if row.State == "" && ref.Type != official.Minutes && ref.Type != official.Resolution && !ref.IsAdded() {
 		row.Step = official.StepNone // many meetings do not need the other kinds
 	}
 	data := documentCard(row)
 	data.Compact = true
 	card := widget.NewCard(data, func() { v.OpenOfficial(v.meetingID, ref, 0) })
-	if row.State == official.Approved || row.State == official.Issued {
+	if row.State == official.Approved || row.State == official.Issued || !row.IsGenerated || ref.Key != "" {
 		return widget.NewPanel(card)
 	}
 	get := func(key, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(kind, format, item.ID) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(ref, format) }).WithIcon(icons.Download)
 	}
 	openKey := "approving.look"
 	if v.view.IsSecretary {
@@ -128,7 +120,7 @@ func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.Canv
 	}
 	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openText(row) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("reports.pdf", "pdf"), get("reports.word", "docx")}
-	if _, own := v.customTemplate(kind); own {
+	if _, own := v.customTemplate(string(ref.Type)); own {
 		actions = append(actions, get("reports.word_own", formatCustomTemplate))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, card, widget.NewWrappingRow(theme.Gap, actions...)))
@@ -136,18 +128,18 @@ func (v *reportsPage) buildReportRow(kind string, item agenda.ItemRow) fyne.Canv
 
 // openText shows the current text of a document, which a secretary can edit.
 func (v *reportsPage) openText(r officialdocs.Row) {
-	v.openEditor(string(r.Ref.Type), r.Ref.Item, documentName(r))
+	v.openEditor(r.Ref, documentName(r))
 }
 
 // formatCustomTemplate stands for a DOCX that is based on the office's own template.
 const formatCustomTemplate = "custom_template"
 
-func (v *reportsPage) export(report, format string, item meeting.ItemID) {
-	v.afterEditsAreSaved(documentKey{v.meetingID, report, item}, func() {
+func (v *reportsPage) export(ref meeting.OfficialRef, format string) {
+	v.afterEditsAreSaved(documentKey{v.meetingID, ref}, func() {
 		isCustom := format == formatCustomTemplate
 		if isCustom {
 			format = "docx"
 		}
-		v.Shell.Download(protocol.GetReport.At(v.meetingID, report+"."+format).Query("item", string(item)).Flag("custom_template", isCustom), "")
+		v.Shell.Download(protocol.GetReport.At(v.meetingID, string(ref.Type)+"."+format).ForDocument(ref).Flag("custom_template", isCustom), "")
 	})
 }

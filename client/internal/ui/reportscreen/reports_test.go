@@ -23,6 +23,11 @@ func fakeClosedMeeting() *screentest.Fake {
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].CanReadDocuments = true, true
 	f.MeetingsView.CanCreate = true
+	item := f.MeetingView.Items[1]
+	f.Official.User, f.Official.State = secretaryID, meeting.State{Phase: meeting.Closed, Agenda: []meeting.ItemID{item.ID},
+		People:   map[meeting.PersonID]meeting.Participant{secretaryID: {Roles: []meeting.Role{meeting.Secretary}}},
+		Items:    map[meeting.ItemID]meeting.AgendaItem{item.ID: {ID: item.ID, Number: item.Number, Restricted: true, Audience: []meeting.PersonID{secretaryID}}},
+		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}}}
 	f.TemplateRows = []protocol.ReportTemplate{{ReportKind: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", UploadedAt: screentest.SampleMeetingTime, UploaderName: "Trần Thu Vân"}}
 	return f
 }
@@ -51,7 +56,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	}
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("reports.title"))
-	for _, paper := range protocol.ReportKinds() {
+	for _, paper := range []string{protocol.ReportMinutes, protocol.ReportNotice, protocol.ReportAttendance, protocol.ReportInvitation} {
 		if !s.ShowsText(i18n.T("reports.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}
@@ -63,7 +68,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	if len(saved) != 1 || saved[0] != "minutes.docx /v1/meetings/m/reports/minutes.docx" {
 		t.Errorf("saved file: %q", saved)
 	}
-	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("reports.apart", i.Number, i.Title)) {
+	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("reports.apart", i18n.T("reports.kind.minutes"), i.Number, i.Title)) {
 		t.Error("a restricted item has no minutes of its own")
 	}
 	f.RecordedCommands = nil

@@ -13,14 +13,11 @@ func (f *Fake) Submit(meetingID string, cmd meeting.Command) error {
 	if err := f.recordCommand("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd})); err != nil {
 		return err
 	}
-	switch c := cmd.(type) {
-	case meeting.RecordConclusion:
+	if c, ok := cmd.(meeting.RecordConclusion); ok {
 		is := &f.ConclusionView.Item.Conclusion
 		*is = agenda.Conclusion{Revision: is.Revision + 1, Text: c.Text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
-	case meeting.ApproveConclusion:
-		f.Official.Text += " approved " + string(c.Item)
 	}
-	if f.Official.State.Exists() {
+	if len(f.Official.State.Sittings) > 0 { // a meeting that the real commands have built
 		return f.Official.Execute(f.Official.User, cmd)
 	}
 	return nil

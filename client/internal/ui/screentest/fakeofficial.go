@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -26,6 +27,8 @@ type FakeOfficial struct {
 	Text             string
 	Signers          official.Signers // of the next submission
 	Offline, CanMail bool
+	Blanks           []string
+	HasTemplate      bool
 	UploadErr        error
 	Numbers          []protocol.RegisterEntry // of all years
 }
@@ -36,9 +39,9 @@ func fakeFile(content string, bytes int64) official.File {
 
 // Execute applies a command as the given person, with the server's authority.
 func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) error {
-	actor := meeting.Actor{Person: person, IsRoomSecretary: true, RemovedFromRoster: f.Roster.RemovedPersonIDs}
+	actor := meeting.Actor{Person: person, IsRoomSecretary: true, RemovedFromRoster: f.Roster.RemovedPersonIDs, Roster: f.Roster}
 	switch cmd.(type) {
-	case meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
+	case meeting.ConfigureOfficial, meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
 		actor.IsServer = true
 	}
 	events, err := meeting.Decide(f.State, actor, cmd, SampleMeetingTime)
@@ -67,7 +70,16 @@ func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.View {
 	doc := f.State.OfficialDocument(ref)
 	return officialdocs.BuildView(f.meetingContext(), ref, protocol.OfficialStatus{Document: doc, Remarks: f.State.OfficialRemarks(f.User, ref),
-		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail})
+		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate})
+}
+
+func (f *FakeOfficial) Office() roster.State { return f.Roster }
+
+func (f *FakeOfficial) Configure(t officialdocs.Target, settings official.Settings, source *session.UploadFile, done func(error)) {
+	if source != nil {
+		settings.Source = fakeFile(source.Name, 1)
+	}
+	done(f.Execute(f.User, meeting.ConfigureOfficial{OfficialRef: t.Ref, Version: t.Version, Settings: settings}))
 }
 
 func (f *FakeOfficial) Reload() {}
@@ -94,11 +106,12 @@ func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) err
 
 func (f *FakeOfficial) Submit(t officialdocs.Target, until time.Time, done func(error)) {
 	done(f.Execute(f.User, meeting.SubmitOfficial{OfficialRef: t.Ref, Version: t.Version, File: fakeFile(fmt.Sprint(t.Version, f.Text), 1),
-		TextDigest: f.textDigest(), Symbol: "BB-UBND", Signers: f.Signers, Until: until}))
+		TextDigest: f.textDigest(), Issuing: f.State.OfficialIssuing(t.Ref, f.Roster, org.DateOf(SampleMeetingTime)), Signers: f.Signers, Until: until}))
 }
 
 func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
-	done(f.Execute(f.User, meeting.ApproveOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, TextDigest: f.textDigest()}))
+	done(f.Execute(f.User, meeting.ApproveOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, TextDigest: f.textDigest(),
+		Concluded: f.State.Agenda}))
 }
 
 func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, done func(error)) {

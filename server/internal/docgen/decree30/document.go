@@ -15,7 +15,8 @@ type Document struct {
 	Title, Author string
 	Created       time.Time
 	Head          Head
-	// Kind is the document type in upper case. Subject holds the lines of its subject.
+	// Kind is the document type in upper case. Subject holds the lines of its subject. An official letter (công văn)
+	// has no Kind, and its subject stands below the number.
 	Kind    string
 	Subject []string
 	// Body is the content. FontSize is 13 or 14 points; 0 means 14.
@@ -41,6 +42,8 @@ type Head struct {
 type Signature struct {
 	Lines []string
 	Name  string
+	// Person is the signer's account. It is not printed.
+	Person string
 }
 
 // Block is a Text, Heading, Table, BlankLines or BlockGroup.

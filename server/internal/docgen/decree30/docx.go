@@ -104,12 +104,13 @@ func headerXML(p paragraphFormat, runs string) string {
 func (p Document) documentXML() string {
 	var b strings.Builder
 	b.WriteString(xmlDeclaration + `<w:document ` + wordNamespaces + `><w:body>`)
-	p.writeHead(&b)
-	b.WriteString(paragraphFormat{align: "center", before: 240, keepWithNext: true}.render(Run{Text: p.Kind, Bold: true}))
-	for _, line := range p.Subject {
-		b.WriteString(paragraphFormat{align: "center", keepWithNext: true}.render(Run{Text: line, Bold: true}))
+	if p.writeHead(&b); p.Kind != "" {
+		b.WriteString(paragraphFormat{align: "center", before: 240, keepWithNext: true}.render(Run{Text: p.Kind, Bold: true}))
+		for _, line := range p.Subject {
+			b.WriteString(paragraphFormat{align: "center", keepWithNext: true}.render(Run{Text: line, Bold: true}))
+		}
+		b.WriteString(horizontalLineXML(textWidth, textWidth*0.36))
 	}
-	b.WriteString(horizontalLineXML(textWidth, textWidth*0.36))
 	b.WriteString(paragraphFormat{fontSize: 6, keepWithNext: true}.render(Run{}))
 	body := p.blocks()
 	for i, block := range body {

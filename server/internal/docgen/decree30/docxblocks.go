@@ -128,6 +128,9 @@ func (p Document) writeHead(b *strings.Builder) {
 		if p.Head.Number == "" {
 			number = paragraphFormat{}.render()
 		}
+		if p.Kind == "" {
+			number += paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: strings.Join(p.Subject, " ")})
+		}
 		if p.Head.Draft {
 			number += paragraphFormat{align: "center", fontSize: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
 		}

@@ -100,8 +100,6 @@ func SampleTemplate(kind string) Document {
 		out.Left, out.FontSize = Signature{Lines: []string{"THƯ KÝ"}, Name: "{{người ký bên trái}}"}, 13
 	case protocol.ReportNotice:
 		out.Head.Superior, out.Head.Issuer = []string{"{{cơ quan chủ quản}}"}, []string{"{{cơ quan ban hành}}"}
-	case protocol.ReportResolution:
-		out.Head.Draft = true
 	}
 	return out
 }

@@ -57,6 +57,12 @@ func (a PassageKind) InBody() bool {
 	return false
 }
 
+// IsRecorded reports whether this kind of passage prints who issues, signs or receives the document. It cannot be edited, because
+// the same data decides the number series and who may sign and read.
+func (a PassageKind) IsRecorded() bool {
+	return a == KindIssuer || a == KindSignature || a == KindRecipients
+}
+
 // blockWithPassageID is a block with its passage ID.
 type blockWithPassageID struct {
 	id string
@@ -188,7 +194,7 @@ func (p Document) Passages() []Passage {
 func (p Document) WithEdits(words map[string]string) Document {
 	before, after := p.textFieldsOutsideBody()
 	for _, s := range append(before, after...) {
-		if content, changed := words[s.id]; changed {
+		if content, changed := words[s.id]; changed && !s.kind.IsRecorded() {
 			s.set(content)
 		}
 	}

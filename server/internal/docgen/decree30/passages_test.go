@@ -52,7 +52,8 @@ func TestWithEdits(t *testing.T) {
 		"number": "08/TB-VP", "right name": "Đỗ Thị Lan", "recipients": "Như trên\nCác phường", "dia diem.0": "Địa điểm: Phòng số 2", "text.0": "Thay bằng\nhai đoạn", "text.1": "",
 		"blank.1": "Kết luận", "text.2+": "Thêm vào", "nowhere": "Không có",
 	})
-	for id, want := range map[string]string{"number": "08/TB-VP", "right name": "Đỗ Thị Lan", "recipients": "Như trên\nCác phường", "dia diem.0": "Địa điểm: Phòng số 2",
+	// The signer and the recipients are recorded data, and ignore edits.
+	for id, want := range map[string]string{"number": "08/TB-VP", "right name": "Phan Văn Định", "recipients": "Như trên\nLưu: VT", "dia diem.0": "Địa điểm: Phòng số 2",
 		"text.0": "Thay bằng", "text.1": "hai đoạn", "text.3": "Thêm vào"} {
 		if got := passageText(now, id); got != want {
 			t.Errorf("%s has the text %q, want %q", id, got, want)

@@ -34,9 +34,14 @@ func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 	d := typeset.New(typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
-	d.DrawLetterhead(typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
-		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks})
-	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
+	head := typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
+		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks}
+	if p.Kind == "" {
+		head.Subject = sanitizeAll(p.Subject)
+	}
+	if d.DrawLetterhead(head); p.Kind != "" {
+		d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
+	}
 	for _, b := range p.blocks() {
 		drawBlock(d, b)
 	}

@@ -100,7 +100,7 @@ func (b *meetingRecordBuilder) endSitting(at time.Time) {
 func (b *meetingRecordBuilder) finish() Meeting {
 	s := b.state
 	out := BuildPlannedMeeting(s)
-	out.Consultation = b.finishConsultation(out.Invitation.Chair)
+	out.Consultation = b.finishConsultation()
 	if sitting := b.currentSitting(); sitting != nil {
 		sitting.atEnd = s
 	}

@@ -15,9 +15,8 @@ type Consultation struct {
 	Note string
 	// Body is the standing body whose members were asked, or empty.
 	Body org.BodyID
-	// Approver is the leader who approved the sending. Signer is that leader while they have the role, and otherwise
-	// the first leader.
-	Approver, Signer Person
+	// Approver is the leader who approved the sending.
+	Approver Person
 	// Sent is the time of sending. FirstDeadline was set then, and Deadline includes extensions.
 	Sent, FirstDeadline, Deadline time.Time
 	// Documents are those that were sent with the request.
@@ -59,18 +58,15 @@ func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
 	}
 }
 
-// finishConsultation builds the record. firstLeader is the participant with the role Chair who ranks highest.
-func (b *meetingRecordBuilder) finishConsultation(firstLeader Person) Consultation {
+// finishConsultation builds the record.
+func (b *meetingRecordBuilder) finishConsultation() Consultation {
 	s, h := b.state, b.consultation
 	sent := s.Consultation.Sent
 	if sent.At.IsZero() {
 		return Consultation{}
 	}
-	out := Consultation{Note: s.Consultation.Note, Body: s.Body, Approver: h.people[sent.By], Signer: firstLeader, Sent: sent.At,
+	out := Consultation{Note: s.Consultation.Note, Body: s.Body, Approver: h.people[sent.By], Sent: sent.At,
 		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions()}
-	if s.People[sent.By].HasRole(meeting.Chair) {
-		out.Signer = s.People[sent.By]
-	}
 	out.Documents = slices.DeleteFunc(slices.Clone(s.Contents[meeting.ConsultationItem].Documents), func(d meeting.Document) bool { return d.AddedAfterClose })
 	for _, who := range s.ConsultedMembers() {
 		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)

@@ -272,7 +272,7 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 	case meeting.Withdrawn:
 		return Withdrawn
 	case meeting.Done:
-		if !b.item(id).wasEndedAutomatically || b.wasTreated(id) || b.conclusion(id).Draft != "" {
+		if !b.item(id).wasEndedAutomatically || b.wasTreated(id) || b.conclusion(id).Text != "" {
 			return Finished
 		} // otherwise it was opened by mistake
 	case meeting.Running:
@@ -285,7 +285,7 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 	}
 	// A chair may forget to open an agenda item, or may close the meeting without finishing the item. If the item has
 	// an approved conclusion, treat it as finished anyway.
-	if b.conclusion(id).Approved != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
+	if b.conclusion(id).IsApproved && (out == NotOpened || b.state.Phase == meeting.Closed) {
 		return Finished
 	}
 	return out
@@ -317,26 +317,13 @@ func (b *meetingRecordBuilder) outcomeOfParent(children []meeting.ItemID) Outcom
 	return Finished
 }
 
-func (b *meetingRecordBuilder) conclusion(id meeting.ItemID) (out Conclusion) {
-	for _, c := range b.state.Contents[id].Conclusions {
-		if c.ApprovedAt.IsZero() {
-			out.Draft = c.Text
-			continue
-		}
-		out = Conclusion{Approved: c.Text, Chair: b.personAt(0, c.ApprovedBy)}
-		if !b.hasPresided(c.ApprovedBy) {
-			out.Chair, out.ConfirmedBy = Person{}, out.Chair
-		}
-	}
-	if by := b.item(id).concludedBy; by.Person != "" {
-		out.Chair = by
-	}
-	if out.Draft == out.Approved {
-		out.Draft = ""
+func (b *meetingRecordBuilder) conclusion(id meeting.ItemID) Conclusion {
+	c, _ := b.state.Contents[id].Conclusion()
+	out := Conclusion{Text: c.Text, IsApproved: !c.ApprovedAt.IsZero()}
+	if h := b.item(id); out.IsApproved {
+		out.Chair = h.concludedBy
+	} else if c.Text != "" && h.audience[h.chair] {
+		out.Chair = b.lastChairOf(h)
 	}
 	return out
-}
-
-func (b *meetingRecordBuilder) hasPresided(who meeting.PersonID) bool {
-	return slices.ContainsFunc(b.state.Sittings, func(s meeting.Sitting) bool { return slices.Contains(s.Presided, who) })
 }

@@ -222,14 +222,11 @@ type AgendaChange struct {
 
 // Conclusion is the chair's conclusion on an item.
 type Conclusion struct {
-	// Approved is the text of the latest approved revision, or "".
-	Approved string
-	// Chair is the person who presided when the item was last in progress before the conclusion was approved. If the
-	// item had never been in progress, or that person could not see the item, Chair is the person who approved the
-	// text.
+	// Text is the newest revision, or "". A document words it the same before and after its approval, because approving the
+	// document approves it.
+	Text       string
+	IsApproved bool
+	// Chair presided when the item last ran or, for an approved text, when it last ran before the approval. It is zero if the
+	// item had not run, or if that person could not see it.
 	Chair Person
-	// ConfirmedBy is the secretary who approved the text while the chair could not be reached. Otherwise it is zero.
-	ConfirmedBy Person
-	// Draft is the text of a newer revision that is not approved, or "".
-	Draft string
 }

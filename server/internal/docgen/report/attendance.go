@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/official"
 )
 
 // Attendance is the attendance list of one sitting. It includes private reasons for absence, so it is only for
@@ -136,7 +137,7 @@ var attendanceColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đến"
 func (a Attendance) Document() decree30.Document {
 	day := a.sitting.Started.In(a.data.Zone)
 	out := decree30.Document{Title: "Danh sách điểm danh " + a.subject(), Author: a.data.Room, Created: day, FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(a.data.resolveIssuer()), PlaceAndDate: a.data.placeAndDate(day)}, Kind: attendanceTitle, Subject: []string{a.subject()}}
+		Kind: attendanceTitle, Subject: []string{a.subject()}}
 	for _, f := range a.introLines() {
 		out.Body = append(out.Body, decree30.Paragraph(f))
 	}
@@ -148,8 +149,8 @@ func (a Attendance) Document() decree30.Document {
 		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""})
 	}
 	out.Body = append(out.Body, list)
-	out.Left, out.Right = decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: a.sitting.Secretary.Name}, decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: a.sitting.LastChair().Name}
-	return out
+	out.Left, out.Right = a.data.minutesSignatures(a.sitting.Secretary, a.sitting.LastChair())
+	return a.data.issue(official.AttendanceList, out, day)
 }
 
 // PDF writes the list.

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 )
 
@@ -21,11 +22,8 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 	if len(c.Questions) == 0 || !c.Questions[0].HasResult() {
 		return decree30.Document{}, ErrNotHeld
 	}
-	s.Meeting.Invitation.Chair = c.Signer // chairSignature names this person
 	out := decree30.Document{Title: "Báo cáo tổng hợp ý kiến: " + s.Meeting.Title, Author: s.Room, Created: c.Questions[0].Closed.In(s.Zone), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BC"), PlaceAndDate: s.placeAndDate(time.Time{})},
-		Kind: "BÁO CÁO", Subject: []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title},
-		Right: s.chairSignature(), Recipients: []string{"Các thành viên được lấy ý kiến", "Lưu: VT"}}
+		Kind: "BÁO CÁO", Subject: []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title}}
 	out.Body = slices.Concat([]decree30.Block{decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}}, s.consultationCourse(),
 		[]decree30.Block{decree30.Heading{Text: "II. KẾT QUẢ", Level: 1}, paragraphPart("rule", s.consultationRule())})
 	for n, v := range c.Questions {
@@ -34,7 +32,7 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 	out.Body = append(out.Body, decree30.Heading{Text: "III. DANH SÁCH THÀNH VIÊN ĐƯỢC LẤY Ý KIẾN", Level: 1},
 		decree30.BlockGroup{ID: "members", Blocks: []decree30.Block{s.consultedMembersTable()}},
 		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản./."))
-	return out, nil
+	return s.issue(official.OpinionSummary, out, time.Time{}), nil
 }
 
 // consultationCourse states how and when the members were asked, and how many answered.
@@ -63,8 +61,8 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 	out := []decree30.Block{paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
 		s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver)))}
-	if s.BodyName != "" {
-		out = append(out, paragraphPart("body", "Cơ quan có thành viên được lấy ý kiến: "+s.BodyName+"."))
+	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
+		out = append(out, paragraphPart("body", "Cơ quan có thành viên được lấy ý kiến: "+name+"."))
 	}
 	return append(append(out, s.consultationDocuments()...), paragraphPart("deadline", deadline+"."), paragraphPart("counts", counts+"."))
 }
@@ -191,7 +189,7 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 	}
 	m := c.Members[at]
 	out := decree30.Document{Title: "Phiếu ghi ý kiến: " + s.Meeting.Title, Author: m.Name, FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), PlaceAndDate: s.placeAndDate(m.Answer.At)},
+		Head: s.workingPaperHead(m.Answer.At),
 		Kind: "PHIẾU GHI Ý KIẾN", Subject: []string{s.Meeting.Title}, Recipients: []string{"Thư ký tổng hợp ý kiến"},
 		Right: decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name}}
 	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.FullPosition())+"."),

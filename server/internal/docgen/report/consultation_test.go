@@ -57,9 +57,9 @@ func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
 		data := sampleConsultation(t)
 		tied := &data.Meeting.Consultation.Questions[1].Result
 		result.Rule, result.Verdict, result.For, result.Against = tied.Rule, poll.Undecided, 2, 2
-		*tied, data.BodyName = result, "Ban Pháp chế"
+		*tied, data.Meeting.Consultation.Body = result, official.CouncilBody
 		doc, err := data.OpinionSummary()
-		for _, part := range []string{want, "Ban Pháp chế", "ngang nhau thì quyết định theo ý kiến của Chủ tịch"} {
+		for _, part := range []string{want, "Hội đồng nhân dân thành phố Hải Lam", "ngang nhau thì quyết định theo ý kiến của Chủ tịch"} {
 			if err != nil || !strings.Contains(plainText(doc), part) {
 				t.Errorf("the summary lacks %q (error: %v)", part, err)
 			}

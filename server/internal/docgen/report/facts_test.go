@@ -80,7 +80,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			s.cast("fee", "v", "000.000")
 			s.open("m1", "m2", "m3", "m4", "m5")
 		}, []string{"minutes: Thành viên dự họp: 5/7", "minutes: Lấy ý kiến bằng văn bản", "minutes: số phiếu nhận về 06", "minutes! có mặt khi biểu quyết",
-			"protocols: Lấy ý kiến bằng văn bản", "protocols! Có mặt", "resolution: (lấy ý kiến bằng văn bản)", "notice: Lấy ý kiến bằng văn bản"}},
+			"protocols: Lấy ý kiến bằng văn bản", "protocols! Có mặt", "resolution: kết quả lấy ý kiến bằng văn bản", "notice: Lấy ý kiến bằng văn bản"}},
 		"a tie that the Chairman breaks": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
 			unannounced := s.state.Contents["fee"].Votes[0]
@@ -126,11 +126,11 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 		}, []string{"minutes! hoãn", "minutes! trở lại"}},
 		"a reporter who is absent": {func(s *meetingScript) { s.open("m1", "m2") }, []string{"minutes! Trình bày"}},
 		"a conclusion that was never approved": {func(s *meetingScript) { s.open(sevenMembers...).conclude("fee", "Đồng ý.", false) },
-			[]string{"minutes: Dự thảo kết luận (chủ tọa chưa duyệt):\nĐồng ý.", "minutes! Kết luận của", "notice: Dự thảo kết luận (chủ tọa chưa duyệt):\nĐồng ý."}},
+			[]string{"minutes: xã:\nĐồng ý.", "minutes! chưa duyệt", "notice: Đồng ý."}},
 		"an approved conclusion with a newer draft": {func(s *meetingScript) {
 			s.open(sevenMembers...).conclude("fee", "Đồng ý.", true)
 			s.conclude("fee", "Không đồng ý nữa.", false)
-		}, []string{"notice: xã:\nĐồng ý.", "notice: Dự thảo sửa đổi kết luận (chủ tọa chưa duyệt):\nKhông đồng ý nữa."}},
+		}, []string{"notice! Đồng ý.", "notice: Không đồng ý nữa."}},
 		"the deputy's conclusion, approved later by the Chairman": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, meeting.PassChair{To: deputy})
 			s.mustExecute(deputy, setItem("fee", meeting.Done), meeting.PassChair{To: chairman})
@@ -224,7 +224,7 @@ func TestDocumentsKeepRestrictedItemsApart(t *testing.T) {
 			s.mustExecute(secretary, restrictFee(deputy))
 			s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Done), meeting.PassChair{To: deputy})
 			s.conclude("fee", "Đồng ý.", true)
-		}, []string{"fee: Kết luận của đồng chí Trần Thị An", "fee! \nNguyễn Văn Hùng"}},
+		}, []string{"fee: Kết luận:\nĐồng ý.", "fee! \nNguyễn Văn Hùng"}},
 	})
 }
 
@@ -287,7 +287,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 			plan.Poll.Options, plan.Poll.MaxChoices, plan.Poll.Rule.Seats = plan.Poll.Options[1:], 1, 1
 			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"}, meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan})
 			countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
-		}, []string{"resolution: chọn: Ông Giáp", "resolution: chọn: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất 04"}},
+		}, []string{"resolution: Người trúng cử: Ông Giáp", "resolution: Bà Ất", "notice: Ông Giáp", "minutes: số phiếu thu được 07 (bảy); Bà Ất 04"}},
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")

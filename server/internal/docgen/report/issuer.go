@@ -1,134 +1,137 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/typeset"
 )
 
-// unknownPlacePlaceholder is printed for an unknown place, to be filled in by hand.
-const unknownPlacePlaceholder = "…………"
-
-// maxTownRunes limits the place name in a heading.
-const maxTownRunes = 40
-
-// issuerPrefixes maps the ways an issuing body's name may start to the full form.
-var issuerPrefixes = []struct{ words, full string }{
-	{"ủy ban nhân dân", "Ủy ban nhân dân"}, {"uỷ ban nhân dân", "Ủy ban nhân dân"}, {"ubnd", "Ủy ban nhân dân"},
-	{"hội đồng nhân dân", "Hội đồng nhân dân"}, {"hđnd", "Hội đồng nhân dân"},
+// issuing returns who issues, signs and receives a kind of document. It is zero if nobody has recorded that.
+func (s MeetingData) issuing(kind official.Kind) org.Issuing {
+	if s.Issuing != nil {
+		return *s.Issuing
+	}
+	out, _ := s.Office.Org.DefaultIssuing(s.Meeting.Body, org.DocumentKind(kind))
+	return out
 }
 
-// adminUnitPrefixes lists the kinds of administrative unit, each with a trailing space.
-var adminUnitPrefixes = []string{"thành phố ", "tỉnh ", "phường ", "xã ", "đặc khu ", "thị xã ", "thị trấn ", "quận ", "huyện "}
+func (s MeetingData) letterhead(kind official.Kind) org.Letterhead {
+	return s.Office.Org.Units[s.issuing(kind).Issuer].Letterhead
+}
 
-// issuingBody extracts the issuing body from the room name or the venue. For example, "Phòng họp UBND phường Hòa An"
-// gives "Ủy ban nhân dân phường Hòa An". It falls back to the room name.
-func issuingBody(room, place string) string {
-	room, place = strings.ToValidUTF8(room, "?"), strings.ToValidUTF8(place, "?")
-	for _, text := range []string{room, place} {
-		low := lowerSameLength(text)
-		for _, b := range issuerPrefixes {
-			if at := indexWordStart(low, b.words); at >= 0 {
-				rest, _, _ := strings.Cut(text[at+len(b.words):], ",")
-				return strings.TrimSpace(b.full + " " + strings.TrimSpace(rest))
+// issuerName returns the name of a document's issuer for use in a sentence. A body's name is not abbreviated, as that of
+// its unit usually is.
+func (s MeetingData) issuerName(kind official.Kind) string {
+	unit, body := s.Office.Org.Units[s.issuing(kind).Issuer], s.Office.Org.IssuingBody(s.Meeting.Body)
+	if unit.ID == "" || unit.ID == body.Unit {
+		return body.Name
+	}
+	return unit.Name
+}
+
+// Issuer returns the name of the body or unit that issues the invitation, as the sender of e-mails and the creator of the
+// dossier. Until that is recorded, it returns the room's name.
+func (s MeetingData) Issuer() string { return cmp.Or(s.issuerName(official.Invitation), s.Room) }
+
+// head returns the heading of a kind of document. A zero day is left blank.
+func (s MeetingData) head(kind official.Kind, day time.Time) decree30.Head {
+	l, date := s.letterhead(kind), "ngày "+blank+" tháng "+blank+" năm 20"+blank
+	if !day.IsZero() {
+		date = datefmt.LongDate(day.In(s.Zone))
+	}
+	out := decree30.Head{Superior: l.Superior, Issuer: l.Name, PlaceAndDate: cmp.Or(l.Place, blank) + ", " + date}
+	if kind.IsNumbered() {
+		out.Number = strings.TrimSuffix(blank+"/"+s.issuing(kind).Symbol, "/")
+	}
+	return out
+}
+
+// workingPaperHead returns the heading of a paper that is not issued, such as a list of tasks.
+func (s MeetingData) workingPaperHead(day time.Time) decree30.Head {
+	out := s.head(official.Minutes, day)
+	out.Number = ""
+	return out
+}
+
+// unnumberedLetterhead is like workingPaperHead for a paper without a date.
+func (s MeetingData) unnumberedLetterhead() typeset.Letterhead {
+	l := s.letterhead(official.Minutes)
+	return typeset.Letterhead{Superior: l.Superior, Issuer: l.Name, Unnumbered: true}
+}
+
+// issue gives a document its recorded heading, signer and recipients. Without a recorded signer, it keeps doc.Right.
+func (s MeetingData) issue(kind official.Kind, doc decree30.Document, day time.Time) decree30.Document {
+	i, isDraft := s.issuing(kind), doc.Head.Draft
+	doc.Head, doc.Recipients = s.head(kind, day), nil
+	doc.Head.Draft = isDraft
+	if signer, ok := s.Office.People[i.Signer]; ok {
+		doc.Right = decree30.Signature{Name: signer.Name, Person: string(signer.ID)}
+		for _, line := range i.Capacity {
+			doc.Right.Lines = append(doc.Right.Lines, line.String())
+		}
+	}
+	for _, r := range i.Recipients {
+		name := s.recipientName(kind, r)
+		if r.Note != "" {
+			name += " (" + r.Note + ")"
+		}
+		doc.Recipients = append(doc.Recipients, name)
+	}
+	if kind.IsNumbered() {
+		doc.Recipients = append(doc.Recipients, "Lưu: VT")
+	}
+	return doc
+}
+
+// OwnText returns a document without a body. It has the facts that the office's own text of a kind must agree with.
+func (s MeetingData) OwnText(kind official.Kind) decree30.Document {
+	return s.issue(kind, decree30.Document{}, time.Time{})
+}
+
+func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
+	switch item, _ := s.Meeting.Item(s.Item); {
+	case r.Body != "":
+		return "Thành viên " + s.Office.Org.Bodies[r.Body].Name
+	case r.Unit != "":
+		return s.Office.Org.Units[r.Unit].Name
+	case r.Person != "":
+		return s.Office.People[r.Person].Name
+	case item.Restricted:
+		return "Thành phần dự nội dung " + item.Number
+	case s.Meeting.Purpose == meeting.ForOpinions:
+		return "Các thành viên được lấy ý kiến"
+	case kind == official.Invitation:
+		return "Như thành phần"
+	case slices.ContainsFunc(s.Meeting.People, func(p record.Person) bool { return p.HasRole(meeting.Guest) }):
+		return "Đại biểu được mời dự cả phiên họp"
+	}
+	return "Đại biểu dự họp"
+}
+
+// minutesSignatures returns the two signature blocks of minutes. A person who may not read them does not sign. If no secretary
+// is known to have taken them, the meeting's first secretary who may read them signs.
+func (s MeetingData) minutesSignatures(secretary, chair record.Person) (left, right decree30.Signature) {
+	block := func(title string, candidates ...record.Person) decree30.Signature {
+		for _, p := range candidates {
+			if p.Person != "" && s.nameablePersonFilter()(p) {
+				return decree30.Signature{Lines: []string{title}, Name: p.Name, Person: string(p.Person)}
 			}
 		}
+		return decree30.Signature{Lines: []string{title}}
 	}
-	return room
-}
-
-// issuerLines breaks the issuer's name into upper-case lines for the letterhead. Each administrative unit starts a new
-// line, as in "ỦY BAN NHÂN DÂN / XÃ TÂN MINH". The word for the kind of unit, such as "XÃ" (commune), is never
-// separated from the first word of the unit's name.
-func issuerLines(name string) (lines []string) {
-	const columnWidth, fontSize = 64, 12.5 // of the letterhead, in millimetres and points
-	metrics := typeset.New(typeset.Options{})
-	for words := strings.Fields(strings.ToUpper(sanitize(name))); len(words) > 0; {
-		kind := adminUnitPrefixWordCount(words)
-		n := min(kind+1, len(words))
-		next, last := strings.Join(words[:n], " "), len(lines)-1
-		// "Xã" normally means "commune" and starts a new line, but "xã hội" is one word that means "social". The
-		// exception is after the name of a committee or council, where "xã Hội An" is a commune called Hội An.
-		social := next == "XÃ HỘI" && last >= 0 && !strings.HasSuffix(lines[last], "NHÂN DÂN")
-		startsUnit := kind > 0 && n > kind && !social
-		mustFit := next
-		if last >= 0 && strings.HasSuffix(lines[last], " -") { // a double name breaks at its dash
-			mustFit = strings.Join(words, " ")
-		}
-		if last >= 0 && !startsUnit && metrics.TextWidth(lines[last]+" "+mustFit, "B", fontSize) <= columnWidth {
-			lines[last] += " " + next
-		} else {
-			lines = append(lines, next)
-		}
-		words = words[n:]
-	}
-	return lines
-}
-
-// adminUnitPrefixWordCount returns how many words at the start of the list name a kind of administrative unit. For
-// "THÀNH PHỐ HẢI LAM" it returns 2, because "THÀNH PHỐ" means "city".
-func adminUnitPrefixWordCount(words []string) int {
-	start := strings.ToLower(strings.Join(words[:min(2, len(words))], " ")) + " "
-	at := slices.IndexFunc(adminUnitPrefixes, func(kind string) bool { return strings.HasPrefix(start, kind) })
-	if at < 0 {
-		return 0
-	}
-	return strings.Count(adminUnitPrefixes[at], " ")
-}
-
-// townName returns the place name for a heading: "Hải Lam" for "thành phố Hải Lam". A numbered unit keeps its kind, as
-// in "Phường 1".
-func townName(room, place string) string {
-	place = strings.ToValidUTF8(place, "?")
-	for _, text := range []string{issuingBody(room, place), place} {
-		low := lowerSameLength(text)
-		for _, unit := range adminUnitPrefixes {
-			at := indexWordStart(low, unit)
-			if at < 0 {
-				continue
-			}
-			name, _, _ := strings.Cut(text[at+len(unit):], ",")
-			name = strings.TrimSpace(name)
-			if name == "" || utf8.RuneCountInString(name) > maxTownRunes {
-				continue
-			}
-			if unicode.IsDigit(rune(name[0])) {
-				name = capitalize(strings.TrimSpace(unit)) + " " + name
-			}
-			return sanitize(name)
-		}
-	}
-	return unknownPlacePlaceholder
-}
-
-// lowerSameLength lower-cases text without changing byte offsets. Runes whose encoded length would change are left as
-// they are. text must be valid UTF-8.
-func lowerSameLength(text string) string {
-	return strings.Map(func(r rune) rune {
-		if l := unicode.ToLower(r); utf8.RuneLen(l) == utf8.RuneLen(r) {
-			return l
-		}
-		return r
-	}, text)
-}
-
-// indexWordStart searches text for the given phrase, and accepts only a match that begins at the start of a word. It
-// returns the index of the match, or -1.
-func indexWordStart(text, words string) int {
-	for from := 0; ; {
-		at := strings.Index(text[from:], words)
-		if at < 0 {
-			return -1
-		}
-		at += from
-		if before, _ := utf8.DecodeLastRuneInString(text[:at]); at == 0 || !unicode.IsLetter(before) {
-			return at
-		}
-		from = at + 1
-	}
+	others := slices.DeleteFunc(slices.Clone(s.Meeting.People), func(p record.Person) bool { return !p.HasRole(meeting.Secretary) })
+	return block("THƯ KÝ", append([]record.Person{secretary}, others...)...), block("CHỦ TỌA", chair)
 }
 
 func capitalize(word string) string {

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/domain/official"
 )
 
 // ErrNotHeld is returned for a document that requires a sitting when none has been held.
@@ -22,10 +23,9 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	}
 	last := sittings[len(sittings)-1]
 	out := decree30.Document{Title: "Biên bản " + m.Title, Author: s.Room, Created: s.documentTime(), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(last.Started)},
-		Kind: "BIÊN BẢN", Subject: []string{m.Title}, Recipients: []string{"Như thành phần tham dự", "Lưu: VT"},
-		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: s.secretaryOf(last).Name},
-		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: s.signingChair(last).Name}}
+		Kind: "BIÊN BẢN", Subject: []string{m.Title}}
+	out.Head.Draft = s.hasUnapprovedConclusion()
+	out.Left, out.Right = s.minutesSignatures(last.Secretary, s.signingChair(last))
 	out.Body = append(s.headerBlocks(sittings), decree30.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
 	for _, sitting := range sittings {
 		out.Body = append(out.Body, s.attendancePart(sitting))
@@ -47,7 +47,14 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 		what = fmt.Sprint("Buổi ", last.Number)
 	}
 	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
-	return out, nil
+	return s.issue(official.Minutes, out, last.Started), nil
+}
+
+// hasUnapprovedConclusion reports whether the minutes and the notice print a conclusion that no chair has approved yet.
+func (s MeetingData) hasUnapprovedConclusion() bool {
+	return slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+		return (i.ID == s.Item || s.Item == "" && !i.Restricted) && i.Conclusion.Text != "" && !i.Conclusion.IsApproved
+	})
 }
 
 // coveredSittings returns the sittings in which s.Item was opened, or else all sittings.
@@ -72,17 +79,12 @@ func (s MeetingData) secretaryOf(sitting record.Sitting) record.Person {
 	return sitting.Secretary
 }
 
-// signingChair returns the chair who signs the minutes: the last person who presided over s.Item or over the sitting.
-// It returns the zero Person if that chair may not read the minutes.
+// signingChair returns the last person who presided over s.Item or over the sitting.
 func (s MeetingData) signingChair(last record.Sitting) record.Person {
-	chair := last.LastChair()
 	if item, _ := s.Meeting.Item(s.Item); len(item.Sittings) > 0 {
-		chair = item.Chair
+		return item.Chair
 	}
-	if !s.nameablePersonFilter()(chair) {
-		return record.Person{}
-	}
-	return chair
+	return last.LastChair()
 }
 
 // headerBlocks returns the time, place, chair and secretary.
@@ -94,9 +96,13 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 			out = append(out, decree30.LabeledParagraph(fmt.Sprint("Buổi ", x.Number), "từ "+s.formatDateTime(x.Started)+" đến "+s.formatEnd(x.Started, x.Ended)+"."))
 		}
 	}
-	return append(out,
+	out = append(out,
 		labeledValuePerSittingBlock("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
-		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }),
+		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }))
+	if !slices.ContainsFunc(sittings, func(x record.Sitting) bool { return s.secretaryOf(x).Person != "" }) {
+		return out
+	}
+	return append(out,
 		labeledValuePerSittingBlock("Thư ký", sittings, func(x record.Sitting) string { return s.capitalizedNameWithHonorific(s.secretaryOf(x)) }))
 }
 

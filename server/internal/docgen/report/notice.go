@@ -10,11 +10,11 @@ import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 )
 
-// ConclusionNotice returns the official notice of the meeting's conclusions. The office of the organising body issues
-// this notice on behalf of the body's head. The notice omits restricted items.
+// ConclusionNotice returns the official notice of the meeting's conclusions. The notice omits restricted items.
 func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	m := s.Meeting
 	if len(m.Sittings) == 0 {
@@ -25,13 +25,9 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
 	out := decree30.Document{Title: "Thông báo kết luận " + m.Title, Author: s.Room, Created: s.documentTime(),
-		Head: decree30.Head{Superior: issuerLines(s.resolveIssuer()), Issuer: s.officeName(), Number: blank + "/TB-VP", PlaceAndDate: s.placeAndDate(time.Time{})},
-		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + lowerFirst(m.Title)}, Right: s.officeSignature(), Recipients: s.recipients()}
-	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
-		out.Head.Superior, out.Head.Issuer, out.Head.Number = nil, issuerLines(s.resolveIssuer()), s.documentNumber("TB")
-	}
-	out.Body = s.noticeBody()
-	return out, nil
+		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + lowerFirst(m.Title)}, Body: s.noticeBody()}
+	out.Head.Draft = s.hasUnapprovedConclusion()
+	return s.issue(official.Notice, out, time.Time{}), nil
 }
 
 // noticeBody returns the text of the notice of s.Item, or else of all items that are not restricted.
@@ -80,8 +76,8 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 // noticeBlocks returns an item's conclusion, the outcomes of its matters, its tasks, and why it was not finished. It is empty
 // if there is nothing to say. If nameChair is true, the text names the chair who gave the conclusion.
 func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
-	if c := item.Conclusion; !nameChair && c.Approved != "" && c.Draft == "" && c.ConfirmedBy.Name == "" {
-		out = decree30.Paragraphs(c.Approved)
+	if c := item.Conclusion; !nameChair {
+		out = decree30.Paragraphs(c.Text)
 	} else {
 		out = s.conclusionBlocks(c)
 	}

@@ -68,7 +68,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		if len(all) > 1 {
 			d.AddBookmark(sanitize(o.name(who)), 0)
 		}
-		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(o.Issuer), Unnumbered: true})
+		d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Unnumbered: true})
 		d.Title(kind, sanitize(o.Voting.Plan.Question))
 		o.drawPerson(d, who)
 		o.drawSubject(d)
@@ -87,7 +87,7 @@ func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 	d.Text("Họ và tên: **" + sanitize(o.name(who)) + "**")
 	position := sanitize(p.FullPosition())
 	if position == "" {
-		position = unknownPlacePlaceholder + unknownPlacePlaceholder
+		position = blank + blank + blank + blank
 	}
 	d.Text("Chức vụ: " + position)
 }
@@ -175,7 +175,7 @@ func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID
 		at = at.In(o.Zone)
 	}
 	d.AddVerticalSpace(2)
-	d.DrawPlaceAndDate(o.Town, at)
+	d.DrawPlaceAndDate(o.Letterhead.Place, at)
 	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
 }
 
@@ -191,7 +191,7 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	day := o.Voting.Closed.In(o.Zone)
 	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
 		Margins: [4]float64{20, 18, 18, 25}})
-	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(o.Issuer), Symbol: "/BTH", Place: o.Town, Date: day})
+	d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Symbol: "/BTH", Place: o.Letterhead.Place, Date: day})
 	d.Title(kind, sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + datefmt.LongTimeAndDate(o.Voting.Opened.In(o.Zone)) + ". Kết thúc: " + datefmt.LongTimeAndDate(o.Voting.Closed.In(o.Zone)) + ".")

@@ -28,7 +28,7 @@ type PackEntry struct {
 // the place of each entry, for links.
 func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, at time.Time) ([]typeset.Anchor, error) {
 	d := typeset.New(typeset.Options{Title: "Tài liệu họp", Date: at.In(s.Zone), Unnumbered: true})
-	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(s.resolveIssuer()), Unnumbered: true})
+	d.DrawLetterhead(s.unnumberedLetterhead())
 	d.AddVerticalSpace(50)
 	d.Paragraph("TÀI LIỆU HỌP", typeset.ParagraphStyle{Size: 24, Style: "B", Align: "C", After: 8})
 	d.Paragraph(sanitize(s.Meeting.Title), typeset.ParagraphStyle{Size: 18, Style: "B", Align: "C", After: 12})
@@ -80,7 +80,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	d := typeset.New(typeset.Options{Title: "Biểu mẫu giấy", Date: at.In(s.Zone), BodySize: 13, Unnumbered: true})
 	start := func(title string) {
 		d.AddBookmark(title, 0)
-		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(s.resolveIssuer()), Unnumbered: true})
+		d.DrawLetterhead(s.unnumberedLetterhead())
 		d.Title(title, sanitize(s.Meeting.Title))
 	}
 	start(attendanceTitle)
@@ -196,6 +196,6 @@ func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))
 	}
 	return decree30.Document{Title: "Mục lục văn bản " + fileCode, Author: s.Room, Created: at.In(s.Zone), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(s.resolveIssuer()), PlaceAndDate: s.placeAndDate(at)},
+		Head: s.workingPaperHead(at),
 		Kind: "MỤC LỤC VĂN BẢN", Subject: []string{s.Meeting.Title, "Mã hồ sơ: " + fileCode}, Body: []decree30.Block{table}}
 }

@@ -20,7 +20,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	out := decree30.BlockGroup{ID: "item " + string(item.ID)}
 	if item.Restricted && s.Item != item.ID {
 		text := "Thành phần hạn chế, ghi biên bản riêng. "
-		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Approved == "" {
+		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Text == "" {
 			text = "Thành phần hạn chế. "
 		}
 		text = strings.TrimSpace(text + outcomeText(record.Item{Outcome: item.Outcome})) // without the reason
@@ -36,11 +36,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 		entries = slices.Delete(slices.Clone(entries), last, last+1)
 	}
 	out.Blocks = append(out.Blocks, s.entryBlocks(entries)...)
-	conclusion := s.conclusionBlocks(item.Conclusion)
-	if len(conclusion) == 0 && len(item.Sittings) > 0 && (item.Outcome == record.Finished || item.Outcome == record.Unfinished) {
-		conclusion = []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: "Kết luận của chủ tọa:", Bold: true}}}, decree30.BlankLines(2)}
-	}
-	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: conclusion})
+	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
 	if last := indexOfPostponementOrWithdrawal(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
 	}
@@ -185,25 +181,17 @@ func (s MeetingData) questionText(q record.Question) string {
 	return text + " Câu hỏi chưa được trả lời tại buổi họp."
 }
 
-// conclusionBlocks returns the approved conclusion and any newer draft, each under its own label.
-func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block) {
-	add := func(id, label, text string) {
-		heading := decree30.Text{Runs: []decree30.Run{{Text: label + ":", Bold: true}}}
-		out = append(append(out, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{heading}}), decree30.Paragraphs(text)...)
+// conclusionBlocks returns a conclusion under its label, or nothing if there is none.
+func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
+	if c.Text == "" {
+		return nil
 	}
-	switch {
-	case c.ConfirmedBy.Name != "":
-		add("label", "Kết luận (do "+s.nameWithHonorific(c.ConfirmedBy)+" xác nhận khi không liên lạc được với chủ tọa)", c.Approved)
-	case c.Approved != "":
-		add("label", "Kết luận của "+s.nameWithHonorific(c.Chair), c.Approved)
+	label := "Kết luận:"
+	if c.Chair.Name != "" {
+		label = "Kết luận của " + s.nameWithHonorific(c.Chair) + ":"
 	}
-	switch {
-	case c.Draft != "" && c.Approved != "":
-		add("draft label", "Dự thảo sửa đổi kết luận (chủ tọa chưa duyệt)", c.Draft)
-	case c.Draft != "":
-		add("draft label", "Dự thảo kết luận (chủ tọa chưa duyệt)", c.Draft)
-	}
-	return out
+	heading := decree30.Text{Runs: []decree30.Run{{Text: label, Bold: true}}}
+	return append([]decree30.Block{decree30.BlockGroup{ID: "label", Blocks: []decree30.Block{heading}}}, decree30.Paragraphs(c.Text)...)
 }
 
 // voteReportFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as

@@ -272,17 +272,14 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 			case v.State != meeting.Announced || strings.HasPrefix(v.Plan.Question, matterPrefix): // see checkMatters
 			case v.Plan.Kind == meeting.Procedural:
 				expect(v.Plan.Question, "minutes")
-			case v.Result.Verdict == poll.Passed:
+			case v.Result.Verdict == poll.Passed, v.Plan.Kind == meeting.Confidence && v.Result.Verdict == poll.NonBinding:
 				expect(v.Plan.Question, "minutes", "notice", "resolution")
 			default:
 				expect(v.Plan.Question, "minutes", "notice")
 			}
 		}
-		for _, c := range slices.Backward(content.Conclusions) {
-			if !c.ApprovedAt.IsZero() {
-				expect(c.Text, "minutes", "notice")
-				break
-			}
+		if c, revision := content.Conclusion(); revision > 0 {
+			expect(c.Text, "minutes", "notice")
 		}
 	}
 	if strings.Contains(documents["minutes"]+documents["notice"]+documents["resolution"]+documents["invitation"], "restricted-title") {

@@ -18,6 +18,8 @@ import (
 
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
@@ -30,8 +32,9 @@ type Person struct{ Name, Position string }
 
 // Vote holds the data for the record of a vote.
 type Vote struct {
-	// Issuer is the issuing body, and Town the place name before the date.
-	Issuer, Town         string
+	// Issuer is the issuing body.
+	Issuer               string
+	Letterhead           org.Letterhead
 	Meeting, Place       string
 	Number, Item         string
 	Presiding, Secretary Person
@@ -62,7 +65,8 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 		}
 		return Person{p.Name, p.FullPosition()}
 	}
-	out := Vote{Issuer: s.resolveIssuer(), Town: townName(s.resolveIssuer(), s.Meeting.Place), Meeting: s.Meeting.Title, Place: setting.Place,
+	out := Vote{Issuer: s.issuerName(official.VoteProtocol), Letterhead: s.letterhead(official.VoteProtocol),
+		Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
 		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate}
 	out.text, out.tellers = votedText(setting), s.tellersText(setting)

@@ -15,7 +15,9 @@ import (
 	"time"
 
 	"phonghop/assets/translations"
+	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 )
 
@@ -42,7 +44,7 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	v := Vote{Issuer: "Ủy ban nhân dân thành phố Hải Lam", Town: "Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
+	v := Vote{Issuer: "Ủy ban nhân dân thành phố Hải Lam", Letterhead: sampleOffice(official.City, "Hải Lam").Org.Units[official.CommitteeUnit].Letterhead, Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
 		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
 		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
 	opened := time.Date(2026, 11, 25, 2, 38, 0, 0, time.UTC)
@@ -94,7 +96,9 @@ func TestWriteSamplesForReview(t *testing.T) {
 func docx(t *testing.T, v Vote) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := v.protocol().DOCX(&b); err != nil {
+	doc := v.protocol()
+	doc.Left, doc.Right = MeetingData{}.minutesSignatures(record.Person{}, record.Person{Person: chairman, Name: v.Presiding.Name})
+	if err := doc.DOCX(&b); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/assets/lists"
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
@@ -189,7 +189,7 @@ func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool)
 }
 
 func (s *meetingScript) data() MeetingData {
-	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Recipients: lists.Recipients(), Meeting: record.Build(s.events), Zone: workday.VietnamTimeZone, Translate: s.translate()}
+	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Office: sampleOffice(official.City, "Hải Lam"), Meeting: record.Build(s.events), Zone: workday.VietnamTimeZone, Translate: s.translate()}
 }
 
 // plainText returns all text of a document, one passage per line.
@@ -206,12 +206,17 @@ func plainText(doc decree30.Document) string {
 func (s *meetingScript) documentTextsByKind() map[string]string {
 	data, out := s.data(), map[string]string{}
 	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
-		"resolution": data.Resolution, "invitation": data.Invitation, "list": data.AttendanceList} {
+		"invitation": data.Invitation, "list": data.AttendanceList} {
 		doc, err := build()
 		if err != nil {
 			s.t.Fatalf("%s: %v", kind, err)
 		}
 		out[kind] = plainText(doc)
+	}
+	out["resolution"] = "\n" // a meeting may have none
+	for _, doc := range publicResolutions(data) {
+		doc.Subject = nil // it repeats the question
+		out["resolution"] += plainText(doc) + "\n"
 	}
 	for _, item := range data.Meeting.Items {
 		for _, v := range item.Votes() {

@@ -3,28 +3,25 @@ package report
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
-	"unicode/utf8"
 
-	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
 
 // MeetingData contains the data for the documents of a whole meeting. A restricted agenda item appears only in the
-// separate minutes for that item. Missing values are printed as blanks to fill in by hand.
+// separate minutes for that item. Missing values are printed as blanks, with which a document cannot be submitted.
 type MeetingData struct {
 	Room string
-	// Issuers lists the bodies that issue documents, and Recipients lists who receives them. Both lists come from the
-	// tenant's settings.
-	Issuers, Recipients []string
-	Meeting             record.Meeting
-	Zone                *time.Location
-	// BodyName is the name of the standing body whose members were asked for written opinions, or empty.
-	BodyName string
+	// Office has the units, bodies and accounts. Issuing, if set, replaces the default of the meeting's body.
+	Office  roster.State
+	Issuing *org.Issuing
+	Meeting record.Meeting
+	Zone    *time.Location
 	// Item limits the minutes or the notice to one item. Empty means the whole meeting.
 	Item meeting.ItemID
 	// Tasks are the tasks that the notice of conclusions assigns, including those of restricted items.
@@ -37,56 +34,6 @@ type MeetingData struct {
 
 // blank marks a value to be filled in by hand.
 const blank = "……"
-
-// resolveIssuer returns the name of the organization that held the meeting. It looks in the room name or venue, the
-// configured issuers and the chair's unit. It prefers a name that includes a place to the bare "Ủy ban nhân dân"
-// (People's Committee).
-func (s MeetingData) resolveIssuer() string {
-	named := append([]string{issuingBody(s.Room, s.Meeting.Place)}, s.Issuers...)
-	unit := s.Meeting.Invitation.Chair.Unit
-	general := ""
-	for _, n := range append(named, unit) {
-		full := issuingBody(n, "")
-		name, _ := collectiveBody(full)
-		switch {
-		case name != "" && utf8.RuneCountInString(full) > utf8.RuneCountInString(name):
-			return full
-		case name != "" && general == "":
-			general = full
-		}
-	}
-	return cmp.Or(append(append([]string{general, unit}, s.Issuers...), s.Room)...)
-}
-
-// collectiveBody returns the name and abbreviation of the issuer if it is a collective body, whose documents are signed
-// "TM." (on behalf of). For any other issuer, it returns empty strings.
-func collectiveBody(issuer string) (name, short string) {
-	switch low := lowerSameLength(issuer); {
-	case strings.HasPrefix(low, "ủy ban nhân dân"):
-		return "ỦY BAN NHÂN DÂN", "UBND"
-	case strings.HasPrefix(low, "hội đồng nhân dân"):
-		return "HỘI ĐỒNG NHÂN DÂN", "HĐND"
-	}
-	return "", ""
-}
-
-// documentNumber returns the document's reference number, with a blank to fill in by hand and the abbreviation of the
-// document type.
-func (s MeetingData) documentNumber(kind string) string {
-	if _, short := collectiveBody(s.resolveIssuer()); short != "" {
-		kind += "-" + short
-	}
-	return blank + "/" + kind
-}
-
-// placeAndDate returns the place and date line. A zero day is left blank.
-func (s MeetingData) placeAndDate(day time.Time) string {
-	place := townName(s.resolveIssuer(), s.Meeting.Place) + ", "
-	if day.IsZero() {
-		return place + "ngày " + blank + " tháng " + blank + " năm 20" + blank
-	}
-	return place + datefmt.LongDate(day.In(s.Zone))
-}
 
 // documentTime returns the timestamp for the file's metadata.
 func (s MeetingData) documentTime() time.Time {
@@ -146,91 +93,6 @@ func chairsOf(sittings ...record.Sitting) (out []record.Person) {
 	return out
 }
 
-// chairSignature returns the block in which the chair signs on behalf of the issuing organization. The signer is the
-// last person who presided. If nobody presided, the signer is the person invited as chair.
-func (s MeetingData) chairSignature() decree30.Signature {
-	name, _ := collectiveBody(s.resolveIssuer())
-	who := s.Meeting.Invitation.Chair
-	if n := len(s.Meeting.Sittings); n > 0 {
-		who = s.Meeting.Sittings[n-1].LastChair()
-	}
-	switch {
-	case who.Position != "":
-	case name != "" && (who.Chairman || who.Name == ""):
-		who.Position = "Chủ tịch"
-	default:
-		who.Position = "Chủ tọa"
-	}
-	return decree30.Signature{Lines: signerAuthorityLines(name, who.Position), Name: who.Name}
-}
-
-// signerAuthorityLines returns the signature lines for a position: on behalf of the body (TM.), for its head (KT.), by
-// order of the head (TL.) or by authorization (TUQ.). All deputies use the same title.
-func signerAuthorityLines(of, position string) []string {
-	low := lowerSameLength(position)
-	if of == "" {
-		return []string{strings.ToUpper(position)}
-	}
-	for _, c := range []struct {
-		begins string
-		lines  []string
-	}{
-		{"quyền chủ tịch", []string{"TM. " + of, "Q. CHỦ TỊCH"}},
-		{"phó chủ tịch", []string{"TM. " + of, "KT. CHỦ TỊCH", "PHÓ CHỦ TỊCH"}},
-		{"chủ tịch", []string{"TM. " + of, "CHỦ TỊCH"}},
-		{"phó chánh văn phòng", []string{"TL. CHỦ TỊCH", "KT. CHÁNH VĂN PHÒNG", "PHÓ CHÁNH VĂN PHÒNG"}},
-		{"chánh văn phòng", []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}},
-	} {
-		if strings.HasPrefix(low, c.begins) {
-			return c.lines
-		}
-	}
-	return append([]string{"TUQ. CHỦ TỊCH"}, wrapLines(strings.ToUpper(position), 28)...)
-}
-
-// wrapLines wraps text at spaces into lines of at most limit runes.
-func wrapLines(text string, limit int) (lines []string) {
-	for _, w := range strings.Fields(text) {
-		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= limit {
-			lines[n-1] += " " + w
-			continue
-		}
-		lines = append(lines, w)
-	}
-	return lines
-}
-
-// officeSignature returns the signature block of the issuing organization's administrative office, which signs by order
-// of the organization's head. If the issuer is not a committee or council, the issuer signs instead of its office.
-func (s MeetingData) officeSignature() decree30.Signature {
-	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
-		return s.chairSignature()
-	}
-	out := decree30.Signature{Lines: signerAuthorityLines("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
-	for _, p := range s.Meeting.People {
-		if strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
-			out.Name = p.Name
-			break
-		}
-	}
-	return out
-}
-
-// recipients returns the recipient list of a document. The list starts with the given names, continues with the
-// configured recipients and ends with the archive.
-func (s MeetingData) recipients(first ...string) []string {
-	archive := "Lưu: VT"
-	out := slices.Clone(first)
-	for _, r := range s.Recipients {
-		if r = strings.TrimRight(r, ".; "); strings.HasPrefix(lowerSameLength(r), "lưu") {
-			archive = r
-		} else {
-			out = append(out, r)
-		}
-	}
-	return append(out, archive)
-}
-
 // formatTime formats a time of day as in official documents.
 func (s MeetingData) formatTime(t time.Time) string { return datefmt.LongTime(t.In(s.Zone)) }
 
@@ -249,9 +111,4 @@ func (s MeetingData) formatEnd(from, to time.Time) string {
 		return s.formatTime(to)
 	}
 	return s.formatDateTime(to)
-}
-
-// publicItems returns the agenda items that are not restricted.
-func (s MeetingData) publicItems() []record.Item {
-	return slices.DeleteFunc(slices.Clone(s.Meeting.Items), func(i record.Item) bool { return i.Restricted })
 }

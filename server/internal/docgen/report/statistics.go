@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -17,7 +18,7 @@ import (
 // Excel workbook. Both say what they cover and how they count.
 type Statistics struct {
 	protocol.Statistics
-	// Office supplies the issuer, the recipients and the time zone. Its Meeting must be empty.
+	// Office supplies the issuer, the recipients and the time zone. Of its Meeting, only the body counts.
 	Office MeetingData
 	// Requester is the name of the person whose meetings are counted. BodyName and UnitName are empty unless the query
 	// selects a body or a unit.
@@ -108,15 +109,11 @@ func (s Statistics) sections() []statisticsSection {
 	return []statisticsSection{s.meetingSection(), s.attendanceSection(), s.speechSection(), s.voteSection(), s.opinionSection(), s.documentSection(), s.taskSection()}
 }
 
-// Document returns the report in the Decree 30/2020 format. Its number, date and signer are left to be filled in.
+// Document returns the report in the Decree 30/2020 format. Its number and date are left to be filled in.
 func (s Statistics) Document() decree30.Document {
 	office := s.Office
 	out := decree30.Document{Title: "Báo cáo thống kê hoạt động họp " + s.periodText(), Author: office.Room, Created: s.At.In(office.Zone), FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(office.resolveIssuer()), Number: office.documentNumber("BC"), PlaceAndDate: office.placeAndDate(time.Time{})},
-		Kind: "BÁO CÁO", Subject: []string{"Thống kê hoạt động họp", s.periodText()}, Right: office.officeSignature(), Recipients: office.recipients()}
-	if name, _ := collectiveBody(office.resolveIssuer()); name == "" {
-		out.Right = decree30.Signature{Lines: []string{"THỦ TRƯỞNG CƠ QUAN"}} // there is no chair who could sign
-	}
+		Kind: "BÁO CÁO", Subject: []string{"Thống kê hoạt động họp", s.periodText()}}
 	out.Body = decree30.Paragraphs(strings.Join(s.scope(), "\n"))
 	for i, section := range s.sections() {
 		out.Body = append(out.Body, decree30.Heading{Text: fmt.Sprintf("%d. %s", i+1, section.title), Level: 1})
@@ -126,7 +123,7 @@ func (s Statistics) Document() decree30.Document {
 		}
 	}
 	out.Body = append(out.Body, decree30.Paragraph("Trên đây là số liệu thống kê hoạt động họp "+s.periodText()+"./."))
-	return out
+	return office.issue(official.Report, out, time.Time{})
 }
 
 func (s statisticsSection) table() decree30.Table {

@@ -8,15 +8,15 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"phonghop/assets/lists"
 	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
 func emptyStatistics() Statistics {
-	s := Statistics{Requester: "Đỗ Thị Lan", Office: MeetingData{Room: "Ủy ban nhân dân xã Tân Minh", Recipients: lists.Recipients(), Zone: workday.VietnamTimeZone}}
+	s := Statistics{Requester: "Đỗ Thị Lan", Office: MeetingData{Room: "Ủy ban nhân dân xã Tân Minh", Office: sampleOffice(official.Commune, "Tân Minh"), Zone: workday.VietnamTimeZone}}
 	s.Period, s.At = org.Period{From: "2027-01-01", Until: "2027-02-28"}, time.Date(2027, 3, 2, 2, 5, 0, 0, time.UTC)
 	return s
 }

@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"phonghop/shared/domain/official"
 )
 
 // XLSX writes the statistics as a workbook: a sheet with the summary and the months, and one for each topic that has
@@ -12,7 +14,7 @@ import (
 func (s Statistics) XLSX(w io.Writer) error {
 	sections := s.sections()
 	out := newWorkbook("Tổng hợp", 14, 14, 14, 16, 18, 18, 16, 20)
-	out.addTitles("THỐNG KÊ HOẠT ĐỘNG HỌP", slices.Concat([]string{s.Office.resolveIssuer()}, s.scope())...)
+	out.addTitles("THỐNG KÊ HOẠT ĐỘNG HỌP", slices.Concat([]string{s.Office.issuerName(official.Report)}, s.scope())...)
 	out.addHeader([]string{"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên được triệu tập", "Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)"})
 	for _, m := range s.Months {
 		year, month, _ := strings.Cut(m.Month, "-")

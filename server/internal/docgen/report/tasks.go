@@ -18,8 +18,8 @@ import (
 // TaskList contains the data for a list of tasks. The list can be written as an Excel workbook, or as an official
 // document for a review of progress.
 type TaskList struct {
-	Room string
-	All  []task.Task // without steps
+	Office MeetingData // supplies the letterhead
+	All    []task.Task // without steps
 	// RestrictedCount is the number of tasks from restricted items that All leaves out.
 	RestrictedCount int
 	// Reports holds the latest report on each task. The document prints them if it is not nil.
@@ -124,8 +124,8 @@ func (t TaskList) summary(all []taskRow) string {
 // Document returns the list in the Decree 30/2020 format.
 func (t TaskList) Document() decree30.Document {
 	day, all := t.Now.In(workday.VietnamTimeZone), t.rows()
-	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Room, Created: day, FontSize: 13,
-		Head: decree30.Head{Issuer: issuerLines(issuingBody(t.Room, "")), PlaceAndDate: townName(t.Room, "") + ", " + datefmt.LongDate(day)},
+	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Office.Room, Created: day, FontSize: 13,
+		Head: t.Office.workingPaperHead(day),
 		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -23,7 +24,7 @@ func sampleTasks() TaskList {
 	wished := x("Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét", "2027-03-12", task.Accepted)
 	wished.Extension = task.RequestToAssigner{ID: "w", Due: "2027-03-26"}
 	wished.Helpers = []task.Party{{Name: "Sở Nội vụ", Unit: "Sở Nội vụ"}}
-	return TaskList{Room: "Ủy ban nhân dân thành phố Hải Lam", Now: now, All: []task.Task{
+	return TaskList{Office: MeetingData{Office: sampleOffice(official.City, "Hải Lam"), Zone: workday.VietnamTimeZone}, Now: now, All: []task.Task{
 		x("Rà soát quỹ đất", "2027-02-26", task.Confirmed), x("=Tham mưu văn bản", "", task.Open), wished,
 		x("Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", "2027-03-05", task.Accepted), x("Báo cáo tiến độ giải ngân", "2027-03-04", task.Submitted),
 		x("Tổ chức lễ công bố", "2027-03-01", task.Withdrawn),

@@ -25,11 +25,12 @@ func documentsByKind(t *testing.T, data MeetingData) map[string]decree30.Documen
 	t.Helper()
 	out := map[string]decree30.Document{}
 	for kind, build := range map[string]func() (decree30.Document, error){protocol.ReportMinutes: data.Minutes, protocol.ReportNotice: data.ConclusionNotice,
-		protocol.ReportResolution: data.Resolution, protocol.ReportInvitation: data.Invitation, protocol.ReportAttendance: data.AttendanceList} {
+		protocol.ReportResolution: firstResolution(data), protocol.ReportInvitation: data.Invitation, protocol.ReportAttendance: data.AttendanceList} {
 		doc, err := build()
 		if err != nil {
 			t.Fatalf("%s: %v", kind, err)
 		}
+		doc.Head.Draft = false // a template has no field for the label
 		out[kind] = doc
 	}
 	return out

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/typeset"
 )
@@ -26,11 +27,12 @@ func (s MeetingData) VoteProtocol(item meeting.ItemID, vote meeting.VoteID) (dec
 	}
 	out := s.VoteDocuments(item, voting, voting.Result, voting.Digest).protocol()
 	out.Author = s.Room
-	out.Head = decree30.Head{Issuer: issuerLines(s.resolveIssuer()), Number: s.documentNumber("BB"), PlaceAndDate: s.placeAndDate(voting.Closed)}
-	return out, nil
+	s.Item = item
+	out.Left, out.Right = s.minutesSignatures(recorded.VoteSettings[vote].Secretary, recorded.VoteSettings[vote].Chair)
+	return s.issue(official.VoteProtocol, out, voting.Closed), nil
 }
 
-// protocol returns the protocol without its letterhead.
+// protocol returns the protocol without its letterhead and signatures.
 func (v Vote) protocol() decree30.Document {
 	title, evidence := "Biên bản kết quả biểu quyết", v.namedBallotBlocks()
 	if v.Voting.Plan.Poll.Mode == poll.Secret {
@@ -48,9 +50,7 @@ func (v Vote) protocol() decree30.Document {
 		Kind: strings.ToUpper(title), Subject: subject,
 		Body: slices.Concat(v.contextBlocks(), decree30.Paragraphs(v.text),
 			heading("I. THÀNH PHẦN"), v.attendanceBlocks(), decree30.Paragraphs(v.tellers),
-			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence),
-		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name},
-		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
+			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence)}
 }
 
 // verdictBlocks states the result, and what has affected it since.

@@ -10,6 +10,7 @@ import (
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 )
 
 // protocolText returns the text of an announced vote's protocol, or "" for any other vote.
@@ -39,7 +40,7 @@ func figureAfter(text, labels string) int {
 // secretary, figures and verdict as the minutes.
 func (m *randomMeeting) checkVoteDocuments() {
 	data := m.data()
-	data.Room, data.Issuers = "Phòng họp số 1", []string{"UBND xã Tân Minh"}
+	data.Room, data.Office = "Phòng họp số 1", sampleOffice(official.Commune, "Tân Minh")
 	for _, item := range data.Meeting.Items {
 		data.Item = item.ID
 		minutes, err := data.Minutes()
@@ -58,7 +59,7 @@ func (m *randomMeeting) checkVoteDocuments() {
 				!strings.Contains(protocol, verdict) || !strings.Contains(inMinutes, verdict) {
 				m.t.Fatalf("the issuer or the verdict differs between\n%s\nand\n%s", protocol, plainText(minutes))
 			}
-			if e.Sitting > 0 && !strings.Contains(protocol, "THƯ KÝ\n"+data.secretaryOf(data.Meeting.Sittings[e.Sitting-1]).Name+"\nCHỦ TỌA") {
+			if e.Sitting > 0 && !strings.Contains(protocol, "THƯ KÝ\n"+signingSecretary(data, e.Sitting)+"\nCHỦ TỌA") {
 				m.t.Fatalf("the secretary differs between\n%s\nand\n%s", protocol, plainText(minutes))
 			}
 			m.compareFigures(inMinutes, protocol, "tổng số thành viên", "khi biểu quyết", "số phiếu gửi đi|số người được lấy ý kiến", "không tán thành", "không đồng ý")
@@ -94,4 +95,10 @@ func TestProtocolOfCountedVoteIsFinal(t *testing.T) {
 	if after := s.documentTextsByKind()["protocols"]; after != before {
 		t.Errorf("the protocols changed from\n%s\nto\n%s", before, after)
 	}
+}
+
+// signingSecretary returns the name of the secretary who would sign minutes that end with a sitting.
+func signingSecretary(data MeetingData, sitting int) string {
+	left, _ := data.minutesSignatures(data.Meeting.Sittings[sitting-1].Secretary, record.Person{})
+	return left.Name
 }

@@ -8,6 +8,8 @@ import (
 	"image/color"
 	_ "image/jpeg" // scanned signatures
 	_ "image/png"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
@@ -24,12 +26,12 @@ const maxImageSide = 2000
 
 // Text is text in Tinos, wrapped and centred in a rectangle. It shrinks until it fits.
 type Text struct {
-	Rect       Rect
-	Text       string  // a newline starts a new line
-	Size       float64 // in points
-	Italic     bool
-	AlignRight bool       // instead of centred
-	Color      [3]float64 // red, green and blue, from 0 to 1
+	Rect         Rect
+	Text         string     // a newline starts a new line
+	Size         float64    // in points
+	Italic, Bold bool       // at most one of them
+	AlignRight   bool       // instead of centred
+	Color        [3]float64 // red, green and blue, from 0 to 1
 }
 
 // addAppearance adds the form that draws the field. It returns the form and the rectangle that it covers. The form uses
@@ -50,8 +52,8 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 		fmt.Fprintf(&content, "q %.2f 0 0 %.2f %.2f %.2f cm /I Do Q\n", box.Width, box.Height, box.X, box.Y)
 	}
 	fontRefs := types.Dict{}
-	for name, italic := range map[string]bool{"Regular": false, "Italic": true} {
-		if err := u.drawTexts(&content, fontRefs, name, italic, f.Texts); err != nil {
+	for _, name := range slices.Sorted(maps.Keys(fontFiles)) {
+		if err := u.drawTexts(&content, fontRefs, name, f.Texts); err != nil {
 			return nil, box, err
 		}
 	}
@@ -62,15 +64,24 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 	return form, box, err
 }
 
-// drawTexts draws the texts that have the given style, and adds their font to fontRefs under name.
-func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name string, italic bool, texts []Text) error {
-	var selected []Text
-	all, file := " ?", fonts.TinosRegular
-	if italic {
-		file = fonts.TinosItalic
+var fontFiles = map[string][]byte{"Regular": fonts.TinosRegular, "Italic": fonts.TinosItalic, "Bold": fonts.TinosBold}
+
+func (t Text) fontName() string {
+	switch {
+	case t.Bold:
+		return "Bold"
+	case t.Italic:
+		return "Italic"
 	}
+	return "Regular"
+}
+
+// drawTexts draws the texts that have the named font, and adds the font to fontRefs.
+func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name string, texts []Text) error {
+	var selected []Text
+	all, file := " ?", fontFiles[name]
 	for _, t := range texts {
-		if t.Italic == italic {
+		if t.fontName() == name {
 			t.Text = norm.NFC.String(t.Text)
 			selected, all = append(selected, t), all+t.Text
 		}

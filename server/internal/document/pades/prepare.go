@@ -55,7 +55,23 @@ var noDeadline = context.Background()
 
 // Prepare returns the file followed by an incremental update that adds the field, with an empty signature value. The
 // error wraps ErrBadImage if the field's image cannot be used.
-func Prepare(file []byte, f Field) (out []byte, err error) {
+func Prepare(file []byte, f Field) ([]byte, error) {
+	b, err := appendUpdate(file, func(u *update) error { return u.addField(f) })
+	if err != nil {
+		return nil, err
+	}
+	placeholder := byteRangePlaceholder.PDFString()
+	from, rangeAt := bytes.LastIndex(b, emptyValue), bytes.LastIndex(b, []byte(placeholder))
+	if min(from, rangeAt) < len(file) {
+		return nil, errors.New("pades: the signature dictionary was not written")
+	}
+	to := from + len(emptyValue)
+	copy(b[rangeAt:], fmt.Sprintf("%-*s", len(placeholder), fmt.Sprintf("[0 %d %d %d]", from, to, len(b)-to)))
+	return b, nil
+}
+
+// appendUpdate returns the file followed by an incremental update with the changes.
+func appendUpdate(file []byte, change func(*update) error) (out []byte, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("pades: %v", v)
@@ -73,7 +89,7 @@ func Prepare(file []byte, f Field) (out []byte, err error) {
 		head.Offset = new(int64) // empty the free list: pdfcpu would reuse its numbers with the wrong generation
 	}
 	u := &update{ctx: ctx, firstNewObject: *ctx.Size}
-	if err := u.addField(f); err != nil {
+	if err := change(u); err != nil {
 		return nil, fmt.Errorf("pades: %w", err)
 	}
 	return u.appendTo(file)
@@ -180,7 +196,7 @@ func (u *update) appendToArray(d types.Dict, owner int, key string, ref types.In
 	return nil
 }
 
-// appendTo returns the file with the update, and with the byte range of the new signature filled in.
+// appendTo returns the file with the update.
 func (u *update) appendTo(file []byte) ([]byte, error) {
 	out := bytes.NewBuffer(slices.Concat(file, []byte("\n")))
 	u.ctx.Write.Increment, u.ctx.Write.Offset = true, int64(out.Len())
@@ -194,14 +210,7 @@ func (u *update) appendTo(file []byte) ([]byte, error) {
 	if err := api.WriteIncrement(noDeadline, u.ctx, out); err != nil {
 		return nil, fmt.Errorf("pades: %w", err)
 	}
-	b, placeholder := out.Bytes(), byteRangePlaceholder.PDFString()
-	from, rangeAt := bytes.LastIndex(b, emptyValue), bytes.LastIndex(b, []byte(placeholder))
-	if min(from, rangeAt) < len(file) {
-		return nil, errors.New("pades: the signature dictionary was not written")
-	}
-	to := from + len(emptyValue)
-	copy(b[rangeAt:], fmt.Sprintf("%-*s", len(placeholder), fmt.Sprintf("[0 %d %d %d]", from, to, len(b)-to)))
-	return b, nil
+	return out.Bytes(), nil
 }
 
 // textString encodes s as UTF-16 with a byte order mark.

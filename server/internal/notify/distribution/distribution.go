@@ -73,7 +73,7 @@ func (s Service) QueueIssued(ctx context.Context) {
 func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	// The queue replaces a person's unsent e-mail by a newer one with the same MeetingID. With one value per document,
 	// a correction replaces the old version, and leaves invitations and other documents alone.
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s", issued.Meeting, issued.Type, issued.Item))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%s", issued.Meeting, issued.Type, issued.Item, issued.Key))
 	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("official-%x", sum[:16])}
 	out.ID = fmt.Sprint(out.MeetingID, "-", issued.Version)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
@@ -149,7 +149,7 @@ func (s Service) emails(ctx context.Context, state meeting.State, v meeting.Offi
 	}
 	room := s.Registry.Roster().State()
 	for _, p := range room.SortedPeople() {
-		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).IsReader {
+		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).Receives(v.Version) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
 				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})

@@ -14,6 +14,8 @@ import (
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 )
@@ -43,7 +45,8 @@ func sampleMeeting() meeting.State {
 }
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
-	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
+	office := roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.City, Place: "Hải Lam"}.Propose(org.State{}))}
+	return Invitation{Data: report.MeetingData{Room: "Phòng họp số 1", Office: office, Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
 		Previous: previous, Revision: previous.Next(m, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 

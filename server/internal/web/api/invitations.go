@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"slices"
 
-	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
@@ -67,7 +66,7 @@ func (h *ReportHandler) loadEditedInvitation(ctx context.Context, id string, sta
 // loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
 // checks no permissions.
 func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
-	inv.Invitation = invite.Invitation{Data: h.toMeetingReportData(record.BuildPlannedMeeting(state)), State: state, Meeting: id, At: h.Now()}
+	inv.Invitation = invite.Invitation{Data: h.invitationData(state), State: state, Meeting: id, At: h.Now()}
 	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
 	}

@@ -60,6 +60,7 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
+	out.Received = h.Registry.Received(r.Caller.ID())
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 	if h.Directory != nil {

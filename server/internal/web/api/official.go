@@ -26,6 +26,8 @@ type officialRequest struct {
 
 func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetOfficialStatus, h.serveOfficialStatus, httpx.Route{Summary: "Get the state of an official document"})
+	httpx.Handle(r, protocol.ConfigureDocument, officialStep(h, meeting.Secretary, h.configureOfficial),
+		httpx.Route{Summary: "Add a document, or choose its text, issuer, signer and recipients"})
 	httpx.Handle(r, protocol.SubmitForApproval, officialStep(h, meeting.Secretary, h.submitOfficial),
 		httpx.Route{Summary: "Submit a document to the chair"})
 	httpx.Handle(r, protocol.ApproveDocument, officialStep(h, meeting.Chair, h.approveOfficial),
@@ -39,9 +41,10 @@ func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetNumberRegister, h.serveNumberRegister, httpx.Route{Summary: "Read the register of document numbers"})
 }
 
-// loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller may not see its stream.
+// loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller neither sees its stream, nor signs or
+// receives it.
 func (h *ReportHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
-	ref := meeting.OfficialRef{Type: official.Kind(r.PathValue("kind")), Item: meeting.ItemID(r.Query("item"))}
+	ref := requestedRef(r, r.PathValue("kind"))
 	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
 }
 
@@ -54,10 +57,11 @@ func (h *ReportHandler) findOfficial(ctx context.Context, caller httpx.Caller, m
 	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
 		return officialRequest{meetingID, ref, state.AnswerDocument(who), official.Viewer{Person: who}, state}, nil
 	}
-	if !state.MaySeeMeeting(who) || !slices.Contains(state.OfficialRefs(), ref) || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
+	viewer, canExist := state.OfficialViewer(who, ref), !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
+	if !state.MaySeeMeeting(who) && viewer.Person == "" || !canExist || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
 		return officialRequest{}, httpx.ErrNotFound
 	}
-	return officialRequest{meetingID, ref, state.OfficialDocument(ref), state.OfficialViewer(who, ref), state}, nil
+	return officialRequest{meetingID, ref, state.OfficialDocument(ref), viewer, state}, nil
 }
 
 // serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.
@@ -69,11 +73,16 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 	now, latest := h.Registry.Now(), o.document.Latest()
 	out = protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
 		Remarks: o.state.OfficialRemarks(r.Caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
-	if out.Document.Versions == nil {
-		out.Document.Versions = []official.Version{}
+	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
+		out.Document = o.document.ReadableBy(o.viewer)
+	}
+	if o.viewer.IsSecretary && !latest.IsFrozen() {
+		if err := h.addDraftFacts(r, o, &out); err != nil {
+			return out, err
+		}
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
-		out.NextSerial = h.Registry.NextSerial(o.ref.Type, now.In(workday.VietnamTimeZone).Year())
+		out.NextSerial = h.Registry.NextSerial(h.issuingOf(o.state, o.ref).Issuer, o.ref.Type, now.In(workday.VietnamTimeZone).Year())
 	}
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
 		current, err := h.buildOfficialText(r, o)
@@ -107,6 +116,21 @@ func officialStep[T any](h *ReportHandler, role meeting.Role, do func(httpx.Requ
 	}
 }
 
+func (h *ReportHandler) configureOfficial(r httpx.Request, o officialRequest, body protocol.ConfigureOfficial) (err error) {
+	switch source, old := &body.Settings.Source, o.document.Settings.Source; source.Hash {
+	case "":
+		*source = official.File{}
+	case old.Hash:
+		*source = old
+	default:
+		if *source, err = h.uploadedFile(r, source.Hash); err != nil {
+			return err
+		}
+	}
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID,
+		meeting.ConfigureOfficial{OfficialRef: o.ref, Version: body.Version, Settings: body.Settings})
+}
+
 // submitOfficial renders the current text, stores the file and sends it to the chair.
 func (h *ReportHandler) submitOfficial(r httpx.Request, o officialRequest, body protocol.SubmitOfficial) error {
 	text, err := h.buildOfficialText(r, o)
@@ -118,16 +142,16 @@ func (h *ReportHandler) submitOfficial(r httpx.Request, o officialRequest, body 
 	}
 	latest := o.document.Latest()
 	cmd := meeting.SubmitOfficial{OfficialRef: o.ref, Version: body.Version, File: latest.File, Anchors: latest.Anchors,
-		TextDigest: text.digest, Symbol: text.symbol, Until: body.CommentsUntil,
-		Signers: official.Signers{Secretary: text.Left.Name, Chair: text.Right.Name}}
-	if text.digest != latest.TextDigest {
+		TextDigest: text.digest, Issuing: *text.data.Issuing, Source: text.source, Signers: text.signers(), Until: body.CommentsUntil}
+	if text.digest != latest.TextDigest || latest.State == official.Draft { // after a return, a template or statistics may have changed
 		// Stored files are never deleted, so do not store one for a command that will be refused.
 		trial := cmd
 		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
-		if _, err := meeting.Decide(o.state, meeting.Actor{Person: r.Caller.Person.ID, IsServer: true}, trial, h.Registry.Now()); err != nil {
+		actor := meeting.Actor{Person: r.Caller.Person.ID, IsServer: true, Roster: text.data.Office}
+		if _, err := meeting.Decide(o.state, actor, trial, h.Registry.Now()); err != nil {
 			return err
 		}
-		if cmd.File, cmd.Anchors, err = h.storeOfficialPDF(r, text.Document); err != nil {
+		if cmd.File, cmd.Anchors, err = h.storeOfficialFile(r, text); err != nil {
 			return err
 		}
 	}
@@ -140,7 +164,8 @@ func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body
 	defer h.editMu.Unlock()
 	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
 		text, err := h.buildOfficialText(r, o)
-		return meeting.ApproveOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, TextDigest: text.digest}, err
+		return meeting.ApproveOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, TextDigest: text.digest,
+			Concluded: text.concludedItems()}, err
 	})
 }
 
@@ -149,17 +174,21 @@ func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body 
 		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
 }
 
-// attachOfficialScan attaches a file that the caller has uploaded. Knowing the hash of a file is not enough, because
-// attaching it makes it readable.
-func (h *ReportHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
-	uploaded, err := h.Documents.UploadedBy(r.Context(), body.Hash, r.Caller.ID())
+// uploadedFile returns a file that the caller has uploaded. Knowing the hash of a file is not enough, because using it in a
+// document makes it readable.
+func (h *ReportHandler) uploadedFile(r httpx.Request, hash string) (official.File, error) {
+	uploaded, err := h.Documents.UploadedBy(r.Context(), hash, r.Caller.ID())
 	if err != nil {
-		return err
+		return official.File{}, err
 	}
 	if !uploaded {
-		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "hash")
+		return official.File{}, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "hash")
 	}
-	file, err := h.storedFile(r.Context(), body.Hash)
+	return h.storedFile(r.Context(), hash)
+}
+
+func (h *ReportHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+	file, err := h.uploadedFile(r, body.Hash)
 	if err != nil {
 		return err
 	}
@@ -228,9 +257,10 @@ func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.Numbe
 	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
 	for _, e := range h.Registry.NumberRegister(year) {
 		if !takesPart[e.Meeting] {
-			e.Meeting, e.Title, e.Item, e.Version = "", "", "", 0
+			e.Meeting, e.Title, e.Item, e.Key, e.Version = "", "", "", "", 0
 		}
-		if kind == "" || kind == e.Kind {
+		e.IssuerName = h.Registry.Roster().State().Org.Units[e.Issuer].Name
+		if kind == "" || kind.Series() == e.Kind.Series() {
 			out.Entries = append(out.Entries, e)
 		}
 	}

@@ -2,12 +2,14 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"strings"
 
 	"phonghop/server/internal/docgen/decree30"
-	"phonghop/server/internal/docgen/record"
+	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
@@ -20,9 +22,13 @@ import (
 // officialText is the current text of an official document, in the form in which it is approved.
 type officialText struct {
 	decree30.Document
-	symbol string
+	data    report.MeetingData
+	history official.Document
+	// source is the own or adopted text that takes the place of the Document's body, and adopted the version that was voted on.
+	// Each may be zero.
+	source, adopted official.File
 	// digest covers the text both with and without manual edits, so it also changes when a fact changes under an
-	// edited passage. It does not cover the layout.
+	// edited passage. It covers the settings, but not the layout.
 	digest string
 	// hasUnreviewedEdits is true if a fact under an edited passage has changed or no longer exists, and no secretary has
 	// reviewed the passage since.
@@ -31,7 +37,7 @@ type officialText struct {
 
 // buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
 func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (out officialText, err error) {
-	draft, err := h.buildReport(r, string(o.ref.Type))
+	draft, err := h.loadReport(r, o.ref)
 	if err != nil {
 		return out, err
 	}
@@ -41,15 +47,40 @@ func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (o
 	}
 	out.hasUnreviewedEdits = h.buildReportText(draft, edits, r.Caller).CountToReview() > 0
 	draft.data.OmitAbsenceReasons = true
-	generated, err := reportKinds[draft.kind].build(draft.data)
+	generated, err := draft.generate()
 	if err != nil {
 		return out, err
 	}
-	out.Document, out.symbol = draft.data.ForApproval(generated.WithEdits(edits.textByPassageID()), draft.meetingState.OfficialDocument(o.ref))
-	encoded, err := json.Marshal([][]decree30.Passage{generated.Passages(), out.Passages()})
+	out.data, out.history = draft.data, draft.meetingState.OfficialDocument(o.ref)
+	out.Document = draft.data.ForApproval(generated.WithEdits(edits.textByPassageID()), out.history)
+	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
+	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
+	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
+	out.hasUnreviewedEdits = out.hasUnreviewedEdits && out.source.Hash == ""
+	encoded, err := json.Marshal([]any{generated.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
 	sum := sha256.Sum256(encoded)
 	out.digest = hex.EncodeToString(sum[:])
 	return out, err
+}
+
+func (t officialText) signers() official.Signers {
+	return official.Signers{Secretary: official.Signer{Person: meeting.PersonID(t.Left.Person), Name: t.Left.Name},
+		Chair: official.Signer{Person: meeting.PersonID(t.Right.Person), Name: t.Right.Name}}
+}
+
+// concludedItems lists the items whose conclusion the text prints word for word.
+func (t officialText) concludedItems() (out []meeting.ItemID) {
+	var printed []string
+	for _, p := range t.Passages() {
+		printed = append(printed, strings.Fields(p.Text)...)
+	}
+	all := strings.Join(printed, " ")
+	for _, item := range t.data.Meeting.Items {
+		if t.source.Hash == "" && strings.Contains(all, strings.Join(strings.Fields(item.Conclusion.Text), " ")) {
+			out = append(out, item.ID)
+		}
+	}
+	return out
 }
 
 // storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
@@ -74,13 +105,13 @@ func (h *ReportHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document)
 
 // isFrozen reports whether the document's newest version is approved, so that its text must not be edited.
 func (d requestedReport) isFrozen() bool {
-	return d.meetingState.IsOfficialFrozen(meeting.OfficialRef{Type: official.Kind(d.kind), Item: d.item})
+	return d.meetingState.IsOfficialFrozen(d.ref)
 }
 
 // issuedInvitation returns the issued invitation as an attachment. It returns nil if there is none, if it is too large,
 // or if the text or the facts have changed since: the attachment must not contradict the e-mail.
 func (h *ReportHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment, error) {
-	o, err := h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), meeting.OfficialRef{Type: official.Invitation})
+	o, err := h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), invitationRef)
 	v := o.document.Latest()
 	if err != nil || v.State != official.Issued {
 		return nil, err
@@ -98,7 +129,7 @@ func (h *ReportHandler) serveInvitationToInvitee(r httpx.Request, state meeting.
 	if state.IsCancelled() {
 		return errMeetingCancelled
 	}
-	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
+	data := h.invitationData(state)
 	invitation, err := data.Invitation()
 	if err != nil {
 		return err

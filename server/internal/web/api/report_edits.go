@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"phonghop/server/internal/docgen/decree30"
-	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -51,12 +50,12 @@ func (e passageEdits) textByPassageID() map[string]string {
 }
 
 // editsStorageKey returns the storage key of a document's edits.
-func editsStorageKey(meetingID, kind string, item meeting.ItemID) string {
-	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + kind + "/" + string(item)
+func editsStorageKey(meetingID string, ref meeting.OfficialRef) string {
+	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + string(ref.Type) + "/" + string(ref.Item) + "/" + ref.Key
 }
 
-func (h *ReportHandler) loadEdits(ctx context.Context, meetingID, kind string, item meeting.ItemID) (passageEdits, error) {
-	f, ok, err := h.KV.Open(ctx, editsStorageKey(meetingID, kind, item))
+func (h *ReportHandler) loadEdits(ctx context.Context, meetingID string, ref meeting.OfficialRef) (passageEdits, error) {
+	f, ok, err := h.KV.Open(ctx, editsStorageKey(meetingID, ref))
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
@@ -149,7 +148,7 @@ func (h *ReportHandler) editReportText(r httpx.Request, body protocol.PassageCha
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
 			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.kind, doc.item), By: r.Caller.ID(), At: h.Now(), Data: data})
+		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.ref), By: r.Caller.ID(), At: h.Now(), Data: data})
 		if err != nil {
 			return out, err
 		}
@@ -181,6 +180,8 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 		return nil, httpx.ErrNotFound
 	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == reviewed:
 		return edits, nil // already applied
+	case decree30.PassageKind(p.Style).IsRecorded():
+		return nil, httpx.NewBadRequestError("id")
 	case change.ETag != p.ETag:
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.ChangedSinceRead), "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
@@ -196,7 +197,7 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
 // hidden from the caller. The visible edits are keyed by the current IDs of their passages.
 func (h *ReportHandler) splitEditsByVisibility(r httpx.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
-	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.kind, doc.item)
+	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.ref)
 	visible, hidden = doc.splitEdits(edits)
 	return visible, hidden, err
 }
@@ -216,18 +217,9 @@ func (d requestedReport) splitEdits(edits passageEdits) (visible, hidden passage
 // isPassageVisible reports whether this document may show the edit of the passage with the given ID. Text about a
 // restricted agenda item may appear only in documents that are generated for that item.
 func (d requestedReport) isPassageVisible(id string) bool {
-	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
-		vote, _, _ = strings.Cut(vote, "/")
-		for item, content := range d.meetingState.Contents {
-			if slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return string(v.ID) == vote }) {
-				return !d.meetingState.Items[item].Restricted
-			}
-		}
-		return false
-	}
 	for item, details := range d.meetingState.Items {
 		prefix := "item " + string(item) + "/"
-		if details.Restricted && item != d.item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
+		if details.Restricted && item != d.ref.Item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
 			return false
 		}
 	}
@@ -285,12 +277,12 @@ func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageE
 // if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
 // place than the email.
 func (h *ReportHandler) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
-	invitation, err := h.toMeetingReportData(record.BuildPlannedMeeting(state)).Invitation()
+	invitation, err := h.invitationData(state).Invitation()
 	if err != nil {
 		return nil, err
 	}
-	doc := requestedReport{Document: invitation, meetingState: state, kind: protocol.ReportInvitation}
-	edits, err := h.loadEdits(ctx, meetingID, doc.kind, doc.item)
+	doc := requestedReport{Document: invitation, meetingState: state, ref: invitationRef}
+	edits, err := h.loadEdits(ctx, meetingID, doc.ref)
 	edits, _ = doc.splitEdits(edits)
 	return edits.withoutOutdatedEdits(invitation.Passages()).textByPassageID(), err
 }

@@ -11,17 +11,18 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/assets/lists"
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -35,6 +36,8 @@ type ReportHandler struct {
 	Registry                *engine.Registry
 	KV                      kvstore.Store
 	Documents               *document.Service
+	Worker                  document.JobRunner
+	Statistics              *statistics.Service
 	Mail                    *mailqueue.Service
 	Translator              *httpx.Translator
 	Room, Fingerprint, Code string // for join links and handouts
@@ -46,17 +49,14 @@ type ReportHandler struct {
 	copiesMu        sync.Mutex // held while a copy of an invitation is recorded
 }
 
-// reportKinds lists the generated documents of a meeting, with their file names.
-var reportKinds = map[string]struct {
-	fileName string
-	build    func(report.MeetingData) (decree30.Document, error)
-}{
-	protocol.ReportMinutes:    {"Biên bản", report.MeetingData.Minutes},
-	protocol.ReportNotice:     {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
-	protocol.ReportResolution: {"Dự thảo nghị quyết", report.MeetingData.Resolution},
-	protocol.ReportInvitation: {"Giấy mời", report.MeetingData.Invitation},
-	protocol.ReportAttendance: {"Danh sách điểm danh", report.MeetingData.AttendanceList},
-	protocol.ReportOpinions:   {"Báo cáo tổng hợp ý kiến", report.MeetingData.OpinionSummary},
+// generators has the generated documents that a meeting has at most once, or once for each item.
+var generators = map[official.Kind]func(report.MeetingData) (decree30.Document, error){
+	official.Minutes:        report.MeetingData.Minutes,
+	official.Notice:         report.MeetingData.ConclusionNotice,
+	official.Invitation:     report.MeetingData.Invitation,
+	official.AttendanceList: report.MeetingData.AttendanceList,
+	official.OpinionRequest: report.MeetingData.OpinionRequest,
+	official.OpinionSummary: report.MeetingData.OpinionSummary,
 }
 
 // Register initializes h and adds its routes.
@@ -94,53 +94,83 @@ func (h *ReportHandler) loadMeetingForSecretaryOrChair(r httpx.Request) (meeting
 // requestedReport is a generated document before manual edits, with the parameters it was requested with.
 type requestedReport struct {
 	decree30.Document
-	data           report.MeetingData
-	meetingState   meeting.State
-	kind, fileName string // document kind and file name
-	item           meeting.ItemID
+	data         report.MeetingData
+	meetingState meeting.State
+	ref          meeting.OfficialRef
 }
 
 // file describes the file for the edited version of the document, in which the secretary may have typed the number.
 func (d requestedReport) file(edited decree30.Document) protocol.ReportFile {
-	out := protocol.ReportFile{Kind: d.kind, Number: edited.Head.Number, Date: edited.Created}
-	if d.item != "" {
-		out.Part = "nội dung " + d.meetingState.ItemNumber(d.item)
+	out := protocol.ReportFile{Kind: string(d.ref.Type), Number: edited.Head.Number, Date: edited.Created}
+	if d.ref.Item != "" {
+		out.Part = "nội dung " + d.meetingState.ItemNumber(d.ref.Item)
 	} else if edited.Head.Draft {
 		out.Part = "dự thảo"
 	}
 	return out
 }
 
+// requestedRef returns the document of a kind that the request's parameters identify.
+func requestedRef(r httpx.Request, kind string) meeting.OfficialRef {
+	return meeting.OfficialRef{Type: official.Kind(kind), Item: meeting.ItemID(r.Query("item")), Key: r.Query("key")}
+}
+
 // buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
-// secretary or chair of the meeting.
+// secretary or chair of the meeting. An added document and an adopted text are not found.
 func (h *ReportHandler) buildReport(r httpx.Request, kind string) (requestedReport, error) {
+	out, err := h.loadReport(r, requestedRef(r, kind))
+	if err == nil && len(out.Body) == 0 {
+		err = httpx.ErrNotFound
+	}
+	return out, err
+}
+
+// loadReport is like buildReport, but returns a document without a body if its text is not generated.
+func (h *ReportHandler) loadReport(r httpx.Request, ref meeting.OfficialRef) (out requestedReport, err error) {
 	state, err := h.loadMeetingForSecretaryOrChair(r)
-	if err != nil {
-		return requestedReport{}, err
-	}
-	generator, known := reportKinds[kind]
-	known = known && slices.Contains(state.OfficialRefs(), meeting.OfficialRef{Type: official.Kind(kind)})
-	out := requestedReport{meetingState: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.Query("item"))}
-	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(r.Caller.ID()), out.item)) {
-		return out, httpx.ErrNotFound
-	}
-	data, err := h.loadMeetingReportData(r)
 	if err != nil {
 		return out, err
 	}
-	data.Item = out.item
-	if kind == protocol.ReportNotice { // what happens to a task after the approval does not change the notice
-		approved := state.OfficialDocument(meeting.OfficialRef{Type: official.Kind(kind), Item: out.item}).Latest().Approved.At
-		if data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
+	issued := ref
+	if ref.Type == official.Minutes && !state.Items[ref.Item].Restricted {
+		issued.Item = "" // an extract, which is not issued by itself
+	}
+	if !slices.Contains(state.OfficialRefs(), issued) || ref.Item != "" && !state.MaySeeItem(r.Caller.Person.ID, ref.Item) {
+		return out, httpx.ErrNotFound
+	}
+	out = requestedReport{meetingState: state, ref: ref}
+	if out.data, err = h.loadMeetingReportData(r); err != nil {
+		return out, err
+	}
+	out.data.Item, out.data.Issuing = ref.Item, h.issuingOf(state, issued)
+	if ref.Type == official.Notice { // what happens to a task after the approval does not change the notice
+		approved := state.OfficialDocument(ref).Latest().Approved.At
+		if out.data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
 			return out, err
 		}
 	}
-	out.data = data
-	out.Document, err = generator.build(data)
-	if errors.Is(err, report.ErrNotHeld) {
+	if out.Document, err = out.generate(); errors.Is(err, report.ErrNotHeld) {
 		err = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(state.Phase))
 	}
 	return out, err
+}
+
+func (h *ReportHandler) issuingOf(state meeting.State, ref meeting.OfficialRef) *org.Issuing {
+	return new(state.OfficialIssuing(ref, h.Registry.Roster().State(), org.DateOf(h.Now())))
+}
+
+func (d requestedReport) generate() (decree30.Document, error) {
+	item, id, _ := d.ref.Vote()
+	switch _, _, isAdopted := d.meetingState.AdoptedText(d.ref); {
+	case isAdopted || d.ref.IsAdded():
+		return d.data.OwnText(d.ref.Type), nil
+	case d.ref.Type == official.VoteProtocol:
+		return d.data.VoteProtocol(item, id)
+	case d.ref.Type == official.Resolution:
+		vote, _ := d.meetingState.Contents[item].FindVote(id)
+		return d.data.Resolution(d.meetingState.Contents[item].MatterOf(vote)), nil
+	}
+	return generators[d.ref.Type](d.data)
 }
 
 // acquireRenderSlot waits until no other large document is being generated. Call release when finished.
@@ -207,7 +237,7 @@ func (h *ReportHandler) serveMeetingReport(r httpx.Request) error {
 
 // isOrdinaryInvitee reports whether person may read a meeting's invitation, but is neither its secretary nor a chair.
 func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
-	who := state.OfficialViewer(person, meeting.OfficialRef{Type: official.Invitation})
+	who := state.OfficialViewer(person, invitationRef)
 	return state.Purpose == meeting.ForMeeting && who.IsReader && !who.IsSecretary && !who.IsChair
 }
 
@@ -237,7 +267,7 @@ func templateStorageKey(r httpx.Request) (string, error) {
 		return "", httpx.ErrNotAllowed
 	}
 	kind := r.PathValue("kind")
-	if _, known := reportKinds[kind]; !known {
+	if !slices.Contains(protocol.ReportKinds(), kind) && kind != protocol.ReportOpinions {
 		return "", httpx.ErrNotFound
 	}
 	return templateKeyPrefix + kind, nil
@@ -329,12 +359,16 @@ func (h *ReportHandler) loadMeetingReportData(r httpx.Request) (report.MeetingDa
 // toMeetingReportData combines the record of a meeting with the room's settings.
 func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData {
 	room := h.Registry.Roster().State()
-	recipients, customized := room.AutocompleteLists[roster.ListOfRecipients]
-	if !customized {
-		recipients = lists.Recipients()
-	}
-	return report.MeetingData{Room: room.Name, Issuers: room.AutocompleteLists[roster.ListOfIssuers], Recipients: recipients, Meeting: m,
-		BodyName: room.Org.Bodies[m.Consultation.Body].Name, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	return report.MeetingData{Room: room.Name, Office: room, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+}
+
+var invitationRef = meeting.OfficialRef{Type: official.Invitation}
+
+// invitationData returns the input for the invitation, which needs no event log.
+func (h *ReportHandler) invitationData(state meeting.State) report.MeetingData {
+	data := h.toMeetingReportData(record.BuildPlannedMeeting(state))
+	data.Issuing = h.issuingOf(state, invitationRef)
+	return data
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
@@ -344,7 +378,7 @@ func (h *ReportHandler) serveTaskList(r httpx.Request) error {
 		return err
 	}
 	state := h.Registry.Roster().State()
-	list := report.TaskList{Room: state.Name, All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	list := report.TaskList{Office: h.toMeetingReportData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
 	if parseTaskQuery(r).ForPublicReview {
 		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
 			return err

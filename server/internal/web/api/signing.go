@@ -99,11 +99,11 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 	return nil, errSigningExpired
 }
 
-// loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries or chairs,
+// loadForSigner returns the document that the URL identifies. The caller must be one of its secretaries, chairs or signers,
 // unless it is their own answer to a consultation.
 func (h *SigningHandler) loadForSigner(r httpx.Request) (officialRequest, error) {
 	o, err := h.Reports.loadOfficial(r)
-	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && o.ref != meeting.AnswerRef {
+	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && !slices.ContainsFunc(o.document.Versions, o.viewer.Signs) && o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
 	return o, err
@@ -151,8 +151,8 @@ func (a *signingAttempt) command(signatures ...official.Signature) meeting.SignO
 	return meeting.SignOfficial{Version: a.Version, PreviousHash: a.Hash, Number: a.number, Signatures: signatures}
 }
 
-func (h *SigningHandler) readFile(ctx context.Context, hash string) ([]byte, error) {
-	f, err := h.Reports.Documents.Open(ctx, hash)
+func (h *ReportHandler) readFile(ctx context.Context, hash string) ([]byte, error) {
+	f, err := h.Documents.Open(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +170,7 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkAttempt(o, a); err != nil {
 		return "", err
 	}
-	current, err := h.readFile(ctx, a.Hash)
+	current, err := h.Reports.readFile(ctx, a.Hash)
 	if err != nil {
 		return "", err
 	}
@@ -181,7 +181,10 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkTrust(ctx, added); err != nil {
 		return "", err
 	}
-	signatures, err := signing.AssignRoles(o.state, o.ref.Type, version, a.Role, added)
+	signatures, err := signing.AssignRoles(h.Reports.Registry.Roster().State().Certificates, o.ref.Type, version, a.Role, added)
+	if unbound, ok := errors.AsType[*signing.UnboundError](err); ok {
+		return "", h.proposeBinding(o.viewer.Person, unbound.Proposal)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -260,7 +263,7 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 		return out, err
 	}
 	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image, Time: h.Reports.Now()}
-	if request.File, err = h.readFile(r.Context(), a.Hash); err != nil {
+	if request.File, err = h.Reports.readFile(r.Context(), a.Hash); err != nil {
 		return out, err
 	}
 	if a.session, err = signing.Begin(r.Context(), h.Worker, request); err != nil {

@@ -73,7 +73,7 @@ func (h *SigningHandler) serveSignServiceDownload(r httpx.Request) error {
 	if err := h.checkAttempt(o, a); err != nil {
 		return err
 	}
-	file, err := h.readFile(r.Context(), a.Hash)
+	file, err := h.Reports.readFile(r.Context(), a.Hash)
 	if err != nil {
 		return err
 	}

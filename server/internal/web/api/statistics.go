@@ -3,16 +3,15 @@ package api
 import (
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
 // StatisticsHandler serves the statistics of meetings as JSON and as files.
 type StatisticsHandler struct {
-	Statistics *statistics.Service
-	Reports    *ReportHandler // supplies the room's settings and limits concurrent rendering
+	Reports *ReportHandler // supplies the room's settings and limits concurrent rendering
 }
 
 // Register adds h's routes.
@@ -30,7 +29,7 @@ func parseStatisticsQuery(r httpx.Request) protocol.StatisticsQuery {
 
 func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistics, error) {
 	r.Writer.Header().Set("Cache-Control", "no-store")
-	return h.Statistics.Compute(r.Context(), r.Caller.ID(), parseStatisticsQuery(r))
+	return h.Reports.Statistics.Compute(r.Context(), r.Caller.ID(), parseStatisticsQuery(r))
 }
 
 // serveReport sends the statistics as a workbook, or as an official report in PDF or DOCX.
@@ -39,13 +38,11 @@ func (h *StatisticsHandler) serveReport(r httpx.Request) error {
 	if format != "xlsx" && format != "pdf" && format != "docx" {
 		return httpx.NewBadRequestError("format")
 	}
-	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
+	office := h.Reports.toMeetingReportData(record.Meeting{Description: meeting.Description{Body: query.Body}})
+	data, err := h.Reports.buildStatistics(r, query, office)
 	if err != nil {
 		return err
 	}
-	structure := h.Reports.Registry.Roster().State().Org
-	data := report.Statistics{Statistics: figures, Office: h.Reports.toMeetingReportData(record.Meeting{}), Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
-		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}
 	write := data.XLSX
 	switch format {
 	case "pdf":
@@ -54,4 +51,11 @@ func (h *StatisticsHandler) serveReport(r httpx.Request) error {
 		write = data.Document().DOCX
 	}
 	return h.Reports.sendLarge(r, query.FileName(format), write)
+}
+
+func (h *ReportHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office report.MeetingData) (report.Statistics, error) {
+	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
+	structure := office.Office.Org
+	return report.Statistics{Statistics: figures, Office: office, Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
+		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}, err
 }

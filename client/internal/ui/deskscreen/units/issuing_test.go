@@ -43,8 +43,9 @@ func TestEditingADefault(t *testing.T) {
 		}
 		b.TextFieldAt(1).SetText("Ủy ban nhân dân")
 		b.TextFieldAt(3).SetText("Phó Chủ tịch")
-		b.PressButton(i18n.T("issuer.remove_recipient"))
-		b.PressButton(i18n.T("issuer.remove_recipient"))
+		for range 3 {
+			b.PressButton(i18n.T("issuer.remove_recipient"))
+		}
 		b.OpenDropDown(i18n.T("issuer.add_recipient"))
 		b.PickOption("Phòng Kinh tế")
 		b.TextFieldAt(4).SetText("để thực hiện")

@@ -9,4 +9,6 @@ import (
 	"phonghop/server/internal/signing"
 )
 
-func main() { os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, orgsheet.ReadJob)) }
+func main() {
+	os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, signing.OverlayJob, orgsheet.ReadJob))
+}

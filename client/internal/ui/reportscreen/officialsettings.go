@@ -1,0 +1,69 @@
+package reportscreen
+
+import (
+	"cmp"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/issuingform"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+)
+
+// buildSettings says, until the approval, which text is submitted, and who issues, signs and receives it.
+func (v *officialPage) buildSettings() []fyne.CanvasObject {
+	m, source := v.view, ""
+	switch period := m.Settings.Statistics; {
+	case !m.Viewer.IsSecretary && !m.Viewer.IsChair, !m.Approved.At.IsZero():
+		return nil
+	case m.AdoptedVersion > 0 && m.Settings.Source.Hash == "":
+		source = i18n.T("issuing.text_adopted", m.AdoptedVersion)
+	case m.Settings.Source.Hash != "":
+		source = i18n.T("issuing.text_own", m.Settings.Source.Pages)
+	case m.Settings.UseTemplate:
+		source = i18n.T("issuing.text_template")
+	case period.From != "":
+		source = i18n.T("issuing.text_statistics", datefmt.Day(string(period.From)), datefmt.Day(string(period.Until)))
+	}
+	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
+	return titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
+}
+
+// settingsWithoutText returns the settings that still apply when the text is replaced.
+func (v *officialPage) settingsWithoutText() official.Settings {
+	return official.Settings{Subject: v.view.Settings.Subject, Issuing: v.view.Settings.Issuing}
+}
+
+func (v *officialPage) uploadText() {
+	v.pickAndUpload(func(t officialdocs.Target, file session.UploadFile, done func(error)) {
+		v.Official.Configure(t, v.settingsWithoutText(), &file, done)
+	})
+}
+
+func (v *officialPage) resetText(useTemplate bool) {
+	t, settings := v.view.Target, v.settingsWithoutText()
+	settings.UseTemplate = useTemplate
+	v.Official.Configure(t, settings, nil, v.startRequest("issuing.busy"))
+}
+
+func (v *officialPage) remove() {
+	question := widget.Confirmation{Title: i18n.T("issuing.remove_ask"), HelpText: v.Title(), YesLabel: i18n.T("issuing.remove"),
+		NoLabel: i18n.T("common.cancel"), Destructive: true}
+	v.Shell.Confirm(question, func() {
+		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
+		if v.Shell.ShowCommandResult(err); err == nil {
+			v.Shell.Pop()
+		}
+	})
+}
+
+// linkCard returns a card that leads to another screen.
+func linkCard(icon icons.Name, titleKey, subtitleKey string, open func()) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(titleKey), Subtitle: i18n.T(subtitleKey), ShowChevron: true}, open)
+}

@@ -1,0 +1,143 @@
+package faircopy
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/org"
+)
+
+// headShare is the part of the first page's height in which the letterhead and the draft label are.
+const headShare = 0.35
+
+var (
+	draftLabel = regexp.MustCompile(`^(?:bản )?dự thảo(?: lần \S+)?(?: ngày)?[ \d]*$`)
+	numberLine = regexp.MustCompile(`^(?i:(?:nghị quyết )?số) ?:?[ .…_\d]*(?:/ ?(.*))?$`)
+	dateLine   = regexp.MustCompile(`^[^,]{1,50}, ?ngày[ .…_\d]*tháng[ .…_\d]*năm[ .…_\d]*$`)
+	// notIssuer matches the keys of what a letterhead has besides the issuer.
+	notIssuer     = regexp.MustCompile(org.UnitKey("Cộng hòa xã hội chủ nghĩa Việt Nam") + "|độc lập tự do hạnh phúc|" + org.UnitKey("khóa") + " .*")
+	authorityLine = regexp.MustCompile(`^(TM|KT|TL|TUQ|Q)\.`)
+	// signingHint matches what stands in the place of a signature or a name.
+	signingHint = regexp.MustCompile(`^\(.*|.*\)$|^[.…_ ]+$|^(?i:họ và tên)$`)
+)
+
+// findHead finds the draft label, the number, the date and the issuer.
+func (t *Text) findHead() {
+	var cells []span
+	for _, row := range t.rows {
+		if row[0].page == 1 && row[0].top < headShare*float64(t.pages[0].Size.H) {
+			cells = append(cells, row.cells()...)
+		}
+	}
+	end := 0
+	for i, c := range cells {
+		switch {
+		case draftLabel.MatchString(c.key()):
+			t.labels = append(t.labels, c)
+			c.markAsForm()
+		case strings.HasPrefix(c.String(), "DỰ THẢO ") && c.isUpperCase() && t.draftTitle == nil:
+			t.draftTitle = c
+			c[:2].markAsForm()
+		case t.number == nil && numberLine.MatchString(c.String()) && strings.ContainsAny(c.String(), ":/"):
+			t.number, end = c, i
+			c.markAsForm()
+		case t.date == nil && dateLine.MatchString(c.String()) && c.center() > 0.55*float64(t.pages[0].Size.W):
+			t.date, end = c, cmp.Or(end, i)
+			c.markAsForm()
+		}
+	}
+	for _, c := range cells[:end] {
+		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); !c[0].isForm && key != "" && key != "o0o" {
+			t.issuer = strings.TrimSpace(t.issuer + " " + key)
+		}
+		c.markAsForm()
+	}
+}
+
+// block is a column of upper-case lines with empty space below, and perhaps a name below that.
+type block struct {
+	lines, hints []span
+	name         span
+}
+
+// Distances of a signature block, in points.
+const (
+	maxLineGap        = 12
+	maxOffCenter      = 45
+	minSignatureSpace = 22
+	maxSignatureSpace = 170
+)
+
+// blockAt returns the block that begins with cells[0], if there is one. The cells are in reading order.
+func blockAt(cells []span) (b block, ok bool) {
+	first := cells[0]
+	b.lines = []span{first}
+	for _, c := range cells[1:] {
+		gap := c[0].top - b.lines[len(b.lines)-1][0].bottom
+		switch {
+		case c[0].page != first[0].page || gap > maxSignatureSpace:
+			return b, true
+		case c[0].isForm || c[0].left > first.center() || c.last().right < first.center():
+		case math.Abs(c.center()-first.center()) > maxOffCenter:
+			return b, gap > signatureSpace
+		case signingHint.MatchString(c.String()):
+			b.hints = append(b.hints, c)
+		case gap < maxLineGap && c.isUpperCase():
+			b.lines = append(b.lines, c)
+		default:
+			b.name = c
+			return b, gap > minSignatureSpace
+		}
+	}
+	return b, true
+}
+
+func (b block) names(s decree30.Signature) bool {
+	return s.Name != "" && strings.HasSuffix(" "+b.name.key(), " "+org.UnitKey(s.Name))
+}
+
+// states reports whether the block has the signature's lines. A line may go on, as in "TM. ỦY BAN NHÂN DÂN XÃ".
+func (b block) states(s decree30.Signature) bool {
+	return slices.Concat(b.lines...).key() == org.UnitKey(strings.Join(s.Lines, " ")) ||
+		slices.EqualFunc(b.lines, s.Lines, func(a span, line string) bool { return strings.HasPrefix(a.key(), org.UnitKey(line)) })
+}
+
+// findBlocks finds the signature blocks on the first page that has any. Later ones belong to annexes.
+func (t *Text) findBlocks() {
+	var cells []span
+	recipientsTop := map[int]float64{} // by page
+	for _, row := range t.rows {
+		if cells = append(cells, row.cells()...); strings.HasPrefix(strings.ToLower(row.String()), "nơi nhận") {
+			recipientsTop[row[0].page] = row[0].top
+		}
+	}
+	for i, c := range cells {
+		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
+		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page {
+			continue
+		}
+		b, ok := blockAt(cells[i:])
+		top, hasRecipients := recipientsTop[c[0].page]
+		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
+		isExpected := b.names(t.form.Right) || b.states(t.form.Right) || b.names(t.form.Left) || b.states(t.form.Left)
+		if ok && (isExpected || isBesideRecipients || authorityLine.MatchString(c.String()) || offCenter > 0 && personName.MatchString(b.name.String())) {
+			t.blocks = append(t.blocks, b)
+			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
+		}
+	}
+}
+
+var personName = regexp.MustCompile(`^\p{Lu}\p{Ll}*( \p{Lu}\p{Ll}+){2,4}$`)
+
+// isAfterSignatures reports whether a word comes after the signature blocks. An annex may be a form with blanks.
+func (t *Text) isAfterSignatures(w *word) bool {
+	if len(t.blocks) == 0 {
+		return false
+	}
+	first := t.blocks[0].lines[0][0]
+	return w.page > first.page || w.page == first.page && w.top > first.bottom+maxSignatureSpace
+}

@@ -1,0 +1,91 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+)
+
+// Resolution returns the draft of the resolution on a matter that was decided without a text, such as an election. It states
+// only the question and the outcome. The matter must need a resolution. An adopted text is its own resolution.
+func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
+	last, question := matter.Deciding[len(matter.Deciding)-1], trimQuestion(matter.Deciding[0].Plan.Question)
+	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
+	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
+		Kind: "NGHỊ QUYẾT", Subject: []string{question}}
+	add := func(id string, isCentered bool, runs ...decree30.Run) {
+		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
+	}
+	add("body", true, decree30.Run{Text: strings.ToUpper(body), Bold: true})
+	add("law", false, decree30.Run{Text: "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;", Italic: true})
+	if r := last.Result.Rule; r.Confirmed && r.Source != "" {
+		add("source", false, decree30.Run{Text: "Căn cứ " + r.Source + ";", Italic: true})
+	}
+	add("result", false, decree30.Run{Text: s.resolutionGround(matter), Italic: true})
+	add("resolves", true, decree30.Run{Text: "QUYẾT NGHỊ:", Bold: true})
+	add("first", false, decree30.Run{Text: "Điều 1. ", Bold: true}, decree30.Run{Text: articleText(matter, question)})
+	if len(last.Plan.Poll.Grades) > 0 {
+		out.Body = append(out.Body, gradesTable(s.voteReportFor(record.Vote{Voting: last})))
+	}
+	add("last", false, decree30.Run{Text: "Điều 2. ", Bold: true},
+		decree30.Run{Text: "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này./."})
+	return s.issue(official.Resolution, out, time.Time{})
+}
+
+// resolutionGround says how and on which days the matter was decided.
+func (s MeetingData) resolutionGround(matter meeting.Matter) string {
+	var days []string
+	for _, v := range matter.Deciding {
+		days = append(days, datefmt.LongDate(v.Closed.In(s.Zone)))
+	}
+	when, title := strings.Join(slices.Compact(days), " và "), lowerFirst(s.Meeting.Title)
+	switch plan := matter.Deciding[len(matter.Deciding)-1].Plan; {
+	case plan.InAdvance:
+		return "Căn cứ kết quả lấy ý kiến bằng văn bản kết thúc " + when + " về nội dung của " + title + "."
+	case plan.Poll.Mode == poll.Secret:
+		return "Căn cứ kết quả bỏ phiếu kín " + when + " tại " + title + "."
+	}
+	return "Căn cứ kết quả biểu quyết " + when + " tại " + title + "."
+}
+
+// articleText states what was decided. The question is quoted unless it is already worded as a decision, because rewording it
+// could change its meaning.
+func articleText(matter meeting.Matter, question string) string {
+	var winners []string
+	for _, o := range matter.Winners {
+		winners = append(winners, o.Label)
+	}
+	switch plan := matter.Deciding[0].Plan; {
+	case len(plan.Poll.Grades) > 0:
+		return "Xác nhận kết quả “" + question + "” như sau:"
+	case len(winners) > 0 && matter.Kind == meeting.Election:
+		text := "Xác nhận kết quả “" + question + "”. Người trúng cử: " + strings.Join(winners, "; ") + "."
+		if len(winners) < matter.Seats {
+			text += fmt.Sprintf(" Còn %d/%d vị trí chưa bầu được.", matter.Seats-len(winners), matter.Seats)
+		}
+		return text
+	case len(winners) > 0:
+		return "Về “" + question + "”, chọn: " + strings.Join(winners, "; ") + "."
+	case decisionWording.MatchString(question) && !openQuestionWording.MatchString(question) && !strings.Contains(plan.Question, "?"):
+		return question + "."
+	}
+	return "Tán thành vấn đề đã biểu quyết: “" + question + "”."
+}
+
+// These patterns match the Vietnamese wording of a vote's question. decisionWording matches the equivalents of "adopt
+// X", "agree to X", "approve X" and "dismiss X". openQuestionWording matches the words for "or" and a final "not", which mark an
+// open question.
+var (
+	decisionWording     = regexp.MustCompile(`(?i)^(thông qua|tán thành|phê duyệt|miễn nhiệm|bãi nhiệm) \S+ \S+ \S`)
+	openQuestionWording = regexp.MustCompile(`(?i) (hay|hoặc) | (không|chưa)$`)
+)

@@ -1,0 +1,112 @@
+package pades
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/server/internal/document/pdffont"
+)
+
+// Size of an added page, in points.
+const (
+	A4Width  = 595.28
+	A4Height = 841.89
+)
+
+// Overlay is what is drawn on one page of a file before anybody signs it.
+type Overlay struct {
+	// Page starts at 1. The number after the last page adds an A4 page.
+	Page int
+	// Covers are painted white, under the Texts. What they cover stays in the file.
+	Covers []Rect
+	Texts  []Text
+}
+
+// AddOverlays returns the file followed by an incremental update that adds the overlays to the content of their pages. Each
+// page may have one overlay. It fails for an encrypted file, and for a page that is rotated or whose visible area does not
+// start at the origin, because a Rect would then be drawn in the wrong place.
+func AddOverlays(file []byte, overlays []Overlay) ([]byte, error) {
+	return appendUpdate(file, func(u *update) (err error) {
+		if u.ctx.Encrypt != nil {
+			return errors.New("the file is encrypted")
+		}
+		for _, o := range overlays {
+			if o.Page > u.ctx.PageCount {
+				err = errors.Join(err, u.addPage())
+			}
+			err = errors.Join(err, u.addOverlay(o))
+		}
+		return err
+	})
+}
+
+func (u *update) addPage() error {
+	treeRef, err := u.ctx.Pages()
+	if err != nil {
+		return err
+	}
+	tree, err := u.ctx.DereferenceDict(*treeRef)
+	if err != nil {
+		return err
+	}
+	box := Rect{Width: A4Width, Height: A4Height}.array()
+	page, err := u.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("Page"), "Parent": *treeRef, "MediaBox": box, "CropBox": box,
+		"Rotate": types.Integer(0), "Resources": types.Dict{}})
+	if err != nil {
+		return err
+	}
+	u.ctx.PageCount++
+	tree["Count"], u.changedObjects = types.Integer(u.ctx.PageCount), append(u.changedObjects, treeRef.ObjectNumber.Value())
+	return u.appendToArray(tree, treeRef.ObjectNumber.Value(), "Kids", *page)
+}
+
+func (u *update) addOverlay(o Overlay) error {
+	page, pageRef, inherited, err := u.ctx.PageDict(noDeadline, o.Page, false)
+	if err != nil {
+		return err
+	}
+	if box := cmp.Or(inherited.CropBox, inherited.MediaBox); inherited.Rotate%360 != 0 || math.Hypot(box.LL.X, box.LL.Y) > 1 {
+		return fmt.Errorf("page %d is rotated or cropped", o.Page)
+	}
+	form, _, err := u.addAppearance(Field{Texts: o.Texts})
+	if err != nil {
+		return err
+	}
+	earlier, err := u.ctx.DereferenceDict(inherited.Resources["XObject"])
+	if err != nil {
+		return err
+	}
+	// Other pages may share the resources, so this page gets a copy.
+	name, resources, forms := fmt.Sprint("Overlay", form.ObjectNumber), types.Dict{}, types.Dict{}
+	maps.Copy(resources, inherited.Resources)
+	maps.Copy(forms, earlier)
+	forms[name], resources["XObject"], page["Resources"] = *form, forms, resources
+	content := []byte("\nQ q 1 1 1 rg\n")
+	for _, r := range o.Covers {
+		content = fmt.Appendf(content, "%.2f %.2f %.2f %.2f re f\n", r.X, r.Y, r.Width, r.Height)
+	}
+	u.changedObjects = append(u.changedObjects, pageRef.ObjectNumber.Value())
+	return u.wrapContent(page, []byte("q\n"), fmt.Appendf(content, "/%s Do Q\n", name))
+}
+
+// wrapContent puts a page's content streams between two new ones.
+func (u *update) wrapContent(page types.Dict, before, after []byte) error {
+	first, firstErr := pdffont.AddStream(u.ctx, before, types.Dict{})
+	last, lastErr := pdffont.AddStream(u.ctx, after, types.Dict{})
+	content, err := u.ctx.Dereference(page["Contents"])
+	if err := errors.Join(firstErr, lastErr, err); err != nil {
+		return err
+	}
+	streams, isArray := content.(types.Array)
+	if !isArray && content != nil {
+		streams = types.Array{page["Contents"]}
+	}
+	page["Contents"] = slices.Concat(types.Array{*first}, streams, types.Array{*last})
+	return nil
+}

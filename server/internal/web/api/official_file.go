@@ -1,0 +1,145 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net/http"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/faircopy"
+	"phonghop/server/internal/document/pades"
+	"phonghop/server/internal/signing"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// storeOfficialFile makes and stores the file that the chair is asked to approve. It refuses an unfinished text.
+func (h *ReportHandler) storeOfficialFile(r httpx.Request, t officialText) (file official.File, anchors official.Anchors, err error) {
+	defer func() {
+		if refusal, ok := errors.AsType[*faircopy.Refusal](err); ok {
+			err = httpx.NewError(http.StatusUnprocessableEntity, refusal.Code, refusal.Excerpt)
+		}
+	}()
+	settings := t.history.Settings
+	if t.source.Hash != "" {
+		return h.storeFairCopy(r.Context(), t, t.source.Hash)
+	}
+	if settings.Statistics != (org.Period{}) {
+		figures, err := h.buildStatistics(r, protocol.StatisticsQuery{Period: settings.Statistics, Body: t.data.Meeting.Body}, t.data)
+		if err != nil {
+			return file, anchors, err
+		}
+		t.Document = t.data.ForApproval(figures.Document(), t.history)
+	}
+	if err := faircopy.CheckFinished(t.Document); err != nil {
+		return file, anchors, err
+	}
+	if !settings.UseTemplate {
+		return h.storeOfficialPDF(r, t.Document)
+	}
+	filled, err := h.storeFilledTemplate(r.Context(), t)
+	if err != nil {
+		return file, anchors, err
+	}
+	return h.storeFairCopy(r.Context(), t, filled)
+}
+
+// storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.
+func (h *ReportHandler) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
+	template, ok, err := h.KV.Open(ctx, templateKeyPrefix+string(t.history.Kind))
+	if err != nil {
+		return "", err
+	}
+	var docx bytes.Buffer
+	if !ok || decree30.Fill(&docx, template.Data, t.Fields()) != nil {
+		return "", httpx.NewBadRequestError("template")
+	}
+	stored, err := h.Documents.Upload(ctx, "official.docx", &docx)
+	return stored.Hash, err
+}
+
+// readOwnText analyses a stored file. It refuses a confidential one, because a copy would have no handling rules.
+func (h *ReportHandler) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
+	if h.Registry.IsConfidential(hash) {
+		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
+	}
+	stored, err := h.Documents.Document(ctx, hash)
+	if err != nil {
+		return nil, err
+	}
+	pages := make([]faircopy.Page, stored.Info.PageCount())
+	for n := range pages {
+		pages[n].Size = stored.Info.PageSizes[n]
+		if pages[n].Text, err = h.Documents.Text(ctx, hash, n+1); err != nil {
+			return nil, err
+		}
+	}
+	form := faircopy.Form{Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead, Left: t.Left, Right: t.Right}
+	if t.history.Kind.IsNumbered() {
+		form.Symbol = t.data.Issuing.Symbol
+	}
+	if t.source.Hash != "" { // a template prints it with the subject
+		form.Note = t.data.ReplacementNote(t.history)
+	}
+	return faircopy.Read(pages, form), nil
+}
+
+// storeFairCopy stores a file that begins with the bytes of a stored one, and is ready to be signed.
+func (h *ReportHandler) storeFairCopy(ctx context.Context, t officialText, hash string) (file official.File, anchors official.Anchors, err error) {
+	own, err := h.readOwnText(ctx, t, hash)
+	if err != nil {
+		return file, anchors, err
+	}
+	if t.adopted.Hash != "" && t.adopted.Hash != hash {
+		adopted, err := h.readOwnText(ctx, t, t.adopted.Hash)
+		if err == nil {
+			err = own.CheckSameWords(adopted)
+		}
+		if err != nil {
+			return file, anchors, err
+		}
+	}
+	overlays, anchors, err := own.Complete(t.history.Settings.Fills)
+	if err == nil {
+		file, err = h.storeWithOverlays(ctx, hash, overlays)
+	}
+	return file, anchors, err
+}
+
+func (h *ReportHandler) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
+	source, err := h.Documents.Document(ctx, hash)
+	if err != nil {
+		return file, err
+	}
+	if len(source.Info.Signatures) > 0 || source.SizeBytes > protocol.MaxOwnText { // an overlay would break a signature
+		return file, &faircopy.Refusal{Code: protocol.CodeTextUnusable}
+	}
+	content, err := h.readFile(ctx, hash)
+	if err == nil {
+		content, err = h.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
+	}
+	if err != nil {
+		return file, err
+	}
+	stored, err := h.Documents.Upload(ctx, "official.pdf", bytes.NewReader(content))
+	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, err
+}
+
+// addDraftFacts adds what a secretary needs to finish a text. A file that cannot be read has no blanks; submitting it says why.
+func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
+	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
+	status.HasTemplate = len(templates) > 0
+	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || !isAdopted && o.document.Settings.Source.Hash == "" {
+		return err
+	}
+	if t, err := h.buildOfficialText(r, o); err == nil {
+		if own, err := h.readOwnText(r.Context(), t, t.source.Hash); err == nil {
+			status.Blanks = own.Blanks()
+		}
+	}
+	return nil
+}

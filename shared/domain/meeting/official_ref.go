@@ -1,0 +1,133 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/text"
+)
+
+// OfficialRef identifies an official document of a meeting.
+type OfficialRef struct {
+	Type official.Kind `json:"type"`
+	// Item is set for a document about a restricted item. Its events are in that item's stream.
+	Item ItemID `json:"item,omitempty"`
+	// Key is "item.vote" for the protocol of a vote, and for the resolution on the matter with that ID. For a document that a
+	// secretary has added, it is an ID that the client chose. Otherwise it is empty.
+	Key string `json:"key,omitempty"`
+}
+
+// RouteItem returns the item under which the document routes serve the document's files.
+func (r OfficialRef) RouteItem() ItemID { return cmp.Or(r.Item, official.RouteItem) }
+
+// Vote returns the vote or matter that the document is about. ok is false for any other document.
+func (r OfficialRef) Vote() (item ItemID, vote VoteID, ok bool) {
+	before, after, ok := strings.Cut(r.Key, ".")
+	if !ok {
+		return "", "", false
+	}
+	return ItemID(before), VoteID(after), true
+}
+
+// IsAdded reports whether the reference has the form of a document that a secretary adds.
+func (r OfficialRef) IsAdded() bool {
+	return text.ValidID(r.Key) && slices.Contains(official.AddableKinds(), r.Type)
+}
+
+// OfficialRefOfVote returns the reference of a vote's protocol, or of the resolution on a matter.
+func (s State) OfficialRefOfVote(kind official.Kind, item ItemID, vote VoteID) OfficialRef {
+	ref := OfficialRef{Type: kind, Key: string(item) + "." + string(vote)}
+	if s.Items[item].Restricted {
+		ref.Item = item
+	}
+	return ref
+}
+
+func (s State) officialDocumentsOf(item ItemID) official.Documents {
+	if item != "" {
+		return s.Contents[item].Official
+	}
+	return s.Official
+}
+
+// OfficialDocument returns a document. It has no versions if it was never submitted, or if its stream is not loaded.
+func (s State) OfficialDocument(ref OfficialRef) official.Document {
+	return s.officialDocumentsOf(ref.Item).Find(ref.Type, ref.Key)
+}
+
+// RecordedOfficialRefs lists the documents that have settings or versions: those of the whole meeting, then those of each
+// item in agenda order.
+func (s State) RecordedOfficialRefs() (out []OfficialRef) {
+	for _, item := range append([]ItemID{""}, s.Agenda...) {
+		for _, d := range s.officialDocumentsOf(item) {
+			out = append(out, OfficialRef{d.Kind, item, d.Key})
+		}
+	}
+	return out
+}
+
+// OfficialRefs lists the documents that the meeting has or can have, in the order of official.AllKinds and then of the
+// agenda. Each restricted item has its own minutes and notice. Once the meeting is closed and no vote can change, each
+// decided matter has a resolution, and each announced vote a protocol.
+func (s State) OfficialRefs() []OfficialRef {
+	out := []OfficialRef{{Type: official.Minutes}, {Type: official.Notice}, {Type: official.AttendanceList}, {Type: official.Invitation}}
+	if s.Purpose == ForOpinions {
+		out = []OfficialRef{{Type: official.OpinionRequest}, {Type: official.OpinionSummary}}
+	}
+	for _, id := range s.Agenda {
+		if s.Purpose == ForMeeting && s.Items[id].Restricted {
+			out = append(out, OfficialRef{Type: official.Minutes, Item: id}, OfficialRef{Type: official.Notice, Item: id})
+		}
+		if s.Purpose == ForMeeting && s.Phase == Closed {
+			out = append(out, s.officialRefsOfVotes(id)...)
+		}
+	}
+	for _, ref := range s.RecordedOfficialRefs() {
+		if ref.Key != "" && !slices.Contains(out, ref) { // added, or about an item whose stream this state lacks
+			out = append(out, ref)
+		}
+	}
+	kinds := official.AllKinds()
+	slices.SortStableFunc(out, func(a, b OfficialRef) int { return slices.Index(kinds, a.Type) - slices.Index(kinds, b.Type) })
+	return out
+}
+
+func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {
+	for _, m := range s.Contents[item].Matters() {
+		if m.NeedsResolution() {
+			out = append(out, s.OfficialRefOfVote(official.Resolution, item, m.ID))
+		}
+		for _, v := range m.Votes {
+			if v.State == Announced {
+				out = append(out, s.OfficialRefOfVote(official.VoteProtocol, item, v.ID))
+			}
+		}
+	}
+	return out
+}
+
+// AdoptedText returns the draft and its version that a resolution consists of. ok is false for any other document, and for a
+// matter that was decided without a text.
+func (s State) AdoptedText(ref OfficialRef) (draft Document, version Version, ok bool) {
+	item, id, _ := ref.Vote()
+	vote, exists := s.Contents[item].FindVote(id)
+	if !exists || ref.Type != official.Resolution {
+		return draft, version, false
+	}
+	adopted := s.Contents[item].MatterOf(vote).Text
+	draft, _ = s.Contents[item].Document(adopted.Document)
+	version, ok = draft.Version(adopted.Version)
+	return draft, version, ok
+}
+
+// OfficialSubject returns what distinguishes a document from others of its kind, in at most official.MaxSubject runes: its
+// subject, the title of the adopted draft or the question of the vote. It is empty for a document without a key.
+func (s State) OfficialSubject(ref OfficialRef) string {
+	item, id, _ := ref.Vote()
+	vote, _ := s.Contents[item].FindVote(id)
+	draft, _, _ := s.AdoptedText(ref)
+	subject := []rune(strings.Join(strings.Fields(cmp.Or(s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question)), " "))
+	return string(subject[:min(len(subject), official.MaxSubject)])
+}

@@ -1,0 +1,165 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// Commands on the settings of an official document. Only a secretary may give them.
+type (
+	// ConfigureOfficial replaces the settings of a document whose newest version is not approved, or adds a document. It
+	// comes from an HTTP handler, which has checked that the sender uploaded Settings.Source.
+	ConfigureOfficial struct {
+		OfficialRef
+		Version  int
+		Settings official.Settings
+	}
+	// RemoveOfficial deletes an added document that was never approved.
+	RemoveOfficial struct{ OfficialRef }
+)
+
+// Kind implements Command.
+func (ConfigureOfficial) Kind() string { return "official.configure" }
+func (RemoveOfficial) Kind() string    { return "official.remove" }
+
+func (c ConfigureOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
+
+func (c RemoveOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, 1 }
+
+func (ConfigureOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (RemoveOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (c ConfigureOfficial) decide(o officialDecision) error {
+	settings, err := o.normalizeSettings(c.Settings)
+	added := slices.DeleteFunc(o.state.RecordedOfficialRefs(), func(r OfficialRef) bool { return !r.IsAdded() || r.Item != c.Item })
+	isNew := c.IsAdded() && !slices.Contains(added, o.ref)
+	switch {
+	case err != nil || settings.Equal(o.document.Settings):
+		return err
+	case o.version.IsFrozen():
+		return o.badState()
+	case isNew && len(added) >= official.MaxAdded:
+		return newRefusal(TooMany, "documents")
+	case isNew && c.Item != "" && (!o.state.Items[c.Item].Restricted || o.state.Phase != Closed): // the audience is final then
+		return newRefusal(BadState, "item")
+	}
+	o.record(official.Configured{Target: o.target, Settings: settings})
+	return nil
+}
+
+func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Settings, err error) {
+	var ok bool
+	if s.Subject, ok = text.CleanLine(s.Subject, 0, official.MaxSubject); !ok || o.ref.IsAdded() != (s.Subject != "") {
+		return s, newRefusal(Invalid, "subject")
+	}
+	if len(s.Fills) > official.MaxFills {
+		return s, newRefusal(TooMany, "fills")
+	}
+	s.Fills = append([]string(nil), s.Fills...)
+	for n := range s.Fills {
+		if s.Fills[n], err = cleanLine("fills", s.Fills[n], 0, official.MaxFillText); err != nil {
+			return s, err
+		}
+	}
+	if s.Issuing.Issuer == "" {
+		s.Issuing = org.Issuing{}
+	} else if s.Issuing, err = o.checkIssuing(s.Issuing); err != nil {
+		return s, err
+	}
+	return s, o.checkTextChoice(s)
+}
+
+// checkTextChoice checks that the settings name one text that the document can have.
+func (o officialDecision) checkTextChoice(s official.Settings) error {
+	_, _, isAdopted := o.state.AdoptedText(o.ref)
+	hasSource, isStatistics := s.Source != official.File{}, s.Statistics != org.Period{}
+	isBounded := s.Statistics.IsValid() && s.Statistics.From != "" && s.Statistics.Until != ""
+	switch {
+	case isStatistics && (o.ref.Type != official.Report || !isBounded):
+		return newRefusal(Invalid, "statistics")
+	case o.ref.IsAdded() && hasSource == isStatistics, s.UseTemplate && (hasSource || isAdopted || isStatistics):
+		return newRefusal(Invalid, "source")
+	case hasSource:
+		return checkOfficialFile(s.Source)
+	}
+	return nil
+}
+
+// checkIssuing returns the normalized value, if its issuer, signer and recipients exist.
+func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
+	room := o.actor.Roster
+	i, err := i.Normalize()
+	switch {
+	case err != nil:
+		return i, newRefusal(Invalid, "issuing")
+	case !room.Org.Units[i.Issuer].IsIssuer(), o.ref.Type.IsNumbered() && i.Symbol == "":
+		return i, newRefusal(NotFound, "issuer")
+	case i.Signer != "" && (room.People[i.Signer].Kind != roster.KindPerson || !o.isInAudience(i.Signer)):
+		return i, newRefusal(NotFound, "signer")
+	case room.Org.CheckIssuing(i) != nil, slices.ContainsFunc(i.People(), func(who PersonID) bool { return room.People[who].ID == "" }):
+		return i, newRefusal(NotFound, "recipients")
+	}
+	return i, nil
+}
+
+// isInAudience reports whether a person may sign or receive the document.
+func (o officialDecision) isInAudience(who PersonID) bool {
+	return who != "" && (o.ref.Item == "" || o.state.MaySeeItem(who, o.ref.Item))
+}
+
+func (c RemoveOfficial) decide(o officialDecision) error {
+	switch {
+	case !c.IsAdded():
+		return newRefusal(Invalid, "key")
+	case o.version.IsFrozen():
+		return o.badState()
+	case slices.Contains(o.state.RecordedOfficialRefs(), o.ref):
+		o.record(official.Removed{Target: o.target})
+	}
+	return nil
+}
+
+// OfficialIssuing returns who issues, signs and receives a document on a day: what its approved file prints, or else what the
+// secretary has chosen, or else the body's default. A default has no signer once that person has left office, and a meeting
+// without a body has none for a resolution. A document about a restricted item goes only to the item's audience.
+func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date) org.Issuing {
+	doc := s.OfficialDocument(ref)
+	if v := doc.Latest(); v.IsFrozen() {
+		return v.Issuing
+	}
+	out := doc.Settings.Issuing
+	if out.Issuer == "" && (s.Body != "" || ref.Type != official.Resolution) {
+		out, _ = room.Org.DefaultIssuing(s.Body, org.DocumentKind(ref.Type))
+		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out.Signer, s.Body, day) {
+			out.Signer, out.Capacity = "", nil
+		}
+	}
+	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
+	if ref.Item != "" {
+		out.Recipients = []org.Recipient{{Participants: true}}
+	}
+	return out
+}
+
+// readers returns the value of official.Version.Readers for the version, if it is issued now. Guests of single items are not
+// among "the participants", because a document may cover items that they may not see.
+func (o officialDecision) readers() []PersonID {
+	var all []PersonID
+	for _, r := range o.version.Issuing.Recipients {
+		all = append(all, o.actor.Roster.Org.AccountsOf(r, org.DateOf(o.now))...)
+		for who, p := range o.state.People {
+			if r.Participants && p.WholeMeetingGuest {
+				all = append(all, who)
+			}
+		}
+	}
+	all = slices.DeleteFunc(all, func(who PersonID) bool {
+		return o.actor.Roster.RemovedPersonIDs[who] || !o.isInAudience(who) || o.state.OfficialViewer(who, o.ref).IsReader
+	})
+	return slices.Compact(slices.Sorted(slices.Values(all)))
+}
