@@ -21,7 +21,7 @@ const (
 
 // Error codes of erasures.
 const (
-	CodeOfficialRecord = "official_record" // the file is part of an official document or of a member's answer
+	CodeOfficialRecord = "official_record" // the file is an adopted text, or part of an official document or of a member's answer
 	CodeUsedElsewhere  = "used_elsewhere"  // the file is used in more places than the request confirms
 	CodeSecondPerson   = "second_person"   // the person who asked for an erasure cannot approve it
 )

@@ -133,6 +133,8 @@ type (
 	IdentityLink struct {
 		Account string          `json:"account,omitempty"`
 		Person  roster.PersonID `json:"person,omitempty"`
+		// Namesake confirms that the new person differs from those on the roster who have the same name.
+		Namesake bool `json:"namesake,omitempty"`
 	}
 )
 

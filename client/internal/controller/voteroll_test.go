@@ -17,7 +17,7 @@ import (
 
 func TestConnectedMemberVotesOnlyAfterCheckingIn(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.mark(servertest.Delegate, attendance.Absent)
+	h.mark(servertest.Delegate, attendance.Left)
 	h.secretary.waitFor("the member is connected", func() bool {
 		all, _ := device.Fetch(h.secretary.Device.CurrentLogin(), protocol.ListConnectedPeople.At(h.id))
 		return slices.Contains(all.People, servertest.Delegate)

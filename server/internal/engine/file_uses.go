@@ -95,6 +95,19 @@ func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, u
 	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err
 }
 
+// IsAdoptedText reports whether a meeting among the uses of a file has adopted it, or is voting on its adoption.
+func (reg *Registry) IsAdoptedText(ctx context.Context, uses []FileUse) (bool, error) {
+	for _, use := range uses {
+		if use.IsTask || use.Stream.Meeting == "" {
+			continue
+		}
+		if s, err := reg.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.AdoptsFile(use.Hash) {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
 // RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.
 func (reg *Registry) RemovalTimes(ctx context.Context) (map[roster.PersonID]time.Time, error) {
 	entries, err := reg.options.Log.EntriesContaining(ctx, `"`+roster.PersonRemoved{}.Kind()+`"`)

@@ -130,13 +130,17 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 		return r, err
 	}
 	uses := usesByHash[hash]
+	isAdopted, err := s.config.Registry.IsAdoptedText(ctx, uses)
+	if err != nil {
+		return r, err
+	}
 	file, ok, err := s.describe(ctx, by, uses)
 	switch {
 	case err != nil:
 		return r, err
 	case !ok || !by.IsSecretary():
 		return r, refuse(protocol.CodeNotFound, "hash")
-	case isRecord(uses):
+	case isAdopted || isRecord(uses):
 		return r, refuse(protocol.CodeOfficialRecord, "hash")
 	case file.Places > confirmedPlaces:
 		return r, refuse(protocol.CodeUsedElsewhere, "places")

@@ -69,7 +69,11 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 	case !included:
 		documents = nil
 	case item.State == meeting.Withdrawn, item.State == meeting.Postponed:
-		entry.Note, documents = map[meeting.ItemState]string{meeting.Withdrawn: "đã rút", meeting.Postponed: "đã hoãn"}[item.State], nil
+		entry.Note = map[meeting.ItemState]string{meeting.Withdrawn: "đã rút", meeting.Postponed: "đã hoãn"}[item.State]
+		documents = slices.DeleteFunc(slices.Clone(documents), func(d meeting.Document) bool {
+			_, isAdopted := s.Contents[id].VersionOfRecord(d)
+			return !isAdopted
+		})
 	case item.Restricted:
 		entry.Note = "hạn chế"
 	}

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -22,17 +23,21 @@ func (d *testDevice) wordText(t *testing.T, path string) string {
 
 func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 	h := newVoteFixture(t, servertest.New(t), 2)
-	replace := func(title string) {
+	replace := func(title string) string {
 		hash := h.secretary.upload("x.pdf", servertest.PDF(title, 1)).Hash
 		h.secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "x.pdf"})
+		return hash
 	}
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question, plan.About.Document = "Thông qua toàn văn", "d1"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "v", Plan: plan})
-	replace("adopted")
+	adopted := replace("adopted")
 	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "v", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v"})
 	replace("afterwards")
+	h.secretary.expectError("PUT", "/v1/erasures/"+adopted, protocol.EraseFileRequest{Reason: "Thử", Places: 9},
+		http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+	h.chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Postponed, Reason: "Hết giờ"})
 	h.chair.runCommand(testMeetingID, meeting.Close{})
 	archive, _ := h.secretary.export(archiveRequest)
 	files := unzip(t, archive).text()

@@ -87,6 +87,12 @@ func (s Register) LatestEntry(who roster.PersonID) PresenceChange {
 	return marks[len(marks)-1]
 }
 
+// IsMarkedAwayByOther reports whether another person made the latest entry, and recorded who as absent or on the telephone.
+func (s Register) IsMarkedAwayByOther(who roster.PersonID) bool {
+	last := s.LatestEntry(who)
+	return (last.As == Absent || last.As == AttendsByPhone) && last.By != who
+}
+
 // ArrivalTime returns when the person was first present, or zero if never.
 func (s Register) ArrivalTime(who roster.PersonID) time.Time {
 	for _, m := range s[who] {

@@ -119,7 +119,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 // counted as present took part. The state does not keep when a ballot was cast, so the action lasts as long as the
 // voter was present while the vote was open.
 func addVoters(actions map[PersonID][]action, v Voting, register attendance.Register) {
-	if v.Cause == ClosedByManualTally && v.HasResult() {
+	if v.Cause == ClosedByManualTally && !v.State.IsVoid() {
 		for _, who := range v.Roll.Present() {
 			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Opened, inRoom: true})
 		}

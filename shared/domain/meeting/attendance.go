@@ -182,6 +182,8 @@ func (d *decision) filterPresenceChanges(register attendance.Register, people []
 			why = newRefusal(NotAllowed, "person")
 		case register.LatestEntry(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
 			continue
+		case !d.state.People[d.actor.Person].HasRole(Secretary) && register.IsMarkedAwayByOther(who):
+			why = newRefusal(MarkedAway, "as")
 		case len(register[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
 		}

@@ -111,7 +111,7 @@ func (s State) firstQuestion() Voting {
 }
 
 // ConsultedMembers returns the sorted IDs of the members who are or will be asked. Members who left after the request
-// was sent are included, because they still count towards the majority.
+// was sent are included, because they still count towards the majority. Recused members are included until the sending.
 func (s State) ConsultedMembers() []PersonID {
 	if v := s.firstQuestion(); !v.Opened.IsZero() {
 		return v.Roll.Voters
@@ -128,7 +128,7 @@ func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
 // now. Its result would not be a decision of that body. A body without members or without a Chairman accepts any.
 func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 	members := s.BodyMembers(room, now)
-	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room.RulesFor(s.Body)).Plan.Poll.Rule.IsBinding() {
+	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room, s.Body).Plan.Poll.Rule.IsBinding() {
 		return false
 	}
 	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })

@@ -118,6 +118,8 @@ func tallyWrittenOpinions(v Voting, votes poll.Votes) poll.Result {
 	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation {
 		return r
 	}
-	v.Roll.Absent = slices.DeleteFunc(v.PendingVoters(), func(who PersonID) bool { return containsSorted(votes.SilentConsent, who) })
+	v.Roll.Absent = slices.DeleteFunc(v.Roll.Seats(), func(who PersonID) bool {
+		return v.Voted.Has(who) || containsSorted(votes.SilentConsent, who)
+	})
 	return poll.Tally(v.Plan.Poll, v.Roll, votes)
 }

@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"slices"
+
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
@@ -67,7 +69,7 @@ func (d *decision) checkConsultationEdit(c Command) error {
 		isAllowed = isAllowed || isSent
 	case SetParticipant:
 		p, members := c.Participant, d.state.ConsultedMembers()
-		wasAsked := containsSorted(members, p.Person)
+		wasAsked := containsSorted(members, p.Person) || recusalIndex(d.state.firstQuestion().Roll.Recused, p.Person) >= 0
 		switch {
 		case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
 			return newRefusal(Invalid, "roles")
@@ -137,7 +139,7 @@ func (d *decision) planQuestions(c PlanConsultation) error {
 			return err
 		}
 		plan.KeepDefaultRule = plan.KeepDefaultRule && c.Rule.Set != ""
-		v := Voting{ID: VoteID("q" + itoa(n+1)), Plan: plan, State: Prepared}.WithCurrentRule(d.actor.Roster.RulesFor(d.state.Body))
+		v := Voting{ID: VoteID("q" + itoa(n+1)), Plan: plan, State: Prepared}.WithCurrentRule(d.actor.Roster, d.state.Body)
 		if n >= len(old) || !old[n].Plan.equal(v.Plan) {
 			d.emit(ConsultationItem, VotePrepared{Vote: v.ID, Plan: v.Plan})
 		}
@@ -206,7 +208,8 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 			s = s.withoutParticipant(who)
 		}
 	}
-	if len(s.ConsultedMembers()) == 0 {
+	isAsked := func(who PersonID) bool { return s.Contents[ConsultationItem].RecusalReason(who) == "" }
+	if !slices.ContainsFunc(s.ConsultedMembers(), isAsked) {
 		return newRefusal(ConsultationIncomplete, "members")
 	}
 	d.emit("", MeetingPublished{s.ItemNumbers()})

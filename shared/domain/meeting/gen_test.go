@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
 )
 
@@ -59,12 +60,17 @@ type meetingFixture struct {
 	state  meeting.State
 	events []meeting.Event
 	now    time.Time
+	room   *roster.State // replaces officeRoster
 }
 
 // do runs a command as the server would: it calls Decide and then applies the resulting events to the fixture's state.
 func (w *meetingFixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
-	events, err := meeting.Decide(w.state, actor(who), c, w.now)
+	by := actor(who)
+	if w.room != nil {
+		by.Roster = *w.room
+	}
+	events, err := meeting.Decide(w.state, by, c, w.now)
 	if err != nil {
 		return nil, err
 	}

@@ -226,6 +226,40 @@ func (c Content) CheckMatter(v Voting) error {
 	return nil
 }
 
+// adoptionFile returns the hash of the file that a vote adopts if it passes, or "".
+func (c Content) adoptionFile(v Voting) string {
+	if v.Plan.Kind != Adoption {
+		return ""
+	}
+	doc, _ := c.Document(v.Plan.draft())
+	version, _ := doc.Version(v.TextVersion)
+	return version.Hash
+}
+
+// AdoptsFile reports whether the meeting has adopted the file with a non-empty hash, or is voting on its adoption.
+func (s State) AdoptsFile(hash string) bool {
+	for _, c := range s.Contents {
+		for _, v := range c.Votes {
+			if (v.isUnfinished() || v.State == Announced && v.Result.Verdict == poll.Passed) && c.adoptionFile(v) == hash {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// checkFileCanBeAdopted refuses an erased file, and a second adoption of a file that is attached more than once.
+func (d *decision) checkFileCanBeAdopted(item ItemID, v Voting) error {
+	switch hash := d.state.Contents[item].adoptionFile(v); {
+	case hash == "":
+	case d.actor.Roster.ErasedFiles[hash]:
+		return newRefusal(NotFound, "document")
+	case d.state.AdoptsFile(hash):
+		return newRefusal(MatterSettled, "document")
+	}
+	return nil
+}
+
 // VersionOfRecord returns the version of a document that was adopted, or else its latest version.
 func (c Content) VersionOfRecord(doc Document) (v Version, isAdopted bool) {
 	adopted := c.MatterOf(Voting{Plan: VotePlan{Kind: Amendment, About: PageRef{Document: doc.ID}}}).Text.Version

@@ -22,7 +22,12 @@ type matterLedger struct {
 	reached map[string]bool
 }
 
-func (l *matterLedger) record(t *rapid.T, e meeting.Event) {
+func newMatterLedger(reached map[string]bool) *matterLedger {
+	return &matterLedger{plans: map[meeting.VoteID]meeting.VotePlan{}, file: fakeHash("b"),
+		results: map[meeting.VoteID]poll.Result{}, files: map[meeting.VoteID]string{}, reached: reached}
+}
+
+func (l *matterLedger) record(t rapid.TB, e meeting.Event) {
 	l.reached[e.Body.Kind()] = true
 	switch b := e.Body.(type) {
 	case meeting.VotePrepared:
@@ -34,7 +39,7 @@ func (l *matterLedger) record(t *rapid.T, e meeting.Event) {
 			l.files[b.Vote], l.opened = l.file, append(l.opened, b.Vote)
 		}
 	case meeting.VoteAnnounced:
-		if l.results[b.Vote] = b.Result; l.plans[b.Vote].Kind != meeting.Election && l.files[b.Vote] != l.file {
+		if l.results[b.Vote] = b.Result; l.plans[b.Vote].About.Document != "" && l.files[b.Vote] != l.file {
 			t.Fatalf("the draft was replaced during %s", b.Vote)
 		}
 	case meeting.VoteCorrected:
@@ -45,7 +50,7 @@ func (l *matterLedger) record(t *rapid.T, e meeting.Event) {
 }
 
 // winners returns the elected candidates, and checks that none has two seats and no seat has two of them.
-func (l *matterLedger) winners(t *rapid.T) (out []poll.Option) {
+func (l *matterLedger) winners(t rapid.TB) (out []poll.Option) {
 	seats := 0
 	for _, id := range l.opened {
 		earlier := len(out)
@@ -68,12 +73,12 @@ func (l *matterLedger) winners(t *rapid.T) (out []poll.Option) {
 }
 
 // adopted returns the hashes of the adopted files, and checks that nothing is decided after an adoption.
-func (l *matterLedger) adopted(t *rapid.T) (out []string) {
+func (l *matterLedger) adopted(t rapid.TB) (out []string) {
 	var amended []string
 	for _, id := range l.opened {
 		result, stands := l.results[id]
 		switch kind := l.plans[id].Kind; {
-		case !stands || kind == meeting.Election:
+		case !stands || kind == meeting.Election || kind == meeting.Procedural:
 		case len(out) > 0:
 			t.Fatalf("%s follows the adoption", id)
 		case result.Verdict != poll.Passed:
@@ -92,7 +97,7 @@ func (l *matterLedger) adopted(t *rapid.T) (out []string) {
 
 func (l *matterLedger) reach(name string, is bool) { l.reached[name] = l.reached[name] || is }
 
-func (l *matterLedger) check(t *rapid.T, c meeting.Content) {
+func (l *matterLedger) check(t rapid.TB, c meeting.Content) {
 	var winners []poll.Option
 	var adopted []string
 	for _, m := range c.Matters() {
@@ -135,8 +140,8 @@ func TestSeatsAndTextsAreDecidedOnce(t *testing.T) {
 	reached := map[string]bool{}
 	play := func(rt *rapid.T) bool {
 		w := newOpenMeeting(t)
-		l := matterLedger{plans: map[meeting.VoteID]meeting.VotePlan{"first": electionPlan(2, "ABCD")}, file: fakeHash("b"),
-			results: map[meeting.VoteID]poll.Result{}, files: map[meeting.VoteID]string{}, reached: reached}
+		l := newMatterLedger(reached)
+		l.plans["first"] = electionPlan(2, "ABCD")
 		if rapid.Bool().Draw(rt, "draft") {
 			l.plans["first"] = draftPlan(meeting.Amendment)
 		}

@@ -98,7 +98,7 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 		return meeting.CorrectManualTally{Item: "alpha", Vote: "r1", Tally: threeBallots(counts...), Reason: "Đếm lại"}
 	}
 	s.accept(prepareOnAlpha("r1", electionPlan(2, "ABC")), tellers(member))
-	s.refuse(meeting.Invalid, tellers(meetingProjector), tellers(guest), tellers("nobody"))
+	s.refuse(meeting.TellerIneligible, tellers(meetingProjector), tellers(guest), tellers("nobody"))
 	s.hold("r1", 3, 1, 1)
 	s.refuse(meeting.BadState, tellers(delegate))
 	s.accept(repeatOnAlpha("r1", "r2"), correct(2, 1, 1))

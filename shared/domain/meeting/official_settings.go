@@ -124,7 +124,7 @@ func (c RemoveOfficial) decide(o officialDecision) error {
 	return nil
 }
 
-// OfficialIssuing returns who issues, signs and receives a document on a day: what its approved file prints, or else what the
+// OfficialIssuing returns who issues, signs and receives a document on a day: as its approved file prints, or else as the
 // secretary has chosen, or else the body's default. A default has no signer once that person has left office, and a meeting
 // without a body has none for a resolution. A document about a restricted item goes only to the item's audience.
 func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date) org.Issuing {

@@ -176,7 +176,10 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 
 var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
 	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse,
-	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke, meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind}
+	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke, meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind,
+	meeting.VoteIsOpen, meeting.NotPresent, meeting.ArrivedTooLate, meeting.SeatTaken, meeting.Recused, meeting.MarkedAway,
+	meeting.RollDiffersFromBody, meeting.RuleOfOtherBody, meeting.TellerIneligible, meeting.MatterSettled, meeting.VoteUnfinished,
+	meeting.LaterVoteExists, meeting.RoundDiffers, meeting.NeedsAmendedText, meeting.DocumentInVote, meeting.DuplicateCandidate}
 
 func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {

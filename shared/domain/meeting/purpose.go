@@ -18,7 +18,7 @@ func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || 
 // allows reports whether a client's command makes sense for the purpose. Shelves have their own rules.
 func (p Purpose) allows(c Command) bool {
 	switch c.(type) {
-	case SetParticipant, RemoveParticipant, Discard, Cancel, officialCommand,
+	case SetParticipant, RemoveParticipant, Discard, Cancel, officialCommand, DeclareRecusal, WithdrawRecusal,
 		AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
 		return true
 	case PlanConsultation, SubmitConsultation, ReturnConsultation, SendConsultation, AnswerConsultation,

@@ -30,6 +30,11 @@ const (
 	ArrivedTooLate Code = "arrived_too_late" // the seat was vacant at the opening, and the vote allows no late arrivals
 	SeatTaken      Code = "seat_taken"       // someone else holds the seat or has voted for it
 	Recused        Code = "recused"          // the seat has no ballot because of a recusal
+	MarkedAway     Code = "marked_away"      // a secretary has recorded that the sender is not in the room
+
+	RollDiffersFromBody Code = "roll_differs_from_body" // the voters contradict the recorded membership of the body
+	RuleOfOtherBody     Code = "rule_of_other_body"     // the vote's rule does not apply to the meeting's body
+	TellerIneligible    Code = "teller_ineligible"      // a teller is absent, is a candidate, or may not see the item
 )
 
 // Refusal codes of matters.

@@ -314,7 +314,8 @@ func (s State) canUndoSittingOpening(at time.Time) bool {
 		return false
 	}
 	begun := func(id ItemID) bool { return s.Items[id].State == Done || s.Items[id].State == Suspended }
-	return n > 1 || !slices.ContainsFunc(s.Agenda, begun)
+	wasHeld := func(v Voting) bool { return !v.Plan.InAdvance && s.Sittings[n-1].includes(v.Opened) }
+	return !s.hasVote(wasHeld) && (n > 1 || !slices.ContainsFunc(s.Agenda, begun))
 }
 
 // withoutLastSitting returns the state with the last sitting removed, as if it had never been opened. The recorded

@@ -155,6 +155,9 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
 	sentence := r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
+	if v.Plan.InAdvance && r.Reason == poll.NoQuorum {
+		sentence = ConsultationVerdict(r)
+	}
 	if v.State == Annulled {
 		return poll.Phrase{Key: "vote.result.annulled", Args: []any{sentence}}
 	}

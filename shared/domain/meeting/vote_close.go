@@ -107,7 +107,14 @@ func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 			return // a client does not have the other ballots
 		}
 	}
-	d.emitVoteResult(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
+	result := poll.Tally(v.Plan.Poll, v.Roll, votes)
+	if v.Plan.InAdvance {
+		if written := tallyWrittenOpinions(v, votes); written.Reason == poll.NoQuorum {
+			written.Absent, written.NotVoted = 0, result.NotVoted
+			result = written
+		}
+	}
+	d.emitVoteResult(item, v, VoteCounted{Vote: v.ID, Result: result})
 	d.emit(item, VoteTallied{v.ID})
 }
 

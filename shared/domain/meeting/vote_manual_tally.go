@@ -109,6 +109,9 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if !result.HasSameOutcome(v.Result) && d.state.Contents[c.Item].hasDependentVote(v) {
 		return newRefusal(LaterVoteExists, "tally")
 	}
+	if err := d.checkFileCanBeAdopted(c.Item, v); err != nil && result.Verdict == poll.Passed && v.Result.Verdict != poll.Passed {
+		return err
+	}
 	if !result.Equal(v.Result) {
 		d.emit(c.Item, VoteCorrected{c.Vote, result, reason})
 	}

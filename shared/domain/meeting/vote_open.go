@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"time"
 
 	"phonghop/shared/domain/poll"
@@ -90,7 +91,8 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
 		return newRefusal(InUse, "vote")
 	}
-	return d.state.Contents[item].CheckMatter(v)
+	return cmp.Or(d.state.Contents[item].CheckMatter(v), d.checkFileCanBeAdopted(item, v), d.checkVoteFitsBody(item, v.Plan),
+		d.state.checkTellers(item, v.Plan, v.Tellers, d.state.IsPresent))
 }
 
 // itemWithOpenRoomVote returns the item that has an open vote, or "". It ignores advance votes, which are held while

@@ -3,8 +3,10 @@ package meeting
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
 
@@ -197,10 +199,35 @@ func (d *decision) removeVote(c RemoveVote) error {
 }
 
 // MayBeTeller reports whether a person may count a vote's ballots: a participant who sees the item and is no candidate.
+// A candidate without an account is compared by name, which excludes a namesake too.
 func (s State) MayBeTeller(who PersonID, item ItemID, p VotePlan) bool {
 	person, ok := s.People[who]
-	isCandidate := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool { return o.Person == who })
+	isCandidate := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool {
+		name, _, _ := strings.Cut(strings.NewReplacer("(", ",", " - ", ",", " – ", ",").Replace(o.Label), ",")
+		return o.Person == who || o.Person == "" && roster.PersonKey(name) == roster.PersonKey(person.Name)
+	})
 	return ok && !person.HasRole(Projector) && s.MaySeeItem(who, item) && !isCandidate
+}
+
+// checkTellers refuses people who may not be tellers or, unless the vote is in writing, do not attend.
+func (s State) checkTellers(item ItemID, p VotePlan, people []PersonID, attends func(PersonID) bool) error {
+	for _, who := range people {
+		if !s.MayBeTeller(who, item, p) || !p.InAdvance && !attends(who) {
+			return newRefusal(TellerIneligible, "people")
+		}
+	}
+	return nil
+}
+
+// attendedCount reports whether a person was in the room when a vote closed or, while it is open, is there now.
+func (s State) attendedCount(who PersonID, v Voting) bool {
+	for i, x := range s.Sittings {
+		if x.includes(v.Closed) {
+			a := s.AttendanceAt(i + 1)[who]
+			return a.InRoom && a.Stay().Covers(v.Closed, v.Closed)
+		}
+	}
+	return s.IsPresent(who)
 }
 
 func (d *decision) appointTellers(c AppointTellers) error {
@@ -218,8 +245,10 @@ func (d *decision) appointTellers(c AppointTellers) error {
 		return nil
 	case v.State.IsVoid() || v.State == Announced && len(v.Tellers) > 0:
 		return newRefusal(BadState, string(v.State))
-	case slices.ContainsFunc(people, func(who PersonID) bool { return !d.state.MayBeTeller(who, c.Item, v.Plan) }):
-		return newRefusal(Invalid, "people")
+	}
+	attends := func(who PersonID) bool { return v.isUnopened() || d.state.attendedCount(who, v) } // the opening checks again
+	if err := d.state.checkTellers(c.Item, v.Plan, people, attends); err != nil {
+		return err
 	}
 	d.emit(c.Item, TellersAppointed{c.Vote, people})
 	return nil

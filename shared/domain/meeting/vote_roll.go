@@ -180,7 +180,7 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 	switch c.(type) {
 	case TakeOver, Reassign, RecordPresence: // the last is frequent, and cannot change the base
 	default:
-		if after.Body != d.state.Body || !after.voteBase(item, v.Plan).HasSameBase(d.state.voteBase(item, v.Plan)) {
+		if !after.voteBase(item, v.Plan).HasSameBase(d.state.voteBase(item, v.Plan)) {
 			return newRefusal(VoteIsOpen, c.Kind())
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 )
 
@@ -20,6 +21,8 @@ type rollOracle struct {
 	w       *meetingFixture
 	rnd     *rand.Rand
 	reached map[string]bool
+	rule    poll.Rule      // of the body
+	round   meeting.VoteID // the latest of the election
 
 	people           map[meeting.PersonID]meeting.Participant
 	present, recused map[meeting.PersonID]bool
@@ -29,6 +32,7 @@ type rollOracle struct {
 	plan             meeting.VotePlan
 	base, heldAtOpen map[meeting.PersonID]bool
 	voterBySeat      map[meeting.PersonID]meeting.PersonID
+	favourite        int // the option that most voters mark
 }
 
 func oneOf[T any](o *rollOracle, from ...T) T { return from[o.rnd.IntN(len(from))] }
@@ -62,6 +66,7 @@ func (o *rollOracle) changeRoll() {
 	c := oneOf[meeting.Command](o, mark, mark, mark, mark, correction(who, as), setMember(who), setMember(who),
 		setStandIn(standIn, who), setStandIn(standIn, who), setStandIn(oneOf(o, who, standIn), ""),
 		meeting.RemoveParticipant{Person: oneOf(o, who, standIn)}, recuse(who), meeting.WithdrawRecusal{Item: "alpha", Person: who})
+	wasPresent, before := maps.Clone(o.present), maps.Clone(o.people)
 	if !o.try(secretary, c) {
 		return
 	}
@@ -79,23 +84,78 @@ func (o *rollOracle) changeRoll() {
 	case meeting.WithdrawRecusal:
 		o.recused[who] = false
 	}
+	o.noteChange(who, standIn, wasPresent[who], before)
 	if o.vote != "" && !maps.Equal(o.base, o.currentBase()) {
 		o.t.Fatalf("%+v changed the base of an open vote", c)
 	}
 }
 
-func (o *rollOracle) open(id meeting.VoteID, rule poll.Rule) {
-	p := newVotePlan(oneOf(o, poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret))
-	p.Poll.Rule, p.AllowLate, p.Poll.AllowChanges = rule, oneOf(o, true, true, false), p.Poll.Mode == poll.NamesShownLive
-	if p.Electors = oneOf(o, meeting.Members, meeting.Members, meeting.Everybody, meeting.NamedElectors); p.Electors == meeting.NamedElectors {
-		p.Named = []meeting.PersonID{chair, delegate}
+func (o *rollOracle) noteChange(who, standIn meeting.PersonID, wasPresent bool, before map[meeting.PersonID]meeting.Participant) {
+	isOpen, oldSeat, seat := o.vote != "", before[standIn].StandInFor, o.people[standIn].StandInFor
+	o.reach("arrival", isOpen && !wasPresent && o.present[who])
+	o.reach("leaving", isOpen && wasPresent && !o.present[who])
+	o.reach("mandate begins", isOpen && oldSeat == "" && seat != "")
+	o.reach("mandate ends", isOpen && oldSeat != "" && seat == "")
+	o.reach("member added", !before[who].Member && o.people[who].Member)
+	o.reach("member removed", before[who].Member && !o.people[who].Member)
+}
+
+// recordMembership gives the body the members that the meeting has now.
+func (o *rollOracle) recordMembership() {
+	body := o.w.room.Org.Bodies[o.w.state.Body]
+	body.Members = nil
+	for who, p := range o.people {
+		if p.Member {
+			body.Members = append(body.Members, org.Membership{Person: who})
+		}
 	}
-	o.w.openWithPlan(o.t, id, p)
-	o.vote, o.plan, o.voterBySeat, o.heldAtOpen = id, p, map[meeting.PersonID]meeting.PersonID{}, map[meeting.PersonID]bool{}
+	o.w.room.Org.Bodies[body.ID] = body
+}
+
+func (o *rollOracle) replaceDraft() { o.try(secretary, replaceAnnex(fmt.Sprint(o.rnd.IntN(10)))) }
+
+// prepare tries to prepare a procedural vote, a vote on the draft, or the next round of the election.
+func (o *rollOracle) prepare(id meeting.VoteID) bool {
+	p := newVotePlan(oneOf(o, poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret))
+	p.Poll.Rule, p.AllowLate, p.Poll.AllowChanges = o.rule, oneOf(o, true, true, false), p.Poll.Mode == poll.NamesShownLive
+	switch p.Kind = oneOf(o, meeting.Procedural, meeting.Election, meeting.Amendment, meeting.Amendment, meeting.Adoption); p.Kind {
+	case meeting.Procedural:
+		if p.Electors = oneOf(o, meeting.Members, meeting.Everybody, meeting.NamedElectors); p.Electors == meeting.NamedElectors {
+			p.Named = []meeting.PersonID{chair, delegate}
+		}
+	case meeting.Election:
+		if o.round != "" {
+			return o.try(secretary, repeatOnAlpha(o.round, id))
+		}
+		p = electionPlan(2, "ABCD")
+		p.Poll.Rule = o.rule.AdaptToMethod(poll.ChooseMany, 2)
+	default:
+		p.About.Document = "annex"
+	}
+	return o.try(secretary, prepareOnAlpha(id, p))
+}
+
+func (o *rollOracle) open(id meeting.VoteID) bool {
+	if !o.prepare(id) || !o.try(chair, meeting.OpenVote{Item: "alpha", Vote: id}) {
+		return false
+	}
+	if o.vote, o.plan = id, o.w.voteByID(id).Plan; o.plan.Kind == meeting.Election {
+		o.round = id
+	}
+	o.voterBySeat, o.heldAtOpen, o.favourite = map[meeting.PersonID]meeting.PersonID{}, map[meeting.PersonID]bool{}, oneOf(o, 0, 0, 0, 1)
 	o.base = o.currentBase()
 	for seat := range o.base {
 		o.heldAtOpen[seat] = o.isAttended(seat)
 	}
+	return true
+}
+
+// ballot returns a ballot for the favourite or, rarely, for another option. It may mark a second candidate.
+func (o *rollOracle) ballot() poll.Ballot {
+	if o.rnd.IntN(8) == 0 {
+		return ballotFor(2)
+	}
+	return poll.Ballot{Marks: []int{o.favourite, 2}[:oneOf(o, 1, 1, max(1, o.plan.Poll.MaxChoices))]}
 }
 
 func (o *rollOracle) hasVoted(who meeting.PersonID) bool {
@@ -113,9 +173,9 @@ func (o *rollOracle) isAttended(seat meeting.PersonID) bool {
 }
 
 func (o *rollOracle) cast() {
-	who := oneOf(o, chair, delegate, "m4", "m5", "m6", "m8", "s1", "s2")
+	who := oneOf(o, chair, viceChair, member, "m7", delegate, "m4", "m5", "m6", "m8", "s1", "s2")
 	sender, seat := oneOf(o, who, secretary), cmp.Or(o.people[who].StandInFor, who)
-	var c meeting.Command = meeting.CastVote{Item: "alpha", Vote: o.vote, Person: who, Ballot: ballotFor(o.rnd.IntN(3))}
+	var c meeting.Command = meeting.CastVote{Item: "alpha", Vote: o.vote, Person: who, Ballot: o.ballot()}
 	if o.plan.Poll.Mode == poll.Secret {
 		sender, c = who, meeting.TakeBallot{Item: "alpha", Vote: o.vote}
 	}
@@ -146,7 +206,7 @@ func (o *rollOracle) closeAndCompare() {
 		if who == "" {
 			continue
 		}
-		count.List = append(count.List, poll.ListedBallot{Token: [32]byte{byte(len(count.List))}, Marks: []int{0}})
+		count.List = append(count.List, poll.ListedBallot{Token: [32]byte{byte(len(count.List))}, Marks: o.ballot().Marks})
 		o.reach("voter left", !o.present[who])
 		o.reach("mandate ended after voting", who != seat && o.people[who].StandInFor != seat)
 		if !o.w.state.AttendanceAt(1)[who].InRoom {
@@ -162,36 +222,68 @@ func (o *rollOracle) closeAndCompare() {
 	o.vote = ""
 }
 
-func TestRandomChangesOfTheRollAroundVotes(t *testing.T) { // [Q2]
-	committee, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	other, _ := poll.BuiltinRule(poll.RuleSetMajorityOfPresent)
-	other.StandIns, other.RecusedLeaveBase = true, true
-	reached := map[string]bool{}
-	for seed := range uint64(200) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			w := newBodyOfSeven(t, 4)
-			w.mark(t, attendance.Present, delegate)
-			o := rollOracle{t: t, w: w, rnd: rand.New(rand.NewPCG(seed, 0)), reached: reached, people: maps.Clone(w.state.People),
-				present: map[meeting.PersonID]bool{chair: true, viceChair: true, member: true, "m4": true, delegate: true},
-				recused: map[meeting.PersonID]bool{}}
-			for n := range 4 {
-				for range 10 {
-					o.changeRoll()
-				}
-				o.open(meeting.VoteID(fmt.Sprint("v", n)), []poll.Rule{committee, other}[seed%2])
-				for range 50 {
-					oneOf(&o, o.changeRoll, o.cast)()
-				}
-				o.closeAndCompare()
+// playRandomMeeting holds a meeting of one of twoBodies, and returns the cases that it reached.
+func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bool {
+	w := newSessionOf(t, body).meetingFixture
+	w.mark(t, attendance.Present, delegate)
+	o := &rollOracle{t: t, w: w, rnd: rand.New(rand.NewPCG(seed, 0)), reached: map[string]bool{}, people: maps.Clone(w.state.People),
+		present: map[meeting.PersonID]bool{delegate: true}, recused: map[meeting.PersonID]bool{}}
+	for _, who := range sevenMembers {
+		o.present[who] = true
+	}
+	if o.rule, _ = poll.BuiltinRule(poll.RuleSetCouncil); body == "committee" {
+		o.rule = poll.RuleFromRoster(w.room.VotingRules["own"])
+	}
+	ledger := newMatterLedger(o.reached)
+	for n := range 20 {
+		id, seen := meeting.VoteID(fmt.Sprint("v", n)), len(w.events)
+		for range 5 {
+			oneOf(o, o.changeRoll, o.changeRoll, o.changeRoll, o.replaceDraft)()
+		}
+		if o.recordMembership(); o.open(id) {
+			for range 50 {
+				oneOf(o, o.changeRoll, o.cast, o.cast)()
 			}
-		})
+			o.replaceDraft()
+			o.closeAndCompare()
+		}
+		if o.rnd.IntN(4) == 0 {
+			o.try(chair, annulOnAlpha(oneOf(o, id, meeting.VoteID(fmt.Sprint("v", o.rnd.IntN(n+1))))))
+		}
+		for _, e := range w.events[seen:] {
+			ledger.record(t, e)
+		}
+		ledger.check(t, w.state.Contents["alpha"])
+	}
+	return o.reached
+}
+
+// The four properties are: ballots never exceed the base (closeAndCompare); an absent person casts no ballot (cast); a seat
+// has at most one winner (matterLedger.winners); a text is adopted once, in the version voted on (matterLedger.check).
+func TestRandomMeetingsOfTwoBodies(t *testing.T) { // [Q2] [Q19] [Q20] [Q21]
+	together := []string{"winners in two rounds", "amended and adopted", "vote.annulled", "vote.cast recused", "arrival", "leaving",
+		"member added", "member removed", "participant.set vote_is_open", "participant.remove vote_is_open", "mandate begins", "mandate ends"}
+	var meetings []map[string]bool
+	for _, body := range []org.BodyID{"committee", "council"} {
+		complete := 0
+		for seed := range uint64(50) {
+			t.Run(fmt.Sprint(body, seed), func(t *testing.T) {
+				reached := playRandomMeeting(t, body, seed)
+				if meetings = append(meetings, reached); !slices.ContainsFunc(together, func(name string) bool { return !reached[name] }) {
+					complete++
+				}
+			})
+		}
+		if t.Logf("%d meetings of the %s reached all of %q", complete, body, together); complete < 5 {
+			t.Error("want at least 5")
+		}
 	}
 	for _, name := range []string{"late arrival", "voter left", "mandate ended after voting", "voter who is no member",
-		"vote.cast by a stand-in", "vote.cast not_present", "vote.cast seat_taken", "vote.cast recused", "vote.cast arrived_too_late",
+		"vote.cast by a stand-in", "vote.cast not_present", "vote.cast seat_taken", "vote.cast arrived_too_late",
 		"vote.take_ballot by a stand-in", "vote.take_ballot not_present", "vote.take_ballot seat_taken",
-		"participant.set vote_is_open", "participant.remove vote_is_open", "recusal.declare vote_is_open", "recusal.withdraw vote_is_open",
-		"attendance.correct ok", "attendance.correct person_voted"} {
-		if !reached[name] {
+		"recusal.declare vote_is_open", "recusal.withdraw vote_is_open", "attendance.correct ok", "attendance.correct person_voted",
+		"document.replace vote_unfinished", "replaced after the adoption"} {
+		if !slices.ContainsFunc(meetings, func(reached map[string]bool) bool { return reached[name] }) {
 			t.Errorf("no meeting reached the case %q", name)
 		}
 	}

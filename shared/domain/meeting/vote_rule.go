@@ -1,25 +1,30 @@
 package meeting
 
 import (
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 )
 
-// WithCurrentRule returns the vote with the rule that applies to it under the committee's current rules. A vote that
-// has been opened keeps its rule. Before that, an amended rule replaces its earlier version, and a rule that the
-// committee entered after the vote was prepared replaces the unconfirmed default.
-func (v Voting) WithCurrentRule(rules map[roster.RuleID]roster.Rule) Voting {
-	if v.State != Prepared && v.State != QuestionDisplayed {
+// WithCurrentRule returns the vote with the rule that applies to it under a body's current rules. A vote that has been
+// opened keeps its rule. Before that, an amended rule replaces its earlier version, and a rule that the body entered after
+// the vote was prepared replaces the unconfirmed default. A built-in rule takes the effect of a recusal from the body.
+func (v Voting) WithCurrentRule(room roster.State, body org.BodyID) Voting {
+	if !v.isUnopened() {
 		return v
 	}
-	p := &v.Plan.Poll
+	p, rules := &v.Plan.Poll, room.RulesFor(body)
 	own := rules[roster.RuleID(p.Rule.Set)]
-	switch {
-	case p.Rule.Version > 0:
-	case p.Rule.Set == poll.RuleSetCommittee && !p.Rule.Confirmed && !v.Plan.KeepDefaultRule:
-		own = replacementForDefaultRule(rules, p.Rule)
-	default:
-		return v
+	if p.Rule.Version == 0 {
+		if own = replacementForDefaultRule(rules); own.ID != "" {
+			p.Rule.RecusedLeaveBase = own.RecusedLeaveBase
+		}
+		if room.Org.Bodies[body].IsCouncil && p.Rule.Tie == poll.TieChairmanDecides {
+			p.Rule.Tie = poll.TieUndecided
+		}
+		if p.Rule.Set != poll.RuleSetCommittee || p.Rule.Confirmed || v.Plan.KeepDefaultRule {
+			return v
+		}
 	}
 	if own.Version > p.Rule.Version {
 		p.Rule = poll.RuleFromRoster(own).AdaptToMethod(p.Method, p.Rule.Seats)
@@ -29,7 +34,8 @@ func (v Voting) WithCurrentRule(rules map[roster.RuleID]roster.Rule) Voting {
 
 // replacementForDefaultRule returns the committee's only rule. Among several, it returns the newest that requires the
 // same majority as the default, because the others are meant for special matters. The result may be zero.
-func replacementForDefaultRule(rules map[roster.RuleID]roster.Rule, defaultRule poll.Rule) (best roster.Rule) {
+func replacementForDefaultRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
+	defaultRule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for _, r := range rules {
 		own := poll.RuleFromRoster(r)
 		fits := len(rules) == 1 || own.Base == defaultRule.Base && own.Need == defaultRule.Need
@@ -42,7 +48,7 @@ func replacementForDefaultRule(rules map[roster.RuleID]roster.Rule, defaultRule 
 
 // updateVoteRule records the current rule in a vote that is about to be shown or opened, and returns the updated vote.
 func (d *decision) updateVoteRule(item ItemID, v Voting) Voting {
-	current := v.WithCurrentRule(d.actor.Roster.RulesFor(d.state.Body))
+	current := v.WithCurrentRule(d.actor.Roster, d.state.Body)
 	if !current.Plan.equal(v.Plan) {
 		d.emit(item, VotePrepared{Vote: v.ID, Plan: current.Plan})
 	}

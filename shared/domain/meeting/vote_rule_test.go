@@ -46,7 +46,7 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 			v, _ := s.Contents["alpha"].FindVote("new")
 			newer := amended
 			newer.Version++
-			if got := v.WithCurrentRule(rules{"general": newer}).Plan.Poll.Rule; !got.Equal(c.want) {
+			if got := v.WithCurrentRule(roster.State{VotingRules: rules{"general": newer}}, "").Plan.Poll.Rule; !got.Equal(c.want) {
 				t.Errorf("rule %+v, want %+v", got, c.want)
 			}
 		})

@@ -75,6 +75,7 @@ func (o Office) Propose(s org.State) org.Change {
 	}
 	committeeBody := proposeBody(s, CommitteeBody, "Ủy ban nhân dân "+area, committee, o.Chairman)
 	councilBody := proposeBody(s, CouncilBody, "Hội đồng nhân dân "+area, council, o.CouncilChairman)
+	councilBody.IsCouncil = true
 	committeeBody.Documents = o.committeeDefaults(committeeBody, office, council)
 	councilBody.Documents = o.councilDefaults(councilBody, councilOffice, committee)
 	if s.IssuingBody("").ID == "" {

@@ -129,6 +129,8 @@ type Body struct {
 	Name    string `json:"name"`
 	// Unit hosts the body's meetings unless the secretary chooses another. It may be empty.
 	Unit UnitID `json:"unit,omitempty"`
+	// IsCouncil marks a People's Council, whose Chairman breaks no tie under the built-in rules.
+	IsCouncil bool `json:"is_council,omitempty"`
 	// Rules are the sorted IDs of the roster's voting rules that belong to this body.
 	Rules   []string     `json:"rules,omitempty"`
 	Members []Membership `json:"members,omitempty"`

@@ -108,6 +108,11 @@ func (r Rule) Equal(q Rule) bool {
 // IsBinding reports whether a vote under the rule can pass or fail.
 func (r Rule) IsBinding() bool { return !r.Need.isZero() || r.Plurality }
 
+// ChairmanBreaksTie reports whether the Chairman's vote decides a tie. It cannot replace a qualified majority, such as 2/3.
+func (r Rule) ChairmanBreaksTie() bool {
+	return r.Tie == TieChairmanDecides && 2*r.Need.Num <= r.Need.Den
+}
+
 func (p Poll) normalizeRule() (Poll, string) {
 	r := &p.Rule
 	var ok bool

@@ -228,7 +228,7 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r.Absent = r.Voters - roll.CountVotersPresent()
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds(roll)
-	if f := votes.Manual; f != nil { // whoever spoilt a paper has voted, and counts in the base of ballots cast
+	if f := votes.Manual; f != nil { // spoilt papers count in the base of ballots cast
 		r.Cast, r.InvalidBallots = r.Cast-f.Invalid, f.Invalid
 	}
 	r.decide(p, roll, votes)
@@ -341,7 +341,7 @@ func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 	case r.For != r.Against || r.For == 0:
 		// With no votes on either side, there is no tie to break.
 		r.setVerdict(Failed, TooFewVotes)
-	case r.Rule.Tie == TieChairmanDecides:
+	case r.Rule.ChairmanBreaksTie():
 		r.breakTieByChairman(p, roll, votes)
 	case r.Rule.Tie == TieFails || !r.Rule.Need.isZero() && !r.Rule.Plurality:
 		r.setVerdict(Failed, Tied)

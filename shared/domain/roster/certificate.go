@@ -40,7 +40,7 @@ func FingerprintOf(der []byte) string {
 }
 
 // SetCertificate is the command to confirm or revoke a binding; see State.MayBind. A certificate has one holder at a
-// time. A revoked one can be bound again only by whoever revoked it, or by an administrator.
+// time. A revoked one can be bound again only by the person who revoked it, or by an administrator.
 type SetCertificate Certificate
 
 func (SetCertificate) isCommand() {}

@@ -2,6 +2,7 @@ package roster
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
@@ -17,7 +18,7 @@ type Matcher struct {
 type Match struct {
 	// Person is set if the row certainly names this person. Otherwise the user must choose a candidate, or declare a namesake.
 	Person Person
-	// Candidates have the same name, or the same letters if one of the two names is written without accents.
+	// Candidates have the same name, or one that differs only by missing accents.
 	Candidates []Person
 }
 
@@ -59,11 +60,10 @@ func PersonKey(name string) string {
 // person of that name has or had the post, or else a position in its unit.
 func (m *Matcher) Match(name string, post org.Post) (out Match) {
 	key := PersonKey(name)
-	folded := text.FoldedForm(key)
 	var inPost, inUnit []Person
-	for _, p := range m.byFoldedName[folded] {
+	for _, p := range m.byFoldedName[text.FoldedForm(key)] {
 		other := PersonKey(p.Name)
-		if other == key || other == folded || key == folded {
+		if mayBeSameName(key, other) {
 			out.Candidates = append(out.Candidates, p)
 		}
 		if other == key && m.HasHeld(p.ID, post) {
@@ -79,6 +79,28 @@ func (m *Matcher) Match(name string, post org.Post) (out Match) {
 		out.Person = inUnit[0]
 	}
 	return out
+}
+
+// mayBeSameName compares two results of PersonKey. A word without accents matches the same letters with any accents. That
+// holds for the given name only if the whole name has no accents, because An and Ân are different names.
+func mayBeSameName(a, b string) bool {
+	if a[strings.LastIndex(a, " ")+1:] != b[strings.LastIndex(b, " ")+1:] {
+		return a == text.FoldedForm(b) || b == text.FoldedForm(a)
+	}
+	return slices.EqualFunc(strings.Fields(a), strings.Fields(b), func(x, y string) bool {
+		return x == y || x == text.FoldedForm(y) || y == text.FoldedForm(x)
+	})
+}
+
+// HasNamesake reports whether a Matcher for the roster would find a candidate for a name.
+func (s State) HasNamesake(name string) bool {
+	key := PersonKey(name)
+	for _, p := range s.People {
+		if p.Kind != KindProjector && mayBeSameName(key, PersonKey(p.Name)) {
+			return true
+		}
+	}
+	return false
 }
 
 // HasHeld reports whether a post agrees with one that a person has at any time.

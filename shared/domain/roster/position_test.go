@@ -67,6 +67,7 @@ func TestMatcher(t *testing.T) { // [U9]
 		{"Đồng chí Lê Văn Hùng", "Ủy viên", "Ủy ban nhân dân xã"}: "hung/1",
 		{"Lê Văn Hùng", "Chủ tịch", "HĐND xã"}:                    "/1",
 		{"Le Van Hung", "Chủ tịch", "UBND xã"}:                    "/1",
+		{"Lê Van Hùng", "Chủ tịch", "UBND xã"}:                    "/1",
 		{"Lê Văn Hưng", "Chủ tịch", "UBND xã"}:                    "/0",
 		{"Vũ Hòa", "", "Trạm"}:                                    "/2",
 		{"Bà Vũ Hòa", "Y sĩ"}:                                     "a/2",

@@ -88,6 +88,8 @@ type Member struct {
 	device.PersonRow
 	// HasLeft is true if the member was removed from the consultation or the roster after the sending.
 	HasAnswered, HasLeft bool
+	// RecusalReason is set, until the sending, for a member who will not be asked.
+	RecusalReason string
 	// Answer and LateAnswer are set only for secretaries.
 	Answer, LateAnswer secretariat.Answer
 }
@@ -139,7 +141,8 @@ func BuildView(c agenda.MeetingContext) View {
 	if out.Deadline, out.Reminded = s.Ends, s.RemindedAt; out.Sent.At.IsZero() {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
 	}
-	out.IsSecretary, out.IsLeader, out.IsAsked = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair), me.Member && !out.Sent.At.IsZero()
+	out.IsSecretary, out.IsLeader = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair)
+	out.IsAsked = me.Member && !out.Sent.At.IsZero() && content.RecusalReason(c.Me) == ""
 	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.Now), s.HasAnswered(c.Me), hasUnsentCommand(c)
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
@@ -162,7 +165,7 @@ func BuildView(c agenda.MeetingContext) View {
 				q.Opinions = append(q.Opinions, Opinion{m.Name, b})
 			}
 		}
-		out.Questions, out.Rule = append(out.Questions, q), v.WithCurrentRule(c.View.Roster.RulesFor(s.Body)).Plan.Poll.Rule
+		out.Questions, out.Rule = append(out.Questions, q), v.WithCurrentRule(c.View.Roster, s.Body).Plan.Poll.Rule
 	}
 	return out
 }
@@ -172,6 +175,7 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 	for _, who := range c.State.ConsultedMembers() {
 		p, _ := c.State.Person(who)
 		m := Member{PersonRow: agenda.PersonRowOf(p), HasAnswered: c.State.HasAnswered(who), HasLeft: !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who]}
+		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)
 		out = append(out, m)

@@ -78,7 +78,7 @@ type View struct {
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
 	Settings        official.Settings
-	// Issuing is what the next submission prints, or what the approved file does.
+	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
 	Issuing org.Issuing
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
 	AdoptedVersion int

@@ -39,7 +39,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	roll, p := mc.State.RollForManualTally(ref.Item, v), v.Plan.Poll
 	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		NeedsChairmanVote: p.Rule.Tie == poll.TieChairmanDecides && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
+		NeedsChairmanVote: p.Rule.ChairmanBreaksTie() && p.Mode != poll.Secret && roll.MayVote(roll.Chairman)}
 	switch {
 	case form.IsCorrection:
 		form.CurrentTally = tallyFromResult(p, v.Result)

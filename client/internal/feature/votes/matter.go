@@ -23,7 +23,7 @@ type VoteInMatter struct {
 	// Obstacle is why the other votes keep this one from being opened, or "".
 	Obstacle meeting.Code
 	Tellers  []EligibleVoter
-	// CanAnnul is true even if later votes are in the way, so that the refusal can say what to do.
+	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
 	CanAnnul, CanAppointTellers bool
 }
 

@@ -147,7 +147,7 @@ func (svc *Service) ListVotes(meetingID string) VoteListView {
 		}
 		for _, v := range mc.State.Contents[item].Votes {
 			status := svc.fetchedStatus(mc.VoteRef(item, v))
-			out.Votes = append(out.Votes, mc.voteRow(item, v.WithCurrentRule(mc.View.Roster.RulesFor(mc.State.Body)), status))
+			out.Votes = append(out.Votes, mc.voteRow(item, v.WithCurrentRule(mc.View.Roster, mc.State.Body), status))
 		}
 	}
 	return out
@@ -314,7 +314,7 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 }
 
 func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voting) *VoteOnProjector {
-	v = v.WithCurrentRule(c.View.Roster.RulesFor(c.State.Body))
+	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
 		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: v.Voted.Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}

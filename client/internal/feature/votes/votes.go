@@ -75,7 +75,7 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 		return meeting.Voting{}, false
 	}
 	v, ok := c.State.Contents[ref.Item].FindVote(ref.Vote)
-	return v.WithCurrentRule(c.View.Roster.RulesFor(c.State.Body)), ok
+	return v.WithCurrentRule(c.View.Roster, c.State.Body), ok
 }
 
 func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {

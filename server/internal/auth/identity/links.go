@@ -128,6 +128,8 @@ func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.P
 		return &roster.Refusal{Code: "id_already_used", What: "link"}
 	case e.Disabled:
 		return &roster.Refusal{Code: "bad_state", What: "account"}
+	case c.Person == "" && !c.Namesake && s.config.Roster.State().HasNamesake(e.Name):
+		return &roster.Refusal{Code: "id_already_used", What: "name"}
 	}
 	person := cmp.Or(c.Person, roster.PersonID(uuid.NewString()))
 	var err error

@@ -326,3 +326,12 @@ func TestCanVerifyOnlyLinkedPeopleWhileTheDirectoryWorks(t *testing.T) { // [G25
 		t.Error("a PIN would be refused during an outage")
 	}
 }
+
+func TestImportOfANamesakeNeedsAConfirmation(t *testing.T) { // [G23]
+	f := newFixture(t)
+	f.addAccount(protocol.DirectoryAccount{ID: "second", Login: "second", Name: f.config.Roster.State().People["an"].Name})
+	if f.linkAccount("second", "") == nil {
+		t.Error("a person got a second account")
+	}
+	f.must(f.ChangeLinks(t.Context(), []protocol.IdentityLink{{Account: "second", Namesake: true}}, "admin"))
+}

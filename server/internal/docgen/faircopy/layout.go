@@ -108,7 +108,7 @@ func (l *layout) hideDraftLabels() {
 	}
 }
 
-// placeNumberAndDate writes both lines anew, because drafts leave too little space or state a month that has passed. A line that
+// placeNumberAndDate rewrites both lines, because drafts leave too little space or state a month that has passed. A line that
 // the text lacks goes into the top margin.
 func (l *layout) placeNumberAndDate() {
 	a := &l.anchors

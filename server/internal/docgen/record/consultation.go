@@ -25,6 +25,8 @@ type Consultation struct {
 	Questions []meeting.Voting
 	// Members are those who were asked, in order of precedence.
 	Members []ConsultedMember
+	// People has the details of all participants at the time of sending, including recused members.
+	People map[meeting.PersonID]Person
 }
 
 // ConsultedMember is a member who was asked for a written opinion.
@@ -66,7 +68,7 @@ func (b *meetingRecordBuilder) finishConsultation() Consultation {
 		return Consultation{}
 	}
 	out := Consultation{Note: s.Consultation.Note, Body: s.Body, Approver: h.people[sent.By], Sent: sent.At,
-		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions()}
+		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions(), People: h.people}
 	out.Documents = slices.DeleteFunc(slices.Clone(s.Contents[meeting.ConsultationItem].Documents), func(d meeting.Document) bool { return d.AddedAfterClose })
 	for _, who := range s.ConsultedMembers() {
 		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)

@@ -64,6 +64,9 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
 		out = append(out, paragraphPart("body", "Cơ quan có thành viên được lấy ý kiến: "+name+"."))
 	}
+	if recusals := s.rollRemarks(vote.Roll, poll.Result{}, c.People); len(recusals) > 0 {
+		out = append(out, paragraphPart("recusals", strings.Join(recusals, " ")))
+	}
 	return append(append(out, s.consultationDocuments()...), paragraphPart("deadline", deadline+"."), paragraphPart("counts", counts+"."))
 }
 
@@ -88,13 +91,15 @@ func (s MeetingData) consultationRule() string {
 		return "Lấy ý kiến tham khảo, không có giá trị quyết định."
 	case share == "":
 		text = "Nội dung được thông qua khi số phiếu đồng ý nhiều hơn số phiếu không đồng ý."
+	case r.Base == poll.OfMembers && s.Meeting.Consultation.Questions[0].Result.Members > len(s.Meeting.Consultation.Members):
+		text = "Nội dung được thông qua khi " + share + " đồng ý."
 	case r.Base == poll.OfMembers:
 		text = "Nội dung được thông qua khi " + share + " đồng ý. Tổng số thành viên là số người được gửi phiếu."
 	default:
 		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.Translate) + " nhận được là đồng ý."
 	}
 	if slices.ContainsFunc(s.Meeting.Consultation.Questions, func(v meeting.Voting) bool { return v.Result.For > 0 && v.Result.For == v.Result.Against }) &&
-		r.Tie == poll.TieChairmanDecides {
+		r.ChairmanBreaksTie() {
 		text += " Khi số phiếu đồng ý và không đồng ý ngang nhau thì quyết định theo ý kiến của Chủ tịch."
 	}
 	for _, v := range s.Meeting.Consultation.Questions {

@@ -13,8 +13,8 @@ import (
 )
 
 // sampleConsultation asks seven members, and its deadline is extended by a person and then after an outage. One member
-// answers and leaves, one leaves without an answer, and one answers late.
-func sampleConsultation(t *testing.T) MeetingData {
+// answers and leaves, one leaves without an answer, and one answers late. The secretary sends the edits before submitting.
+func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 	const title = "Kế hoạch phòng, chống thiên tai năm 2027"
 	s := &meetingScript{t: t, translate: func() func(string, ...any) string { return vietnameseTranslator(t) }}
 	s.at(20, 8, 0).mustExecute(secretary, meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions}, Creator: meeting.Participant{Name: "Đỗ Thị Lan"}},
@@ -25,7 +25,7 @@ func sampleConsultation(t *testing.T) MeetingData {
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
-	s.mustExecute(secretary, meeting.SubmitConsultation{})
+	s.mustExecute(secretary, append(edits, meeting.SubmitConsultation{})...)
 	s.mustExecute(deputy, meeting.SendConsultation{Submission: 1})
 	answer := func(second int, remark string) meeting.AnswerConsultation {
 		return meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{second}, Remark: remark}}, Late: true}
@@ -65,4 +65,17 @@ func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestSummaryStatesRecusalsAndSilentConsent(t *testing.T) {
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	rule.SilenceIsConsent = true
+	doc, err := sampleConsultation(t, meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"A", "B"}, Workdays: 1, Rule: rule},
+		meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: "m5", Reason: "Vợ là nhà thầu"}).OpinionSummary()
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantInDocument(t, plainText(doc), true, "Lê Văn F., Ủy viên. Lý do: Vợ là nhà thầu. Người này vẫn được tính", "Số phiếu gửi đi: 6.",
+		"Đồng ý: 5;", "6/7", "đã tính 1 người không trả lời", "Không trả lời trong thời hạn, được coi là đồng ý")
+	wantInDocument(t, plainText(doc), false, "là số người được gửi phiếu")
 }

@@ -142,7 +142,7 @@ func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
 	s := newCommune(t).open(sevenMembers[:6]...)
 	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến"}
 	s.mustExecute(secretary, absent)
-	s.checkIn("m7")
+	s.recordPresence(attendance.Present, "m7")
 	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "000000.") // counts m7 as present
 	s.mustExecute(secretary, absent)
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7")

@@ -14,7 +14,7 @@ import (
 type playedMatter struct {
 	item    meeting.ItemID
 	name    string // the question of the election, or the title of the draft
-	outcome string // what follows the name in the notice, or "" if nothing was adopted and nobody elected
+	outcome string // the text after the name in the notice, or "" without an adoption or a winner
 }
 
 // matterPrefix starts the questions of the votes of a playedMatter.

@@ -273,7 +273,7 @@ func sampleScript(t *testing.T) *meetingScript {
 	if err := s.prepare("a", "v1", meeting.TemplateResolution, "Thông qua dự toán ngân sách năm 2027"); err != nil {
 		t.Fatal(err)
 	}
-	s.checkIn("an") // nobody votes by telephone
+	s.recordPresence(attendance.Present, "an") // nobody votes by telephone
 	s.mustExecute("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
 		meeting.AnnounceVote{Item: "a", Vote: "v1"})
 	s.at(24, 9, 0).recordPresence(attendance.Left, "binh")

@@ -19,7 +19,7 @@ const (
 	A4Height = 841.89
 )
 
-// Overlay is what is drawn on one page of a file before anybody signs it.
+// Overlay is the content that is drawn on one page of a file before the first signature.
 type Overlay struct {
 	// Page starts at 1. The number after the last page adds an A4 page.
 	Page int

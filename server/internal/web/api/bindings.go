@@ -18,7 +18,7 @@ func (h *SigningHandler) registerBindings(r *httpx.Router) {
 	httpx.Handle(r, protocol.SaveBinding, h.saveBinding, httpx.Route{Summary: "Confirm or revoke the binding of a signing certificate"})
 }
 
-// proposeBinding keeps a binding for whoever may confirm it, and returns the refusal of the signature that lacked it.
+// proposeBinding keeps a binding until it is confirmed, and returns the refusal of the signature that lacked it.
 func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
 	c.By, c.Day = sender, org.DateOf(h.Reports.Now())
 	h.mu.Lock()

@@ -129,7 +129,7 @@ func (h *ReportHandler) storeWithOverlays(ctx context.Context, hash string, over
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, err
 }
 
-// addDraftFacts adds what a secretary needs to finish a text. A file that cannot be read has no blanks; submitting it says why.
+// addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
 func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
 	status.HasTemplate = len(templates) > 0

@@ -19,16 +19,20 @@ type checkInPrompt struct {
 	Sitting int // number of the sitting in progress, or 0 for no prompt
 	// BlocksVote is true if the reader could vote now after checking in. MayVote is true if they can, and have not.
 	BlocksVote, MayVote bool
+	// NeedsSecretary is true if the reader cannot check in because of a secretary's entry.
+	NeedsSecretary bool
 }
 
 const checkInForm = `{{if .CheckIn.BlocksVote}}<p class="wrong" role="alert">{{.T "vote.obstacle.not_checked_in"}}</p>{{end}}
 {{if .CheckIn.MayVote}}<p class="open">{{.T "noscript.vote_open"}}</p>{{end}}
-{{if .CheckIn.Sitting}}<form method="post" action="/read/{{.ID}}/check-in?sitting={{.CheckIn.Sitting}}">
+{{if .CheckIn.NeedsSecretary}}<p>{{.T "refusal.marked_away"}}</p>
+{{else if .CheckIn.Sitting}}<form method="post" action="/read/{{.ID}}/check-in?sitting={{.CheckIn.Sitting}}">
 <button>{{.T "vote.obstacle.check_in"}}</button></form>{{end}}`
 
 func (h *Handler) checkInPromptFor(s meeting.State, who meeting.PersonID) (out checkInPrompt) {
 	if (s.Phase == meeting.Open || s.Phase == meeting.Paused) && s.MayCheckIn(who, h.Now()) && !s.IsPresent(who) {
 		out.Sitting = len(s.Sittings)
+		out.NeedsSecretary = s.Attendance.IsMarkedAwayByOther(who) && !s.People[who].HasRole(meeting.Secretary)
 	}
 	if v, isOpen := s.Contents[s.Current].ActiveVote(); isOpen && !v.Voted.Has(who) {
 		why := s.WhyMayNotVote(who, s.Current, v)

@@ -154,3 +154,36 @@ func (s *Screen) openReasonForm(titleKey string, command func(reason string) mee
 	}
 	f.Open(i18n.T(titleKey), i18n.T(titleKey), reason.Object())
 }
+
+// buildRecusals lists the recused members of a draft, with buttons to withdraw and to add a recusal.
+func (s *Screen) buildRecusals(v consultations.View) (out []fyne.CanvasObject) {
+	var others []device.PersonRow
+	for _, m := range v.Members {
+		if m.RecusalReason == "" {
+			others = append(others, m.PersonRow)
+			continue
+		}
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(m.Name, i18n.T("recusal.title"), m.RecusalReason),
+			i18n.T("recusal.withdraw"), func() { s.send(meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: m.ID}) }))
+	}
+	if len(others) < 2 {
+		return out
+	}
+	add := widget.NewButton(i18n.T("recusal.title"), widget.ButtonOutlined, func() { s.openRecusalForm(others) })
+	return append(out, widget.NewWrappingRow(0, add))
+}
+
+func (s *Screen) openRecusalForm(members []device.PersonRow) {
+	f := form.New(s.host, "consultation", "recusal", s.id)
+	who := deskui.NewPersonDropDown(i18n.T("bodies.member"), i18n.T("consultation.nobody"), members, "")
+	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxRecusalReason)
+	f.Save = func() error {
+		err := s.Commands.Submit(s.id, meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: who.Selected(), Reason: reason.Value()})
+		if err == nil {
+			f.Close()
+			s.showResult(nil)
+		}
+		return err
+	}
+	f.Open(i18n.T("recusal.title"), i18n.T("common.save"), who.Field, reason.Object())
+}

@@ -164,7 +164,8 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	content := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("consultation.content"), ShowChevron: true,
 		Subtitle: i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)}
 	members := widget.CardData{Badge: widget.Badge{Icon: icons.Users, IsCurrent: len(names) == 0}, Title: i18n.T("consultation.members_count", len(v.Members)), Subtitle: strings.Join(names, ", "), ShowChevron: true}
-	out = append(out, widget.NewCard(content, s.openContentForm), widget.NewCard(members, func() { s.openMemberPicker(v) }), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
+	out = append(out, widget.NewCard(content, s.openContentForm), widget.NewCard(members, func() { s.openMemberPicker(v) }))
+	out = append(append(out, s.buildRecusals(v)...), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
 	for _, d := range v.Documents {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), Compact: true}, func() {
 			if s.OpenDocument != nil {

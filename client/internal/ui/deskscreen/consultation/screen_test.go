@@ -67,8 +67,16 @@ func draftAndSubmit(t *testing.T) {
 	d.TapCard("Thành viên được lấy ý kiến: 0")
 	d.TickRows("Nguyễn Văn Hùng", "Trần Thị Lan")
 	d.PressButton("Lưu")
+	d.PressButton("Xung đột lợi ích")
+	d.OpenDropDown("Thành viên")
+	d.PickOption("Trần Thị Lan")
+	d.TextFieldAt(0).SetText("Chồng dự thầu")
+	d.PressButton("Lưu")
 	d.PressButton("Trình lãnh đạo duyệt")
 	s := h.State
+	if s.Contents[meeting.ConsultationItem].RecusalReason(consultationtest.Member) == "" {
+		t.Error("the recusal was not recorded")
+	}
 	if s.ConsultationStage() != meeting.StageSubmitted || len(s.ConsultationQuestions()) != 2 || !s.People[consultationtest.Leader].HasRole(meeting.Chair) ||
 		!slices.Equal(s.ConsultedMembers(), []meeting.PersonID{consultationtest.Leader, consultationtest.Member}) {
 		t.Errorf("%+v", s)

@@ -116,7 +116,9 @@ func (p *pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 				row(button("identity.link", icons.Check, func() { p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID}) })))
 		}
 		objects = append(objects, widget.Divider(), secondary(i18n.T("identity.add_help")),
-			row(button("identity.add", icons.Plus, func() { p.changeLinks(protocol.IdentityLink{Account: a.ID}) })))
+			row(button("identity.add", icons.Plus, func() {
+				p.changeLinks(protocol.IdentityLink{Account: a.ID, Namesake: a.HasNamesake || len(a.Candidates) > 0})
+			})))
 	}
 	return p.layout(i18n.T("identity.title"), nil, objects...)
 }

@@ -48,13 +48,9 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 	return out
 }
 
-// isChairman reports whether a person is the recorded chairman of the meeting's body. Only in an office that has no
-// bodies yet does the position suggest one.
+// isChairman reports whether a person is the recorded chairman of the meeting's body.
 func (pp *Pages) isChairman(person device.PersonRow) bool {
 	structure, m := pp.services.RoomAdmin.People().Org, pp.meeting.View.Form
-	if len(structure.Bodies) == 0 {
-		return isChairmanPosition(person.FullPosition())
-	}
 	day := pp.services.RoomAdmin.Org().Me.Today
 	if !m.Starts.IsZero() {
 		day = org.DateOf(m.Starts)

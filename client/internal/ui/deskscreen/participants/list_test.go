@@ -11,19 +11,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
-
-func TestIsChairmanPosition(t *testing.T) {
-	for position, want := range map[string]bool{
-		"Chủ tịch": true, "Chủ tịch UBND thành phố": true, "Phó Bí thư Tỉnh ủy, Chủ tịch Ủy ban nhân dân tỉnh": true, "Chủ tịch Uỷ ban nhân dân xã": true,
-		"Phó Chủ tịch": false, "Phó Chủ tịch Thường trực UBND tỉnh": false, "Chủ tịch Hội đồng nhân dân": false,
-		"Chủ tịch Ủy ban Mặt trận Tổ quốc": false, "Giám đốc Sở Tài chính": false, "": false,
-	} {
-		if got := isChairmanPosition(position); got != want {
-			t.Errorf("isChairmanPosition(%q) = %t", position, got)
-		}
-	}
-}
 
 func TestParticipants(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
@@ -108,7 +97,9 @@ func TestRemoveSeveralParticipants(t *testing.T) {
 // On a phone, the roster has a page of its own. A search does not lose the people who are already ticked.
 func TestAddChairmanOnPhone(t *testing.T) {
 	f := desktest.NewFake(desktest.EmptyMeetingView())
-	f.View.NonParticipants[1].Position = "Chủ tịch UBND xã"
+	f.View.NonParticipants[0].Position = "Chủ tịch UBND xã" // the title decides nothing
+	f.Roster.Org.Bodies = map[org.BodyID]org.Body{
+		"b": {ID: "b", IssuesForOtherMeetings: true, Members: []org.Membership{{Person: "hung", Role: org.Chairman}}}}
 	suite.RunWithFake(t, f, desktest.PhoneWindowSize, func(b harness) {
 		b.UI.OpenParticipantList()
 		b.PressButton(i18n.T("desk.add_person"))

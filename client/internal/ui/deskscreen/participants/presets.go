@@ -8,7 +8,6 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/text"
 )
 
 // assignableRoles lists the roles that can be given here, in the order of roleLabels.
@@ -80,17 +79,4 @@ func (pp *Pages) findCommitteeChairman() (admin.ParticipantRow, bool) {
 		return admin.ParticipantRow{}, false
 	}
 	return pp.meeting.View.People[at], true
-}
-
-// isChairmanPosition reports whether a position is that of the Chairman of a People's Committee, such as "Phó Bí thư
-// Tỉnh ủy, Chủ tịch UBND tỉnh". Deputies and chairmen of other bodies do not match.
-func isChairmanPosition(position string) bool {
-	position = strings.ReplaceAll(text.LowerWithoutAccents(position), "uy ban nhan dan", "ubnd")
-	for _, part := range strings.FieldsFunc(position, func(r rune) bool { return r == ',' || r == ';' }) {
-		part = strings.Join(strings.Fields(part), " ")
-		if part == "chu tich" || part == "chu tich ubnd" || strings.HasPrefix(part, "chu tich ubnd ") {
-			return true
-		}
-	}
-	return false
 }
