@@ -1,4 +1,4 @@
-// Package officetest has the end-to-end test of an office's work across meetings. TestQuarter plays three months of a
-// commune through the public API, and kills the server between the steps. BenchmarkFiveYears times lists and
-// statistics with five years of data.
+// Package officetest has the end-to-end tests of an office's work, through the public API. TestQuarter plays three months of
+// a commune, and kills the server between the steps. TestCouncilSession plays two days of the sample room's council, and
+// seals all their documents. BenchmarkFiveYears times lists and statistics with five years of data.
 package officetest

@@ -2,6 +2,7 @@ package officetest
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"net/http"
@@ -40,16 +41,11 @@ const (
 // members are the members of the People's Committee.
 var members = []meeting.PersonID{chair, deputy, police, military, finance}
 
-// runServer serves the room until it is killed or its input ends. Each line of input sets the clock.
-func runServer(t *testing.T) {
-	parse := func(s string) time.Time {
-		at, err := time.Parse(time.RFC3339, s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return at
-	}
-	room := servertest.OpenSQLite(t, os.Getenv(envDataDir), parse(os.Getenv(envStartTime)))
+// openRoom opens the room in dir, or creates it. The server's clock starts at now.
+type openRoom func(t *testing.T, dir string, now time.Time) *servertest.Room
+
+func openCommune(t *testing.T, dir string, now time.Time) *servertest.Room {
+	room := servertest.OpenSQLite(t, dir, now)
 	if _, known := room.Services().Registry.Roster().State().People[police]; !known {
 		for _, p := range []roster.Person{
 			{ID: police, Name: "Phạm Văn Dũng", Position: "Trưởng Công an xã", Unit: "Công an xã", Order: 6},
@@ -62,6 +58,31 @@ func runServer(t *testing.T) {
 			}
 		}
 	}
+	return room
+}
+
+// startOffice starts a server process, which runs the calling test again. In that process, it serves and does not return.
+func startOffice(t *testing.T, now time.Time, open openRoom) *office {
+	if os.Getenv(envDataDir) != "" {
+		runServer(t, open)
+		t.SkipNow()
+	}
+	o := &office{t: t, testName: t.Name(), dir: t.TempDir(), now: now}
+	t.Cleanup(o.kill)
+	o.start()
+	return o
+}
+
+// runServer serves the room until it is killed or its input ends. Each line of input sets the clock.
+func runServer(t *testing.T, open openRoom) {
+	parse := func(s string) time.Time {
+		at, err := time.Parse(time.RFC3339, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return at
+	}
+	room := open(t, os.Getenv(envDataDir), parse(os.Getenv(envStartTime)))
 	fmt.Println(readyPrefix + room.URL)
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		room.AdvanceClock(parse(lines.Text()).Sub(room.Now()))
@@ -74,6 +95,9 @@ type office struct {
 	t   *testing.T // of the current step
 	dir string     // the server's data directory
 	now time.Time  // the last time given to setTime
+
+	testName string
+	pins     map[meeting.PersonID]string // of the people whose PIN is not servertest.PIN
 
 	process *exec.Cmd
 	input   io.Writer
@@ -93,7 +117,7 @@ func (o *office) start() {
 	o.t.Helper()
 	self, err := os.Executable()
 	o.must(err)
-	o.process = exec.Command(self, "-test.run=^TestQuarter$") //nolint:gosec,noctx // the test binary, which kill ends
+	o.process = exec.Command(self, "-test.run=^"+o.testName+"$") //nolint:gosec,noctx // the test binary, which kill ends
 	// The server's clock has run on since it was set, so add a margin to keep it from going back.
 	o.now = o.now.Add(10 * time.Minute)
 	o.process.Env = append(os.Environ(), envDataDir+"="+o.dir, envStartTime+"="+o.now.Format(time.RFC3339))
@@ -155,7 +179,7 @@ func (o *office) as(person meeting.PersonID) *harness.Client {
 	o.t.Helper()
 	if o.clients[person] == nil {
 		o.clients[person] = harness.NewClient(o.address)
-		o.must(o.clients[person].SignIn(o.t.Context(), harness.Person{ID: string(person), PIN: servertest.PIN}))
+		o.must(o.clients[person].SignIn(o.t.Context(), harness.Person{ID: string(person), PIN: cmp.Or(o.pins[person], servertest.PIN)}))
 	}
 	return o.clients[person]
 }

@@ -2,7 +2,6 @@ package officetest
 
 import (
 	"net/http"
-	"os"
 	"testing"
 	"time"
 )
@@ -38,13 +37,7 @@ var steps = []struct {
 // TestQuarter plays the first quarter of 2027 in a commune. After each step it kills the server, starts it again and
 // checks the results of all steps so far.
 func TestQuarter(t *testing.T) {
-	if os.Getenv(envDataDir) != "" {
-		runServer(t)
-		return
-	}
-	o := &office{t: t, dir: t.TempDir(), now: date(time.January, 4, 7, 0)}
-	t.Cleanup(o.kill)
-	o.start()
+	o := startOffice(t, date(time.January, 4, 7, 0), openCommune)
 	o.call(secretary, http.MethodPut, "/v1/room", map[string]string{"name": "Ủy ban nhân dân xã Tân Minh"}, nil)
 	var checks []func()
 	for _, step := range steps {

@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
@@ -145,6 +146,18 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 	return r
 }
 
+// OpenWithTools is like OpenSQLite, but opens documents with the real tools. seed fills a new room.
+func OpenWithTools(t testing.TB, dir string, now time.Time, pool *pdf.Pool, converter document.Converter, seed func(*app.Services)) *Room {
+	t.Helper()
+	deps := sqliteStores(sqlitetest.Open(t, dir))
+	deps.Renderer, deps.Converter = pool, converter
+	r := startRoom(t, dir, now, deps)
+	if !r.services.HasRoom() {
+		seed(r.services)
+	}
+	return r
+}
+
 // sqliteStores returns the stores of db, some of them wrapped for fault injection.
 func sqliteStores(db *sqlite.DB) app.Dependencies {
 	return app.Dependencies{
@@ -153,8 +166,8 @@ func sqliteStores(db *sqlite.DB) app.Dependencies {
 	}
 }
 
-// newRoom starts a server. deps has the stores of its database; newRoom adds the other dependencies.
-func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
+// startRoom starts a server. deps has the renderer and the stores of its database; startRoom adds the other dependencies.
+func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -169,7 +182,7 @@ func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Ro
 			t.Error(err)
 		}
 	})
-	deps.Ballots, deps.Blobs, deps.Renderer, deps.ImageCacheDir = ballotStore, blobs, Renderer{}, filepath.Join(dir, "pages")
+	deps.Ballots, deps.Blobs, deps.ImageCacheDir = ballotStore, blobs, filepath.Join(dir, "pages")
 	deps.HashParams, deps.Logger = account.HashParams{MemoryKiB: 64, Iterations: 1}, slog.New(slog.DiscardHandler)
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
 	r.deps.Now = r.Now
@@ -179,6 +192,14 @@ func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Ro
 	}
 	r.Start()
 	t.Cleanup(r.Stop)
+	return r
+}
+
+// newRoom starts a server with the fake renderer, and gives a new room its name and People.
+func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
+	t.Helper()
+	deps.Renderer = Renderer{}
+	r := startRoom(t, dir, now, deps)
 	if r.services.HasRoom() {
 		return r
 	}
@@ -233,7 +254,7 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	r.web, err = web.New(web.Config{
+	config := web.Config{
 		Identity: provider,
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
@@ -246,8 +267,11 @@ func (r *Room) Start() {
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },
-	})
-	if err != nil {
+	}
+	if pool, ok := deps.Renderer.(*pdf.Pool); ok {
+		config.Annotator = pool
+	}
+	if r.web, err = web.New(config); err != nil {
 		r.t.Fatal(err)
 	}
 	jobs.Go(func() { mailQueue.Run(ctx) })

@@ -67,6 +67,9 @@ func TestDraftBecomesAFileToSign(t *testing.T) { // [O16]
 		t.Fatalf("the adopted bytes are not kept: %v", err)
 	}
 	pages := extractPages(t, out)
+	if got := pages[0].Text.String(); strings.Contains(got, "DỰ THẢO") || strings.Contains(got, "…") || strings.Contains(got, "tháng 11") {
+		t.Errorf("covered words can still be found:\n%s", got)
+	}
 	for _, p := range pages {
 		if len(pages) != 2 || !strings.Contains(p.Text.String(), "Nguyễn Văn Hùng") {
 			t.Errorf("one of %d pages lacks the signer:\n%s", len(pages), p.Text)
@@ -84,6 +87,9 @@ func TestDraftMustAgreeWithTheRecord(t *testing.T) { // [O16]
 		"filled in": {func(d *decree30.Document) {
 			d.Body[1] = decree30.Paragraph("Nghị quyết này được thông qua ngày 28 tháng 12 năm 2026./.")
 		}, ""},
+		"spaces lost, symbol unfinished": {func(d *decree30.Document) {
+			d.Head.Issuer, d.Head.Number, d.Right.Lines = []string{"HỘI ĐỒNG NHÂN DÂN", "XÃTÂN MINH"}, "……/NQ-", []string{"CHỦTỊCH"}
+		}, protocol.CodeTextUnfinished},
 		"amount": {func(d *decree30.Document) {
 			d.Body[0] = decree30.Paragraph("Điều 1. Chi 150 tỷ đồng cho điện, đường...")
 		}, protocol.CodeTextNotAdopted},

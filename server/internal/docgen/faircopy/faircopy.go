@@ -146,14 +146,15 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 }
 
 func (t *Text) checkHead() error {
-	if t.issuer != "" && !strings.HasSuffix(t.issuer, org.UnitKey(strings.Join(t.form.Letterhead.Name, " "))) {
+	if t.issuer != "" && !strings.HasSuffix(letters(t.issuer), letters(t.form.Letterhead.Name...)) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt(strings.ToUpper(t.issuer), "")}
 	}
 	if t.number == nil || t.form.Symbol == "" {
 		return nil
 	}
 	symbol := numberLine.FindStringSubmatch(t.number.String())[1]
-	if symbol != "" && !dots.MatchString(symbol) && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
+	isUnfinished := symbol == "" || dots.MatchString(symbol) || strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol)
+	if !isUnfinished && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt("", t.number.String())}
 	}
 	return nil

@@ -15,13 +15,13 @@ import (
 const headShare = 0.35
 
 var (
-	draftLabel = regexp.MustCompile(`^(?:bản )?dự thảo(?: lần \S+)?(?: ngày)?[ \d]*$`)
+	draftLabel = regexp.MustCompile(`^(?:bản )?dự ?thảo(?: lần \S+)?(?: ngày)?[ \d]*$`)
 	numberLine = regexp.MustCompile(`^(?i:(?:nghị quyết )?số) ?:?[ .…_\d]*(?:/ ?(.*))?$`)
 	dateLine   = regexp.MustCompile(`^[^,]{1,50}, ?ngày[ .…_\d]*tháng[ .…_\d]*năm[ .…_\d]*$`)
-	// notIssuer matches the keys of what a letterhead has besides the issuer.
-	notIssuer     = regexp.MustCompile(org.UnitKey("Cộng hòa xã hội chủ nghĩa Việt Nam") + "|độc lập tự do hạnh phúc|" + org.UnitKey("khóa") + " .*")
+	// notIssuer matches the end of a key that is the national heading, the motto or the council's term.
+	notIssuer     = regexp.MustCompile("(" + org.UnitKey("Cộng hòa") + " ?xã|độc ?lập ?tự|" + org.UnitKey("khóa") + " ).*")
 	authorityLine = regexp.MustCompile(`^(TM|KT|TL|TUQ|Q)\.`)
-	// signingHint matches what stands in the place of a signature or a name.
+	// signingHint matches a placeholder for a signature or a name.
 	signingHint = regexp.MustCompile(`^\(.*|.*\)$|^[.…_ ]+$|^(?i:họ và tên)$`)
 )
 
@@ -51,7 +51,8 @@ func (t *Text) findHead() {
 		}
 	}
 	for _, c := range cells[:end] {
-		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); !c[0].isForm && key != "" && key != "o0o" {
+		isLeft := c[0].left < float64(t.pages[0].Size.W)/2
+		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); isLeft && !c[0].isForm && key != "o0o" {
 			t.issuer = strings.TrimSpace(t.issuer + " " + key)
 		}
 		c.markAsForm()
@@ -97,13 +98,13 @@ func blockAt(cells []span) (b block, ok bool) {
 }
 
 func (b block) names(s decree30.Signature) bool {
-	return s.Name != "" && strings.HasSuffix(" "+b.name.key(), " "+org.UnitKey(s.Name))
+	return s.Name != "" && strings.HasSuffix(letters(b.name.String()), letters(s.Name))
 }
 
 // states reports whether the block has the signature's lines. A line may go on, as in "TM. ỦY BAN NHÂN DÂN XÃ".
 func (b block) states(s decree30.Signature) bool {
-	return slices.Concat(b.lines...).key() == org.UnitKey(strings.Join(s.Lines, " ")) ||
-		slices.EqualFunc(b.lines, s.Lines, func(a span, line string) bool { return strings.HasPrefix(a.key(), org.UnitKey(line)) })
+	return letters(slices.Concat(b.lines...).String()) == letters(s.Lines...) ||
+		slices.EqualFunc(b.lines, s.Lines, func(a span, line string) bool { return strings.HasPrefix(letters(a.String()), letters(line)) })
 }
 
 // findBlocks finds the signature blocks on the first page that has any. Later ones belong to annexes.
@@ -140,4 +141,9 @@ func (t *Text) isAfterSignatures(w *word) bool {
 	}
 	first := t.blocks[0].lines[0][0]
 	return w.page > first.page || w.page == first.page && w.top > first.bottom+maxSignatureSpace
+}
+
+// letters returns the key of lines without spaces. Text extraction loses the space after a letter from a fallback font.
+func letters(lines ...string) string {
+	return strings.ReplaceAll(org.UnitKey(strings.Join(lines, " ")), " ", "")
 }

@@ -105,7 +105,7 @@ func rowsOf(p Page, number int) (rows []span) {
 	return rows
 }
 
-var aroundEmptyBlank = regexp.MustCompile(`(?i)^(ngày tháng|tháng năm|(số:?|ngày) /)`)
+var aroundEmptyBlank = regexp.MustCompile(`(?i)^(ngày tháng|tháng năm|(số:?|ngày|/) /)`)
 
 // withGapsAsDots inserts dots where a number or a date was left as spaces.
 func withGapsAsDots(row span) (out span) {

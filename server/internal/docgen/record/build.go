@@ -165,7 +165,8 @@ func (b *meetingRecordBuilder) personAt(sitting int, id meeting.PersonID) Person
 	return p
 }
 
-// sortPeopleByPrecedence returns the people without projectors: members first, and each group in order of precedence.
+// sortPeopleByPrecedence returns the people without projectors: the Chairman, the other members and then everybody else,
+// each in order of precedence.
 func sortPeopleByPrecedence(people map[meeting.PersonID]Person) []Person {
 	out := make([]Person, 0, len(people))
 	for _, p := range people {
@@ -179,10 +180,13 @@ func sortPeopleByPrecedence(people map[meeting.PersonID]Person) []Person {
 }
 
 func rank(p Person) int {
-	if p.Member {
+	switch {
+	case p.Member && p.Chairman:
 		return 0
+	case p.Member:
+		return 1
 	}
-	return 1
+	return 2
 }
 
 // sittingAt returns the number of the sitting that was in progress at t, or 0.

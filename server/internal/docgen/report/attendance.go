@@ -85,7 +85,7 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 
 func (a Attendance) absenceNote(p record.Attendee) string {
 	switch {
-	case p.AbsenceReason != "" && a.data.OmitAbsenceReasons:
+	case p.AbsenceReason != "" && a.data.IsForApproval:
 		return "vắng có lý do"
 	case p.AbsenceReason != "":
 		return "vắng có lý do: " + strings.TrimRight(p.AbsenceReason, ". ")
@@ -117,7 +117,7 @@ func (a Attendance) introLines() []string {
 		out = append(out, "Địa điểm: "+s.Place+".")
 	}
 	if s.MemberCount > 0 {
-		out = append(out, strings.TrimSpace(fmt.Sprintf("%s Thành viên dự họp: %d/%d.", attendanceAtOpeningText(s), s.MembersAttending, s.MemberCount)))
+		out = append(out, strings.TrimSpace(fmt.Sprintf(a.data.terms("%s Thành viên dự họp: %d/%d."), a.data.attendanceAtOpeningText(s), s.MembersAttending, s.MemberCount)))
 	}
 	return out
 }
@@ -145,8 +145,12 @@ func (a Attendance) Document() decree30.Document {
 	for i, width := range []float64{12, 38, 36, 14, 14, 32, 24} {
 		list.Columns[i] = decree30.Column{Title: attendanceColumns[i], Width: width, Center: i == 0 || i == 3 || i == 4}
 	}
+	if a.data.IsForApproval {
+		list.Columns[2].Width += list.Columns[6].Width
+		list.Columns = list.Columns[:6]
+	}
 	for i, l := range a.rows() {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""})
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""}[:len(list.Columns)])
 	}
 	out.Body = append(out.Body, list)
 	out.Left, out.Right = a.data.minutesSignatures(a.sitting.Secretary, a.sitting.LastChair())

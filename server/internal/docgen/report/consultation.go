@@ -29,7 +29,7 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 	for n, v := range c.Questions {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: "question " + string(v.ID), Blocks: s.questionResult(n, v)})
 	}
-	out.Body = append(out.Body, decree30.Heading{Text: "III. DANH SÁCH THÀNH VIÊN ĐƯỢC LẤY Ý KIẾN", Level: 1},
+	out.Body = append(out.Body, decree30.Heading{Text: s.terms("III. DANH SÁCH THÀNH VIÊN ĐƯỢC LẤY Ý KIẾN"), Level: 1},
 		decree30.BlockGroup{ID: "members", Blocks: []decree30.Block{s.consultedMembersTable()}},
 		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản./."))
 	return s.issue(official.OpinionSummary, out, time.Time{}), nil
@@ -47,7 +47,7 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 		deadline += ". Do máy chủ gián đoạn hoặc bị chỉnh giờ, hạn nhận phiếu được kéo dài đến " + s.formatDateTime(vote.Deadline)
 	}
 	if vote.Cause == meeting.ClosedManually {
-		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) + ", khi không còn thành viên nào phải trả lời"
+		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) + s.terms(", khi không còn thành viên nào phải trả lời")
 	}
 	signed := 0
 	for _, m := range c.Members {
@@ -62,7 +62,7 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	out := []decree30.Block{paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
 		s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver)))}
 	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
-		out = append(out, paragraphPart("body", "Cơ quan có thành viên được lấy ý kiến: "+name+"."))
+		out = append(out, paragraphPart("body", s.terms("Cơ quan có thành viên được lấy ý kiến: ")+name+"."))
 	}
 	if recusals := s.rollRemarks(vote.Roll, poll.Result{}, c.People); len(recusals) > 0 {
 		out = append(out, paragraphPart("recusals", strings.Join(recusals, " ")))
@@ -84,7 +84,7 @@ func (s MeetingData) consultationDocuments() []decree30.Block {
 // consultationRule states how the answers were counted.
 func (s MeetingData) consultationRule() string {
 	r := s.Meeting.Consultation.Questions[0].Result.Rule
-	share := r.Need.Phrase(r.Base).Render(s.Translate)
+	share := r.Need.Phrase(r.Base).Render(s.translate)
 	var text string
 	switch {
 	case !r.IsBinding():
@@ -94,9 +94,9 @@ func (s MeetingData) consultationRule() string {
 	case r.Base == poll.OfMembers && s.Meeting.Consultation.Questions[0].Result.Members > len(s.Meeting.Consultation.Members):
 		text = "Nội dung được thông qua khi " + share + " đồng ý."
 	case r.Base == poll.OfMembers:
-		text = "Nội dung được thông qua khi " + share + " đồng ý. Tổng số thành viên là số người được gửi phiếu."
+		text = "Nội dung được thông qua khi " + share + s.terms(" đồng ý. Tổng số thành viên là số người được gửi phiếu.")
 	default:
-		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.Translate) + " nhận được là đồng ý."
+		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.translate) + " nhận được là đồng ý."
 	}
 	if slices.ContainsFunc(s.Meeting.Consultation.Questions, func(v meeting.Voting) bool { return v.Result.For > 0 && v.Result.For == v.Result.Against }) &&
 		r.ChairmanBreaksTie() {
@@ -104,15 +104,15 @@ func (s MeetingData) consultationRule() string {
 	}
 	for _, v := range s.Meeting.Consultation.Questions {
 		if v.Result.Reason == poll.NoQuorum && r.Base == poll.OfMembers {
-			text += fmt.Sprintf(" Việc quyết định theo ý kiến của Chủ tịch cần có ít nhất %d thành viên trả lời.", v.Result.Quorum)
+			text += fmt.Sprintf(s.terms(" Việc quyết định theo ý kiến của Chủ tịch cần có ít nhất %d thành viên trả lời."), v.Result.Quorum)
 			break
 		}
 	}
 	if r.SilenceIsConsent {
-		text += " " + s.Translate("vote.silence.warning") + "."
+		text += " " + s.translate("vote.silence.warning") + "."
 	}
 	if r.Source != "" {
-		text += " " + r.SourcePhrase().Render(s.Translate) + "."
+		text += " " + r.SourcePhrase().Render(s.translate) + "."
 	}
 	return text
 }
@@ -129,7 +129,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
 			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
-		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.Translate) + ".", Bold: true}}}}})
+		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}}}})
 	for _, m := range members {
 		b, ok := v.Choices.Get(m.Person)
 		if !ok || b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For {
@@ -145,7 +145,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 }
 
 func (s MeetingData) choiceLabel(v meeting.Voting, b poll.Ballot) string {
-	return v.Plan.Poll.Options[b.Marks[0]].LabelPhrase().Render(s.Translate)
+	return v.Plan.Poll.Options[b.Marks[0]].LabelPhrase().Render(s.translate)
 }
 
 func (s MeetingData) consultedMembersTable() decree30.Table {

@@ -102,7 +102,7 @@ func (s MeetingData) OwnText(kind official.Kind) decree30.Document {
 func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 	switch item, _ := s.Meeting.Item(s.Item); {
 	case r.Body != "":
-		return "Thành viên " + s.Office.Org.Bodies[r.Body].Name
+		return inTerms(s.Office.Org.Bodies[r.Body].IsCouncil, "Thành viên ") + s.Office.Org.Bodies[r.Body].Name
 	case r.Unit != "":
 		return s.Office.Org.Units[r.Unit].Name
 	case r.Person != "":
@@ -110,11 +110,11 @@ func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 	case item.Restricted:
 		return "Thành phần dự nội dung " + item.Number
 	case s.Meeting.Purpose == meeting.ForOpinions:
-		return "Các thành viên được lấy ý kiến"
+		return s.terms("Các thành viên được lấy ý kiến")
 	case kind == official.Invitation:
 		return "Như thành phần"
 	case slices.ContainsFunc(s.Meeting.People, func(p record.Person) bool { return p.HasRole(meeting.Guest) }):
-		return "Đại biểu được mời dự cả phiên họp"
+		return s.terms("Đại biểu được mời dự cả phiên họp")
 	}
 	return "Đại biểu dự họp"
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -42,7 +43,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	if !last.Ended.IsZero() {
 		end = s.formatDateTime(last.Ended)
 	}
-	what := "Phiên họp"
+	what := s.terms("Phiên họp")
 	if last.Number < len(m.Sittings) || !m.IsClosed && !last.Ended.IsZero() {
 		what = fmt.Sprint("Buổi ", last.Number)
 	}
@@ -103,7 +104,9 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 		return out
 	}
 	return append(out,
-		labeledValuePerSittingBlock("Thư ký", sittings, func(x record.Sitting) string { return s.capitalizedNameWithHonorific(s.secretaryOf(x)) }))
+		labeledValuePerSittingBlock("Thư ký", sittings, func(x record.Sitting) string {
+			return cmp.Or(s.capitalizedNameWithHonorific(s.secretaryOf(x)), "không ghi nhận")
+		}))
 }
 
 // labeledValuePerSittingBlock returns a labelled paragraph with the value that valueOf gives for the sittings. If all

@@ -68,7 +68,7 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
 	}
 	if sitting.MemberCount > 0 {
-		text += fmt.Sprintf(". Dự họp có %d/%d thành viên", sitting.MembersAttending, sitting.MemberCount)
+		text += fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
 	}
 	return text + "."
 }
@@ -87,7 +87,7 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 		}
 	}
 	out = append(out, s.taskBlocks(item.ID)...)
-	if text := outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
+	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
 		out = append(out, paragraphPart("outcome", text))
 	}
 	return out
@@ -96,12 +96,12 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 // matterPart states the outcome of the matter whose last deciding vote is v.
 func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	v.EarlierRounds = 0 // the outcome is that of all rounds
-	outcome := v.Matter.ElectedAfter(v.ID).Render(s.Translate)
+	outcome := v.Matter.ElectedAfter(v.ID).Render(s.translate)
 	if outcome == "" {
 		var rounds []string
 		for _, round := range v.Matter.Deciding {
 			if round.ID == v.ID || slices.ContainsFunc(round.Result.Options, func(o poll.OptionResult) bool { return o.Won }) {
-				rounds = append(rounds, round.VerdictSentence(round.Result).Render(s.Translate))
+				rounds = append(rounds, round.VerdictSentence(round.Result).Render(s.translate))
 			}
 		}
 		outcome = strings.Join(rounds, ". ")

@@ -26,7 +26,7 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
 		count = fmt.Sprint(len(members), " (thuộc thành phần của nội dung này)")
 	} else {
-		if text := attendanceAtOpeningText(sitting); text != "" {
+		if text := s.attendanceAtOpeningText(sitting); text != "" {
 			out.Blocks = append(out.Blocks, decree30.Paragraph(text))
 		}
 		if sitting.MemberCount > maxMembersListedByName {
@@ -37,10 +37,10 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		title   string
 		entries []listEntry
 	}{
-		{"Thành viên dự họp: " + count, members},
-		{fmt.Sprint("Thành viên vắng mặt: ", len(absent)), absent},
+		{s.terms("Thành viên dự họp: ") + count, members},
+		{fmt.Sprint(s.terms("Thành viên vắng mặt: "), len(absent)), absent},
 		{fmt.Sprint("Dự thay: ", len(standIns)), standIns},
-		{fmt.Sprint("Đại biểu mời và đại biểu khác: ", len(others)), others},
+		{fmt.Sprint(s.terms("Đại biểu mời và đại biểu khác: "), len(others)), others},
 	} {
 		for n, line := range list.entries {
 			if n == 0 {
@@ -67,13 +67,13 @@ func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block 
 			partial = append(partial, text)
 		}
 	}
-	text := fmt.Sprintf("Thành viên dự họp: %d/%d", sitting.MembersAttending, sitting.MemberCount)
+	text := fmt.Sprintf(s.terms("Thành viên dự họp: %d/%d"), sitting.MembersAttending, sitting.MemberCount)
 	if len(absent) > 0 {
 		text += " (vắng: " + strings.Join(absent, "; ") + ")"
 	}
 	out := []decree30.Block{decree30.Paragraph(text + ".")}
 	if len(partial) > 0 {
-		out = append(out, decree30.Paragraph("Trong số thành viên dự họp: "+strings.Join(partial, "; ")+"."))
+		out = append(out, decree30.Paragraph(s.terms("Trong số thành viên dự họp: ")+strings.Join(partial, "; ")+"."))
 	}
 	return out
 }
@@ -136,10 +136,10 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 
 func (s MeetingData) membershipNotes(a record.Attendee) (notes []string) {
 	if !a.MemberFrom.IsZero() {
-		notes = append(notes, "có tên trong danh sách thành viên từ "+s.formatTime(a.MemberFrom))
+		notes = append(notes, s.terms("có tên trong danh sách thành viên từ ")+s.formatTime(a.MemberFrom))
 	}
 	if !a.MemberUntil.IsZero() {
-		notes = append(notes, "có tên trong danh sách thành viên đến "+s.formatTime(a.MemberUntil))
+		notes = append(notes, s.terms("có tên trong danh sách thành viên đến ")+s.formatTime(a.MemberUntil))
 	}
 	return notes
 }
@@ -153,7 +153,7 @@ func phoneNote(a record.Attendee) string {
 
 // attendanceAtOpeningText states how many members were present at the opening, or returns "" if the body has no
 // members.
-func attendanceAtOpeningText(sitting record.Sitting) string {
+func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 	q, verb := sitting.Opening, "có"
 	if q.Members == 0 {
 		return ""
@@ -161,7 +161,7 @@ func attendanceAtOpeningText(sitting record.Sitting) string {
 	if sitting.OpeningIsLowerBound {
 		verb = "đã ghi nhận"
 	}
-	text := fmt.Sprintf("Khi khai mạc %s %d/%d thành viên có mặt", verb, q.Present, q.Members)
+	text := fmt.Sprintf(s.terms("Khi khai mạc %s %d/%d thành viên có mặt"), verb, q.Present, q.Members)
 	if sitting.OpeningStandIns > 0 {
 		text += fmt.Sprintf(" (kể cả %d người dự thay)", sitting.OpeningStandIns)
 	}
@@ -169,9 +169,9 @@ func attendanceAtOpeningText(sitting record.Sitting) string {
 	case q.Needed == 0:
 		return text + "."
 	case q.IsMet() && q.Members <= 10: // "tối thiểu 3/4" would read as three quarters
-		return text + fmt.Sprintf(", đủ điều kiện tiến hành phiên họp (tối thiểu %d trong %d thành viên).", q.Needed, q.Members)
+		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d trong %d thành viên)."), q.Needed, q.Members)
 	case q.IsMet():
-		return text + fmt.Sprintf(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên).", q.Needed, q.Members)
+		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên)."), q.Needed, q.Members)
 	}
 	return text + fmt.Sprintf("; cần ít nhất %d.", q.Needed)
 }

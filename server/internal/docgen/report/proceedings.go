@@ -23,7 +23,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Text == "" {
 			text = "Thành phần hạn chế. "
 		}
-		text = strings.TrimSpace(text + outcomeText(record.Item{Outcome: item.Outcome})) // without the reason
+		text = strings.TrimSpace(text + s.outcomeText(record.Item{Outcome: item.Outcome})) // without the reason
 		out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number, Level: 2}, decree30.Paragraph(text)}
 		return out
 	}
@@ -40,7 +40,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	if last := indexOfPostponementOrWithdrawal(item); last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
 	}
-	if text := outcomeText(item); text != "" {
+	if text := s.outcomeText(item); text != "" {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
 	}
 	return out
@@ -61,13 +61,13 @@ func indexOfPostponementOrWithdrawal(item record.Item) int {
 }
 
 // outcomeText states that an item was not finished, and why. It returns "" for a finished item.
-func outcomeText(item record.Item) string {
+func (s MeetingData) outcomeText(item record.Item) string {
 	change := record.AgendaChange{To: meeting.Postponed}
 	switch item.Outcome {
 	case record.Finished:
 		return ""
 	case record.NotOpened:
-		return "Nội dung này chưa được đưa ra xem xét tại phiên họp."
+		return s.terms("Nội dung này chưa được đưa ra xem xét tại phiên họp.")
 	case record.Unfinished:
 		return "Nội dung này chưa xem xét xong."
 	case record.Withdrawn:
@@ -197,7 +197,7 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
 // voteReportFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as
 // the vote's separate record does.
 func (s MeetingData) voteReportFor(v record.Vote) Vote {
-	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.Translate}
+	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.translate}
 }
 
 func trimQuestion(question string) string {
@@ -280,8 +280,10 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundPresent) > 0 {
 		out = append(out, "Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+".")
 	}
-	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() {
-		out = append(out, elected.Render(s.Translate)+".")
+	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() && v.EarlierRounds > 0 {
+		out = append(out, fmt.Sprintf("Kết quả sau %d vòng bầu. %s.", v.EarlierRounds+1, elected.Render(s.translate)))
+	} else if !elected.Empty() && v.Result.Reason == poll.TiedForLastSeat {
+		out = append(out, elected.Render(s.translate)+".")
 	}
 	if v.State == meeting.Annulled {
 		out = append(out, "Chủ tọa hủy bỏ kết quả này lúc "+s.formatDateTime(v.AnnulledAt)+"."+reasonText(v.Reason))
@@ -293,7 +295,7 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 func (s MeetingData) presentLabel(v record.Vote) string {
 	label := "có mặt khi biểu quyết"
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted { // the figure includes members outside the audience
-		label = "có mặt tại phiên họp khi biểu quyết"
+		label = s.terms("có mặt tại phiên họp khi biểu quyết")
 	}
 	if v.CountsStandIns {
 		label += ", kể cả người dự thay"
@@ -303,14 +305,14 @@ func (s MeetingData) presentLabel(v record.Vote) string {
 
 func (s MeetingData) voteCounts(v record.Vote) []string {
 	w, r := s.voteReportFor(v), v.Result
-	counts := []string{"tổng số thành viên " + formatCount(r.Members)}
+	counts := []string{s.terms("tổng số thành viên ") + formatCount(r.Members)}
 	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))
 	} else {
 		counts = append(counts, s.presentLabel(v)+" "+formatCount(r.Present))
 	}
 	if r.Voters != r.Members && !v.Plan.InAdvance {
-		counts = append(counts, "số người được biểu quyết "+formatCount(r.Voters))
+		counts = append(counts, w.votersLabel()+" "+formatCount(r.Voters))
 	}
 	if v.Plan.Poll.Mode == poll.Secret && !v.Plan.InAdvance { // blank ballots are in no other figure
 		counts = append(counts, "số phiếu thu được "+formatCount(r.Cast+r.InvalidBallots))

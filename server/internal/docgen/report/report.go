@@ -47,6 +47,7 @@ type Vote struct {
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
 
+	isCouncil    bool
 	presentLabel string // see MeetingData.presentLabel; empty until the result is announced
 	// text and tellers are the sentences that name them, or "".
 	text, tellers string
@@ -68,7 +69,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	out := Vote{Issuer: s.issuerName(official.VoteProtocol), Letterhead: s.letterhead(official.VoteProtocol),
 		Meeting: s.Meeting.Title, Place: setting.Place,
 		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
-		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.Translate}
+		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.translate, isCouncil: s.isCouncil()}
 	out.text, out.tellers = votedText(setting), s.tellersText(setting)
 	for _, v := range item.Votes() {
 		if v.ID == voting.ID {
@@ -83,7 +84,24 @@ func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translat
 
 // resultSentence describes r, a current or earlier result of the vote, as a sentence without a full stop.
 func (v Vote) resultSentence(r poll.Result) string {
-	return v.translatePhrase(v.Voting.VerdictSentence(r))
+	sentence := v.Voting.VerdictSentence(r)
+	switch {
+	case v.Voting.Plan.Kind != meeting.Election: // a proposal is chosen, and a candidate is elected
+	case sentence.Key == "vote.result.elected":
+		sentence.Key = "vote.matter.elected"
+	case sentence.Key == "vote.result.elected_some":
+		winners, _ := sentence.Args[0].(poll.Phrase)
+		sentence = poll.Phrase{Key: "vote.matter.elected_some", Args: []any{winners, r.Rule.Seats - len(winners.Args)}}
+	}
+	return v.translatePhrase(sentence)
+}
+
+// votersLabel returns the label of Result.Voters, starting in lower case.
+func (v Vote) votersLabel() string {
+	if v.Result.Absent > 0 {
+		return "số người được biểu quyết, kể cả người vắng"
+	}
+	return "số người được biểu quyết"
 }
 
 // votingMethodText describes how the vote was held, starting in lower case.
@@ -113,10 +131,13 @@ func (v Vote) name(who meeting.PersonID) string {
 	return string(who)
 }
 
-// byPrecedence returns the people sorted in order of precedence.
+// byPrecedence returns the people sorted in order of precedence, the Chairman first.
 func (v Vote) byPrecedence(who []meeting.PersonID) []meeting.PersonID {
 	out := slices.Clone(who)
 	text.SortPeople(out, func(id meeting.PersonID) (int, string, string) { return v.People[id].Order, v.name(id), string(id) })
+	if at := slices.Index(out, v.Voting.Roll.Chairman); at > 0 {
+		out = slices.Insert(slices.Delete(out, at, at+1), 0, v.Voting.Roll.Chairman)
+	}
 	return out
 }
 

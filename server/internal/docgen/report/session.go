@@ -26,8 +26,9 @@ type MeetingData struct {
 	Item meeting.ItemID
 	// Tasks are the tasks that the notice of conclusions assigns, including those of restricted items.
 	Tasks []task.Task
-	// OmitAbsenceReasons makes the attendance list say only that an absence is excused, as the other documents do.
-	OmitAbsenceReasons bool
+	// IsForApproval makes the attendance list say only that an absence is excused, as the other documents do, and
+	// omits its column for signatures.
+	IsForApproval bool
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
 }

@@ -79,7 +79,7 @@ func (v Vote) contextBlocks() []decree30.Block {
 	if v.Place != "" && !x.Plan.InAdvance {
 		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
 	}
-	return append(out, decree30.Paragraph("Phiên họp: "+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
+	return append(out, decree30.Paragraph(v.terms("Phiên họp: ")+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
 		decree30.Paragraph("Hình thức: "+capitalize(v.votingMethodText())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
 }
 
@@ -89,13 +89,13 @@ func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(t
 func (v Vote) attendanceBlocks() []decree30.Block {
 	r := v.Result
 	if v.Voting.Plan.InAdvance {
-		return []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Số người được lấy ý kiến: %d.", r.Members, r.Voters))}
+		return []decree30.Block{decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters))}
 	}
-	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. %s: %d.", r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present))}
+	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. %s: %d."), r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present))}
 	if r.Quorum > 0 {
-		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
+		out = append(out, decree30.Paragraph(fmt.Sprintf(v.terms("Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)))
 	}
-	out = append(out, decree30.Paragraph(fmt.Sprintf("Số người được biểu quyết: %d.", r.Voters)))
+	out = append(out, decree30.Paragraph(fmt.Sprintf("%s: %d.", capitalize(v.votersLabel()), r.Voters)))
 	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
 		out = append(out, decree30.Paragraph("Không có mặt khi biểu quyết: "+list+"."))
 	}

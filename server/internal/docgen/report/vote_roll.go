@@ -17,7 +17,7 @@ func (s MeetingData) rollRemarks(roll poll.VoterRoll, r poll.Result, people map[
 			effect = "vẫn được tính"
 		}
 		out = append(out, "Không tham gia biểu quyết: "+s.nameWithHonorific(people[x.Person])+"."+reasonText(x.Reason)+
-			" Người này "+effect+" vào tổng số thành viên khi xác định kết quả.")
+			" Người này "+effect+s.terms(" vào tổng số thành viên khi xác định kết quả."))
 	}
 	for _, seat := range roll.Voters {
 		if standIn, ok := roll.StandIns[seat]; ok {

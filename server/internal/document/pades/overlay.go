@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"slices"
 
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
@@ -23,7 +22,7 @@ const (
 type Overlay struct {
 	// Page starts at 1. The number after the last page adds an A4 page.
 	Page int
-	// Covers are painted white, under the Texts. What they cover stays in the file.
+	// Covers are painted white, under the Texts. Their text is erased from the page, but stays in the earlier revision.
 	Covers []Rect
 	Texts  []Text
 }
@@ -87,26 +86,43 @@ func (u *update) addOverlay(o Overlay) error {
 	maps.Copy(resources, inherited.Resources)
 	maps.Copy(forms, earlier)
 	forms[name], resources["XObject"], page["Resources"] = *form, forms, resources
-	content := []byte("\nQ q 1 1 1 rg\n")
+	old, err := u.contentWithout(o.Covers, page, resources)
+	if err != nil {
+		return err
+	}
+	content := []byte("q\n" + old + "Q q 1 1 1 rg\n")
 	for _, r := range o.Covers {
 		content = fmt.Appendf(content, "%.2f %.2f %.2f %.2f re f\n", r.X, r.Y, r.Width, r.Height)
 	}
 	u.changedObjects = append(u.changedObjects, pageRef.ObjectNumber.Value())
-	return u.wrapContent(page, []byte("q\n"), fmt.Appendf(content, "/%s Do Q\n", name))
+	stream, err := pdffont.AddStream(u.ctx, fmt.Appendf(content, "/%s Do Q\n", name), types.Dict{})
+	if err == nil {
+		page["Contents"] = *stream
+	}
+	return err
 }
 
-// wrapContent puts a page's content streams between two new ones.
-func (u *update) wrapContent(page types.Dict, before, after []byte) error {
-	first, firstErr := pdffont.AddStream(u.ctx, before, types.Dict{})
-	last, lastErr := pdffont.AddStream(u.ctx, after, types.Dict{})
-	content, err := u.ctx.Dereference(page["Contents"])
-	if err := errors.Join(firstErr, lastErr, err); err != nil {
-		return err
-	}
-	streams, isArray := content.(types.Array)
-	if !isArray && content != nil {
+// contentWithout returns a page's content streams, joined, without the text in the areas.
+func (u *update) contentWithout(areas []Rect, page, resources types.Dict) (string, error) {
+	streams, err := u.ctx.DereferenceArray(page["Contents"])
+	if err != nil {
 		streams = types.Array{page["Contents"]}
 	}
-	page["Contents"] = slices.Concat(types.Array{*first}, streams, types.Array{*last})
-	return nil
+	var content []byte
+	for _, ref := range streams {
+		stream, _, err := u.ctx.DereferenceStreamDict(ref)
+		if err == nil && stream != nil {
+			err = stream.Decode()
+			content = append(append(content, stream.Content...), '\n')
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	fonts, err := u.ctx.DereferenceDict(resources["Font"])
+	widths := map[string]fontWidths{}
+	for name, font := range fonts {
+		widths[name] = u.widthsOf(font)
+	}
+	return eraseText(string(content), areas, func(name string) fontWidths { return widths[name] }), err
 }

@@ -46,7 +46,7 @@ func (h *ReportHandler) buildOfficialText(r httpx.Request, o officialRequest) (o
 		return out, err
 	}
 	out.hasUnreviewedEdits = h.buildReportText(draft, edits, r.Caller).CountToReview() > 0
-	draft.data.OmitAbsenceReasons = true
+	draft.data.IsForApproval = true
 	generated, err := draft.generate()
 	if err != nil {
 		return out, err
