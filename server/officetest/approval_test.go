@@ -3,7 +3,6 @@ package officetest
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"testing"
 
 	"phonghop/server/internal/docgen/decree30"
@@ -62,9 +61,6 @@ func TestDocumentsForApproval(t *testing.T) {
 		committee.of(official.Plan, "own").configure(own).approve().issue().expect("01/KH-UBND", "150.000", "Đỗ Khắc Tường", "!DỰ THẢO|…")
 		var template []byte
 		o.call(clerk, http.MethodGet, "/v1/templates/minutes/sample", nil, &template)
-		if f := os.Getenv("TPL"); f != "" {
-			template, _ = os.ReadFile(f)
-		} //TMP
 		o.call(clerk, http.MethodPut, "/v1/templates/minutes?name=mau.docx", template, nil)
 		committee.of(official.Minutes, "").configure(official.Settings{UseTemplate: true}).approve().issue().expect("01/BB-UBND", "19/19", "!…|{{")
 	})

@@ -75,7 +75,7 @@ func prepareSession(o *office) {
 	o.send(clerk, session,
 		meeting.Create{Description: meeting.Description{Title: "Kỳ họp thứ tư Hội đồng nhân dân thành phố khóa XVII",
 			Place: "Hội trường thành phố", Starts: sessionTime(9, 8, 0).UTC(), Body: official.CouncilBody}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: "trach", Roles: []meeting.Role{meeting.Guest}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "trach", WholeMeetingGuest: true}},
 		item("opening", "Khai mạc", ""), item("fee", "Mức thu phí chợ", "trach"), item("budget", "Dự toán ngân sách năm 2027", "trach"),
 		item("election", "Bầu bổ sung Ủy viên Ủy ban nhân dân", "tuong"), complaint,
 		meeting.AttachDocument{Item: "fee", Document: "draft", Title: "Dự thảo Nghị quyết về mức thu phí chợ", Name: "phi.pdf",

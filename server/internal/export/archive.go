@@ -158,7 +158,8 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}})
 	}
 	for _, v := range s.Contents[id].Votes {
-		if !v.WasAnnounced() {
+		signed := s.OfficialDocument(s.OfficialRefOfVote(official.VoteProtocol, id, v.ID))
+		if !v.WasAnnounced() || slices.ContainsFunc(signed.Versions, official.Version.WasIssued) {
 			continue
 		}
 		record, err := data.VoteProtocol(id, v.ID)

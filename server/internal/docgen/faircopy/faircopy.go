@@ -45,6 +45,7 @@ type Text struct {
 
 	labels                   []span
 	draftTitle, number, date span
+	symbolEnd                span   // the part of the symbol after a line break
 	issuer                   string // in the form of org.UnitKey
 	blocks                   []block
 	// body has all other words in reading order.
@@ -152,7 +153,7 @@ func (t *Text) checkHead() error {
 	if t.number == nil || t.form.Symbol == "" {
 		return nil
 	}
-	symbol := numberLine.FindStringSubmatch(t.number.String())[1]
+	symbol := numberLine.FindStringSubmatch(t.number.String())[1] + t.symbolEnd.String()
 	isUnfinished := symbol == "" || dots.MatchString(symbol) || strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol)
 	if !isUnfinished && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt("", t.number.String())}

@@ -50,7 +50,25 @@ func (t *Text) findHead() {
 			c.markAsForm()
 		}
 	}
-	for _, c := range cells[:end] {
+	t.findIssuer(cells[:end])
+	t.findSymbolEnd(cells)
+}
+
+func (t *Text) findSymbolEnd(cells []span) {
+	if strings.HasSuffix(t.number.String(), "-") {
+		isBelow := func(c span) bool {
+			return c[0].top > t.number.middle() && math.Abs(c.center()-t.number.center()) < maxOffCenter
+		}
+		if at := slices.IndexFunc(cells, isBelow); at >= 0 && len(cells[at]) == 1 && cells[at].isUpperCase() {
+			t.symbolEnd = cells[at]
+			t.symbolEnd.markAsForm()
+		}
+	}
+}
+
+// findIssuer reads the left column of the cells above the number.
+func (t *Text) findIssuer(cells []span) {
+	for _, c := range cells {
 		isLeft := c[0].left < float64(t.pages[0].Size.W)/2
 		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); isLeft && !c[0].isForm && key != "o0o" {
 			t.issuer = strings.TrimSpace(t.issuer + " " + key)
@@ -77,10 +95,11 @@ const (
 func blockAt(cells []span) (b block, ok bool) {
 	first := cells[0]
 	b.lines = []span{first}
-	for _, c := range cells[1:] {
+	for i, c := range cells[1:] {
 		gap := c[0].top - b.lines[len(b.lines)-1][0].bottom
 		switch {
 		case c[0].page != first[0].page || gap > maxSignatureSpace:
+			b.name = distantName(first, cells[1+i:])
 			return b, true
 		case c[0].isForm || c[0].left > first.center() || c.last().right < first.center():
 		case math.Abs(c.center()-first.center()) > maxOffCenter:
@@ -95,6 +114,20 @@ func blockAt(cells []span) (b block, ok bool) {
 		}
 	}
 	return b, true
+}
+
+// distantName returns the name that is the next text below a title, far down or after a page break, or nil.
+func distantName(title span, cells []span) span {
+	for _, c := range cells {
+		if c[0].isForm || c[0].left > title.center() || c.last().right < title.center() {
+			continue
+		}
+		if c[0].page <= title[0].page+1 && personName.MatchString(c.String()) {
+			return c
+		}
+		break
+	}
+	return nil
 }
 
 func (b block) names(s decree30.Signature) bool {
@@ -132,7 +165,7 @@ func (t *Text) findBlocks() {
 	}
 }
 
-var personName = regexp.MustCompile(`^\p{Lu}\p{Ll}*( \p{Lu}\p{Ll}+){2,4}$`)
+var personName = regexp.MustCompile(`^\p{Lu}\p{Ll}*( \p{Lu}\p{Ll}+){1,4}$`)
 
 // isAfterSignatures reports whether a word comes after the signature blocks. An annex may be a form with blanks.
 func (t *Text) isAfterSignatures(w *word) bool {

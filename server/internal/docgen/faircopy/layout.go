@@ -112,6 +112,9 @@ func (l *layout) hideDraftLabels() {
 // the text lacks goes into the top margin.
 func (l *layout) placeNumberAndDate() {
 	a := &l.anchors
+	if l.symbolEnd != nil {
+		l.cover(l.symbolEnd.area().padded(1, 0))
+	}
 	l.placeLine(l.number, leftColumn, "", []string{"Số:", "0000", "/" + l.form.Symbol}, &a.Number)
 	l.placeLine(l.date, rightColumn, "I", []string{l.form.Letterhead.Place + ", ngày", " 00 ", "tháng", " 00 ", "năm", " 0000 "}, &a.Day, &a.Month, &a.Year)
 	if l.issuer == "" && l.number == nil {
@@ -201,6 +204,10 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 		l.cover(hint.area().padded(1, 0))
 	}
 	title := b.lines[len(b.lines)-1]
+	if b.name != nil && b.name[0].page != title[0].page {
+		l.cover(b.name.area().padded(1, 1))
+		b.name = nil
+	}
 	if b.name == nil {
 		return l.addName(s.Name, title[0].page, title.center(), title[0].bottom), nil
 	}

@@ -122,7 +122,9 @@ func (up *Pages) editBody(b org.Body) {
 	f := form.New(up.host, "body", string(b.ID))
 	name := f.AddInput(i18n.T("bodies.name"), i18n.T("bodies.name_hint"), b.Name, true, org.MaxText)
 	unit := deskui.NewIDDropDown(i18n.T("units.host"), append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...), b.Unit, deskui.UnitOption(room.Org, i18n.T("units.not_chosen")))
-	objects, dissolved := []fyne.CanvasObject{name.Object(), unit.Field, form.NewControlLabel(i18n.T("bodies.rules"))}, dissolvedOption(b.Dissolved)
+	council := form.NewOptionGroup(true, []string{i18n.T("bodies.is_council")}, map[bool]int{true: 0, false: -1}[b.IsCouncil])
+	dissolved := dissolvedOption(b.Dissolved)
+	objects := []fyne.CanvasObject{name.Object(), unit.Field, widget.NewWrappingRow(0, council.Buttons[0]), form.NewControlLabel(i18n.T("bodies.rules"))}
 	rules, boxes := room.SortedVotingRules(), map[roster.RuleID]*form.OptionGroup{}
 	for _, r := range rules {
 		boxes[r.ID] = form.NewOptionGroup(true, []string{r.Name}, map[bool]int{true: 0, false: -1}[slices.Contains(b.Rules, string(r.ID))])
@@ -137,10 +139,13 @@ func (up *Pages) editBody(b org.Body) {
 		}
 		return out
 	}
-	f.NonTextControlValues = func() any { return []any{unit.Selected(), chosenRules(), dissolved.SelectedIndex()} }
+	f.NonTextControlValues = func() any {
+		return []any{unit.Selected(), chosenRules(), council.SelectedIndex(), dissolved.SelectedIndex()}
+	}
 	f.Save = func() error {
 		up.service.ChangeOrg(up.changeBody(id, func(b *org.Body) {
 			b.Name, b.Unit, b.Rules, b.Dissolved = name.Value(), unit.Selected(), chosenRules(), dissolved.SelectedIndex() == 0
+			b.IsCouncil = council.SelectedIndex() == 0
 		}), f.BeginRequest(nil))
 		return nil
 	}

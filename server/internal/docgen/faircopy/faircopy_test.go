@@ -1,0 +1,51 @@
+package faircopy
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/document"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// twoColumnPage lays out rows of the form "left|right", each part centred in its column.
+func twoColumnPage(rows ...string) Page {
+	const wordWidth = 30
+	p := Page{Size: document.Size{W: 595, H: 842}}
+	for y, row := range rows {
+		for column, cell := range strings.Split(row, "|") {
+			var line document.Line
+			words := strings.Fields(cell)
+			for i, w := range words {
+				x := 170 + 250*column + (2*i-len(words))*wordWidth/2
+				line.Words = append(line.Words, document.Word{Text: w, Box: document.Box{X: float32(x), Y: float32(60 + 18*y), W: wordWidth - 3, H: 14}})
+			}
+			p.Text.Lines = append(p.Text.Lines, line)
+		}
+	}
+	return p
+}
+
+// A Word file that is converted with other fonts breaks its lines and pages in other places.
+func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
+	form := Form{Letterhead: org.Letterhead{Name: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"}, Symbol: "UBND-VP",
+		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"}}
+	for _, c := range []struct{ symbolEnd, name, want string }{
+		{"VP", "Lê Minh", "<nil>"}, {"KT", "Lê Minh", protocol.CodeTextIssuer}, {"VP", "Trần Sơn", protocol.CodeTextSigner},
+	} {
+		overlays, anchors, err := Read([]Page{
+			twoColumnPage("ỦY BAN NHÂN DÂN|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT", "XÃ TÂN MINH|NAM", "Số: /UBND-|Tân Minh, ngày tháng năm", c.symbolEnd,
+				"Đồng ý./.", "Nơi nhận:|CHỦ TỊCH"),
+			twoColumnPage("- Lưu: VT.", "|"+c.name),
+		}, form).Complete(nil)
+		if !strings.HasPrefix(fmt.Sprint(err), c.want) {
+			t.Errorf("%v: %v", c, err)
+		}
+		if err == nil && (len(overlays) != 2 || len(overlays[0].Covers) != 3 || anchors.Chair.Page != 1) {
+			t.Errorf("the symbol's end or the name is printed twice: %+v", overlays)
+		}
+	}
+}
