@@ -37,3 +37,20 @@ func TestConnectedMemberVotesOnlyAfterCheckingIn(t *testing.T) {
 		return b.BallotState == votes.BallotCounted
 	})
 }
+
+func TestVoteRowReportsAnAbsentTellerAndARecusal(t *testing.T) {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	if got := h.currentVoteRow().Obstacle; got != "" {
+		t.Errorf("obstacle at the start = %q", got)
+	}
+	for _, c := range []meeting.Command{
+		meeting.AppointTellers{Item: h.item, Vote: h.voteRef.Vote, People: []meeting.PersonID{servertest.Delegate}},
+		meeting.DeclareRecusal{Item: h.item, Person: servertest.Delegate, Reason: "Có người thân"},
+	} {
+		h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, c))
+	}
+	h.mark(servertest.Delegate, attendance.Left)
+	if r := h.currentVoteRow(); r.Obstacle != meeting.TellerIneligible || len(r.RecusedNames) != 1 {
+		t.Errorf("obstacle %q, recused %q", r.Obstacle, r.RecusedNames)
+	}
+}

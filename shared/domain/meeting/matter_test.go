@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 )
 
@@ -102,6 +103,10 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 	s.hold("r1", 3, 1, 1)
 	s.refuse(meeting.BadState, tellers(delegate))
 	s.accept(repeatOnAlpha("r1", "r2"), correct(2, 1, 1))
+	protocol := s.state.OfficialRefOfVote(official.VoteProtocol, "alpha", "r2")
+	if got := s.state.OfficialSubject(protocol); got != s.voteByID("r1").Plan.Question+" (vòng 2)" {
+		t.Errorf("subject of the second round's protocol = %q", got)
+	}
 	if v := s.voteByID("r2"); !v.Plan.Poll.Equal(electionPlan(1, "BC").Poll) || v.EarlierRounds != 1 || len(v.Tellers) != 1 {
 		t.Fatalf("the second round is %+v", v)
 	}

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -128,6 +129,9 @@ func (s State) OfficialSubject(ref OfficialRef) string {
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
 	draft, _, _ := s.AdoptedText(ref)
+	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question
+		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
+	}
 	subject := []rune(strings.Join(strings.Fields(cmp.Or(s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question)), " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
 }

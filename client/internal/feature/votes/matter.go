@@ -20,14 +20,16 @@ type VoteInMatter struct {
 	Elected poll.Phrase
 	// IsReplaced is true if a further round counts instead of this announced vote.
 	IsReplaced bool
-	// Obstacle is why the other votes keep this one from being opened, or "".
+	// Obstacle is what must be corrected before the vote can be opened, or "".
 	Obstacle meeting.Code
 	Tellers  []EligibleVoter
+	// RecusedNames lists those who have a conflict of interest.
+	RecusedNames []string
 	// CanAnnul is true even if later votes prevent it, so that the refusal can explain the next step.
 	CanAnnul, CanAppointTellers bool
 }
 
-func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
+func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll poll.VoterRoll, out *VoteRow) {
 	content := c.State.Contents[item]
 	m := content.MatterOf(v)
 	doc, _ := content.Document(v.Plan.About.Document)
@@ -37,13 +39,27 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, out *V
 		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed}
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || v.Cause == meeting.ClosedByManualTally) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
-	var refusal *meeting.Refusal
-	if (v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed) && errors.As(content.CheckMatter(v), &refusal) {
-		out.Obstacle = refusal.Code
+	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
+		out.Obstacle = c.openingObstacle(item, v)
+	}
+	for _, r := range roll.Recused {
+		out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))
 	}
 	for _, who := range c.sortByPrecedence(slices.Clone(v.Tellers)) {
 		out.Tellers = append(out.Tellers, EligibleVoter{ID: who, Name: c.PersonName(who)})
 	}
+}
+
+// openingObstacle returns why the chair cannot open a vote, or "". It omits the general refusals, such as the one for an item
+// that is not running.
+func (c meetingContext) openingObstacle(item meeting.ItemID, v meeting.Voting) meeting.Code {
+	chair := meeting.Actor{Person: cmp.Or(c.State.Presiding, c.Me), Roster: c.View.Roster}
+	_, err := meeting.Decide(c.State, chair, meeting.OpenVote{Item: item, Vote: v.ID}, c.Now)
+	refusal, ok := errors.AsType[*meeting.Refusal](cmp.Or(c.State.Contents[item].CheckMatter(v), err))
+	if !ok || slices.Contains([]meeting.Code{meeting.BadState, meeting.InUse, meeting.NotAllowed, meeting.NotFound}, refusal.Code) {
+		return ""
+	}
+	return refusal.Code
 }
 
 // Kinds lists the kinds of vote that can be held with the template.
@@ -52,9 +68,13 @@ func (t Template) Kinds() []meeting.VoteKind {
 	return slices.DeleteFunc(meeting.VoteKinds(), func(k meeting.VoteKind) bool { return !k.Fits(p.Poll) })
 }
 
-// EffectiveKind returns the chosen kind, or else that of the template.
+// EffectiveKind returns the chosen kind, or else that of the template. It returns "" in place of a preset adoption: those
+// templates also serve votes on the agenda, so the user must say whether the vote leads to a resolution.
 func (f VoteForm) EffectiveKind() meeting.VoteKind {
 	p, _ := meeting.VoteTemplate(string(f.Template))
+	if p.Kind == meeting.Adoption {
+		return f.Kind
+	}
 	return cmp.Or(f.Kind, p.Kind)
 }
 

@@ -196,7 +196,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		r := c.buildVoteResult(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
-	c.fillMatter(item, v, &out)
+	c.fillMatter(item, v, roll, &out)
 	c.fillAllowedActions(item, v, &out)
 	return out
 }

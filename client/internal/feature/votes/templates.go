@@ -1,6 +1,7 @@
 package votes
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -133,7 +134,7 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
 	}
-	p.Question, p.Kind, p.Seconds = f.Question, f.EffectiveKind(), f.TimeLimitSeconds
+	p.Question, p.Kind, p.Seconds = f.Question, cmp.Or(f.Kind, p.Kind), f.TimeLimitSeconds
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
@@ -169,6 +170,18 @@ func (f VoteForm) options() []poll.Option {
 // AllowsCustomRule reports whether a committee rule can be chosen. Straw polls and confidence votes have fixed rules.
 func (t Template) AllowsCustomRule() bool {
 	return t != meeting.TemplateStrawPoll && t != meeting.TemplateVoteOfConfidence
+}
+
+// NamesMajority reports whether the template is chosen for the majority that it requires.
+func (t Template) NamesMajority() bool {
+	return t == meeting.TemplateTwoThirds || t == meeting.TemplateMajorityOfPresent
+}
+
+// FitsRule reports whether a committee rule can replace the template's own without contradicting the template's name.
+func (t Template) FitsRule(r roster.Rule) bool {
+	p, _ := meeting.VoteTemplate(string(t))
+	own := poll.RuleFromRoster(r)
+	return !t.NamesMajority() || own.Base == p.Poll.Rule.Base && own.Need == p.Poll.Rule.Need
 }
 
 // RuleCitation returns the citation of the voting rule that the template uses. The citation is empty if the vote is not

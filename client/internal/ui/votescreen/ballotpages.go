@@ -456,6 +456,8 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	switch {
 	case v.State == meeting.Announced:
 		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
+	case v.State.IsVoid():
+		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
 	case v.MayVote && v.IsWrittenOpinion:
 		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
 	case v.MayVote:

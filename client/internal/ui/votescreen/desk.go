@@ -106,7 +106,8 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	if d.view.CanPrepareVote {
 		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonOutlined, func() {
-			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Rule: d.defaultRule()})
+			const template = meeting.TemplateResolution
+			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))
 	}
 	if d.lastErr != nil {
@@ -130,10 +131,20 @@ func (d *SecretaryPanel) editVote(vote agenda.VoteRef) {
 	}
 }
 
-// defaultRule returns the committee's voting rule if the committee has exactly one rule, and "" otherwise.
-func (d *SecretaryPanel) defaultRule() roster.RuleID {
-	if own := d.committeeRules().CustomRules; len(own) == 1 {
-		return own[0].Rule.ID
+// rulesFor lists the committee's voting rules that fit a template.
+func (d *SecretaryPanel) rulesFor(t votes.Template) (ids []roster.RuleID) {
+	for _, r := range d.committeeRules().CustomRules {
+		if t.FitsRule(r.Rule) {
+			ids = append(ids, r.Rule.ID)
+		}
+	}
+	return ids
+}
+
+// defaultRule returns the committee's voting rule if exactly one fits the template, and "" otherwise.
+func (d *SecretaryPanel) defaultRule(t votes.Template) roster.RuleID {
+	if ids := d.rulesFor(t); len(ids) == 1 {
+		return ids[0]
 	}
 	return ""
 }

@@ -50,6 +50,8 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if d, ok := v.document(); ok {
 		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.PageCount))
 		out = append(out, v.pageNumberField)
+	} else if v.form.IsAboutDraft() && v.form.Kind == meeting.Adoption {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.desk.no_draft"), "", nil))
 	}
 	return out
 }

@@ -19,10 +19,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if !v.form.Template.AllowsCustomRule() {
 		return nil
 	}
-	ids := []roster.RuleID{""}
-	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
-		ids = append(ids, r.Rule.ID)
-	}
+	ids := append([]roster.RuleID{""}, v.secretaryPanel.rulesFor(v.form.Template)...)
 	if !slices.Contains(ids, v.form.Rule) {
 		ids = append(ids, v.form.Rule)
 	}
@@ -34,7 +31,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 		v.form.Rule = ids[i]
 		v.rebuild()
 	})}
-	if len(ids) == 1 {
+	if len(ids) == 1 && !v.form.Template.NamesMajority() {
 		out = append(out, widget.NewText(i18n.T("vote.desk.no_rules"), widget.StyleSecondary))
 	}
 	return out

@@ -21,7 +21,7 @@ func committeeRules() admin.RulesView {
 func TestSelectVoteRule(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Kind: meeting.Adoption, Mode: poll.NamesShownLive})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
@@ -42,7 +42,8 @@ func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().CustomRules[0].Rule)
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Rule: "r-1", SavedRule: frozen})
+	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Kind: meeting.Adoption,
+		Mode: poll.NamesShownLive, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")
@@ -68,4 +69,20 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
 		uitest.AssertSnapshot(t, "form-rules-phone-en", canvas, nil)
 	})
+}
+
+func TestCommitteeRuleDoesNotReplaceAChosenMajority(t *testing.T) {
+	for template, want := range map[string]roster.RuleID{"two_thirds": "", "present": "", "personnel": "r-1"} {
+		o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
+		_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
+		tapButton(t, canvas, "vote.desk.add")
+		findAll[*input.TextField](canvas)[0].SetText("Bãi nhiệm?")
+		pickFromList(t, canvas, "vote.template.resolution", "vote.template.two_thirds")
+		pickFromList(t, canvas, "vote.template.two_thirds", "vote.template."+template)
+		tapButton(t, canvas, "vote.kind.removal")
+		tapButton(t, canvas, "common.save")
+		if len(o.savedForms) != 1 || o.savedForms[0].Rule != want {
+			t.Errorf("%s: saved %+v, want the rule %q", template, o.savedForms, want)
+		}
+	}
 }

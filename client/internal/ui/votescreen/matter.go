@@ -9,29 +9,33 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // kindSection selects what the vote decides.
 func (v *voteForm) kindSection() fyne.CanvasObject {
-	all := v.form.Template.Kinds()
-	options := make([]dropdown.Option, len(all))
+	all, chosen := v.form.Template.Kinds(), v.form.EffectiveKind()
+	labels := make([]string, len(all))
 	for i, k := range all {
-		options[i] = dropdown.Option{Label: i18n.T("vote.kind." + string(k)), Detail: i18n.T("vote.kind_help." + string(k))}
+		labels[i] = i18n.T("vote.kind." + string(k))
 	}
-	return explainedDropDown(i18n.T("vote.desk.kind"), options, slices.Index(all, v.form.EffectiveKind()), func(i int) {
+	choice := radioGroup(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
 		v.form.Kind = all[i]
 		v.rebuild()
 	})
+	if chosen == "" {
+		return choice
+	}
+	return widget.Column(4, choice, widget.NewText(i18n.T("vote.kind_help."+string(chosen)), widget.StyleSecondary))
 }
 
-// matterSection names the vote's kind, text and tellers, who has been elected, and what keeps it from being opened.
+// matterSection names the vote's kind, text, tellers and options, who is recused or elected, and what keeps it from being opened.
 func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	var facts, tellers []string
 	if vote.Kind != "" {
@@ -48,6 +52,16 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	}
 	if len(facts) > 0 {
 		out = append(out, widget.NewText(strings.Join(facts, " · "), widget.StyleSecondary))
+	}
+	if vote.Method != poll.Approve && vote.Result == nil && len(vote.Choices) > 0 {
+		labels := make([]string, len(vote.Choices))
+		for i, c := range vote.Choices {
+			labels[i] = translatePhrase(c.Label)
+		}
+		out = append(out, widget.NewText(i18n.T("vote.desk.options")+": "+strings.Join(labels, "; "), widget.StyleBody))
+	}
+	if len(vote.RecusedNames) > 0 {
+		out = append(out, widget.NewText(i18n.T("vote.chair.recused", strings.Join(vote.RecusedNames, ", ")), widget.StyleSecondary))
 	}
 	switch {
 	case vote.Obstacle != "":

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -39,7 +40,7 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
 	findAll[*input.TextField](canvas)[0].SetText("Bỏ Điều 3")
-	pickFromList(t, canvas, "vote.kind.adoption", "vote.kind.amendment")
+	tapButton(t, canvas, "vote.kind.amendment")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls)
 	tapCard(t, canvas, "Không gắn với tài liệu")
@@ -47,5 +48,44 @@ func TestAmendmentNeedsItsDraft(t *testing.T) {
 	tapButton(t, canvas, "common.save")
 	if f := o.savedForms; len(f) != 1 || f[0].Kind != meeting.Amendment || f[0].Document != "d2" {
 		t.Errorf("saved %+v", f)
+	}
+}
+
+func TestNewVoteNeedsItsKind(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView()}
+	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
+	tapButton(t, canvas, "vote.desk.add")
+	findAll[*input.TextField](canvas)[0].SetText("Thông qua chương trình kỳ họp")
+	tapButton(t, canvas, "common.save")
+	wantCalls(t, o.calls)
+	tapButton(t, canvas, "vote.kind.procedural")
+	tapButton(t, canvas, "common.save")
+	if f := o.savedForms; len(f) != 1 || f[0].Kind != meeting.Procedural {
+		t.Errorf("saved %+v", f)
+	}
+}
+
+func TestChairSeesTheCandidatesAndTheRecusedBeforeARound(t *testing.T) {
+	r := electionRoundRow()
+	r.State, r.Result, r.RecusedNames = meeting.Prepared, nil, []string{"Phan Thị Hiền"}
+	r.Method, r.Choices = poll.ChooseMany, electionBallot().Choices[:1]
+	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, nil)
+	c.openVotePage(r.VoteRef)
+	candidates := i18n.T("vote.desk.options") + ": " + translatePhrase(r.Choices[0].Label)
+	for _, want := range []string{candidates, i18n.T("vote.chair.recused", "Phan Thị Hiền")} {
+		if !showsText(canvas, want) {
+			t.Errorf("the page does not show %q", want)
+		}
+	}
+}
+
+func TestMinimizedBallotReportsAnAnnulment(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
+	d.views[0].State, d.views[0].MayVote, d.views[0].Question = meeting.Annulled, false, "Thông qua chương trình"
+	b.minimized = true
+	b.Refresh()
+	if want := i18n.T("vote.state.annulled") + ": Thông qua chương trình"; !showsText(canvas, want) {
+		t.Errorf("the banner does not show %q", want)
 	}
 }

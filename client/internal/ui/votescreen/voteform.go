@@ -99,6 +99,7 @@ func (v *voteForm) optionLabel(i int) string {
 // rebuild builds the fields below the question for the selected template.
 func (v *voteForm) rebuild() {
 	v.rebuildCounter++
+	v.errorBanner.RebuildIfChanged("", func() fyne.CanvasObject { return nil })
 	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
@@ -157,6 +158,9 @@ func (v *voteForm) templateSection() fyne.CanvasObject {
 	options := make([]dropdown.Option, len(all))
 	for i, t := range all {
 		options[i] = dropdown.Option{Label: i18n.T("vote.template." + string(t)), Detail: translatePhrase(t.Threshold())}
+		if v.form.Rule != "" && t.AllowsCustomRule() && !t.NamesMajority() {
+			options[i].Detail = "" // the chosen rule sets the majority
+		}
 	}
 	return explainedDropDown(i18n.T("vote.desk.template"), options, slices.Index(all, v.form.Template), func(i int) { v.setTemplate(all[i]) })
 }
@@ -172,6 +176,9 @@ func (v *voteForm) setTemplate(t votes.Template) {
 	}
 	if !slices.Contains(t.Kinds(), v.form.Kind) || t.NeedsOptions() || v.form.Template.NeedsOptions() {
 		v.form.Kind = ""
+	}
+	if t.NamesMajority() || v.form.Template.NamesMajority() {
+		v.form.Rule = v.secretaryPanel.defaultRule(t)
 	}
 	v.form.Template, v.form.Mode, v.form.Settings = t, t.DefaultMode(), &choices
 	for i, o := range v.optionFields {
@@ -222,6 +229,10 @@ func (v *voteForm) save() {
 		v.questionField.SetError(i18n.T("desk.needed"))
 		pane.Focus(v.questionField, v.questionField.Focusable())
 		v.page.Refresh()
+		return
+	}
+	if f.EffectiveKind() == "" {
+		v.showError(i18n.T("vote.desk.need_kind"))
 		return
 	}
 	f.Options = nil

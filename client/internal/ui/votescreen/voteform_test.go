@@ -80,7 +80,7 @@ func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent 
 }
 
 func resolutionForm() votes.VoteForm {
-	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}
+	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Kind: meeting.Adoption, Mode: poll.NamesShownLive}
 }
 
 func TestVoteFormOffersEverySetting(t *testing.T) {
@@ -135,7 +135,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 			tapCard(t, c, sampleNames[1])
 			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
 		}, func(f *votes.VoteForm) {
-			f.Template, f.Mode = meeting.TemplateStrawPoll, poll.NamesShownAfterResult
+			f.Template, f.Kind, f.Mode = meeting.TemplateStrawPoll, "", poll.NamesShownAfterResult
 			f.Settings.Electors, f.Settings.NamedVoters = meeting.NamedElectors, []meeting.PersonID{"p1"}
 		}},
 	} {
