@@ -51,6 +51,9 @@ var mainActionsByStep = map[official.Step][]Action{
 func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	other = v.allowedActions(acceptsSubmission)
 	wanted := mainActionsByStep[v.Step]
+	if v.Step == official.StepSubmit && len(v.Blanks) > len(v.Settings.Fills) {
+		wanted = append([]Action{ActionFillBlanks}, wanted...)
+	}
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}

@@ -23,6 +23,7 @@ import (
 // The client itself requests these, when it has loaded the program that includes the desk:
 //
 //	/console/desk[/meeting/MEETING]
+//	/console/reports/meeting/MEETING
 //	/console/server
 //	/console/statistics
 //	/console/audit
@@ -93,6 +94,8 @@ func (a *App) openRequestedAddress() {
 	switch consoles := a.Shell.Options.Consoles; {
 	case console == "desk" && consoles.Secretary != nil:
 		a.Home.OpenSecretaryConsole(meetingID)
+	case console == "reports" && meetingID != "":
+		a.Reports.Open(meetingID)
 	case console == "server" && consoles.ServerStatus != nil:
 		a.Settings.OpenServerConsole()
 	case console == "statistics" && consoles.Statistics != nil:

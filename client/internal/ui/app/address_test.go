@@ -8,10 +8,14 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/consultations/consultationtest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reportscreen"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 type fakeHistory struct {
@@ -97,5 +101,19 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 	}
 	if len(loaded) != 2 || loaded[0] != "/console/desk" {
 		t.Errorf("loaded %q", loaded)
+	}
+}
+
+func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
+	f, o, h := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1), &fakeHistory{}
+	o.History, o.Consoles.LoadDesk = h, func(address string) { h.request = address }
+	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
+	f.Consultation.List = []protocol.MeetingSummary{{ID: f.Consultation.ID, Purpose: string(meeting.ForOpinions)}}
+	s := screentest.New(t, f, o, screentest.TabletSize)
+	for id, titleKey := range map[string]string{"m": "reports.title", f.Consultation.ID: "consultation.title"} {
+		screentest.ScreensOf[*reportscreen.Area](s).LoadDesk(id)
+		if s.Update(); s.TopView().Title() != i18n.T(titleKey) {
+			t.Errorf("%s: the screen is %s", id, s.TopViewTypeName())
+		}
 	}
 }

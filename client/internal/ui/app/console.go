@@ -3,6 +3,7 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/readerscreen"
@@ -75,7 +76,13 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
 	a.Settings.OpenServerConsole = func() { open("/console/server") }
 	a.Home.OpenStatistics = func() { open("/console/statistics") }
-	a.Reports.LoadDesk = func(id string) { open("/meeting/" + id) }
+	a.Reports.LoadDesk = func(id string) {
+		if a.Consultations.IsConsultation(id) { // its page lists its documents
+			open("/meeting/" + consultations.ConsolePrefix + id)
+		} else {
+			open("/console/reports/meeting/" + id)
+		}
+	}
 	a.Home.OpenAuditLog = func() { open("/console/audit") }
 	a.Settings.OpenAuditLog = a.Home.OpenAuditLog
 }

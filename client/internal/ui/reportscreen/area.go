@@ -28,7 +28,7 @@ type Area struct {
 	OpenAgenda     func(meetingID string)
 	OpenConclusion func(meetingID string, item meeting.ItemID)
 	AddToLibrary   func(t officialdocs.Target)
-	// LoadDesk restarts at a meeting in the program that has the secretary's forms. It is nil in that program.
+	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
 	LoadDesk func(meetingID string)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
 	// document's screen updates itself when the signature is recorded.

@@ -268,7 +268,7 @@ func (v *officialPage) buildRemarks() (out []fyne.CanvasObject) {
 // buildProgress lists the stages from submission to issue, and marks those that are complete.
 func (v *officialPage) buildProgress() (out []fyne.CanvasObject) {
 	m := v.view
-	if !m.Viewer.IsSecretary && !m.Viewer.IsChair && m.State != official.Issued {
+	if !m.Viewer.IsSecretary && !m.Viewer.IsChair && m.Approved.At.IsZero() {
 		return nil
 	}
 	stage := func(key string, done bool, detail string) {

@@ -108,9 +108,13 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 // ConsultationSection shows the documents of a consultation that the user has something to do with, or can read.
 func (a *Area) ConsultationSection(id string) display.Section {
 	rows := slices.DeleteFunc(a.Official.Rows(id), func(r officialdocs.Row) bool { return r.State == "" && !r.Step.NeedsAction() })
-	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
+	canAdd := len(rows) > 0 && a.Agenda.Meeting(id).IsSecretary && a.Shell.Options.PickFiles != nil
+	return display.Section{Model: []any{rows, canAdd}, Draw: func() (out []fyne.CanvasObject) {
 		for _, r := range rows {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
+		}
+		if canAdd {
+			out = append(out, linkCard(icons.Plus, "issuing.add", "issuing.add_what", func() { a.addOwnText(id) }))
 		}
 		return out
 	}}

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"github.com/google/uuid"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/officialdocs"
@@ -45,6 +46,9 @@ func (a *Area) openForm(title, saveLabel string, build func(*form.Form) []fyne.C
 	f.OnClosed = a.Shell.Pop
 	a.Shell.Push(v)
 	f.Open(title, saveLabel, build(f)...)
+	if c := a.Shell.Window.Canvas(); c.Focused() == nil && !fyne.CurrentDevice().IsMobile() {
+		c.FocusNext() // the form cannot find its canvas before the first frame
+	}
 }
 
 func (v *officialPage) openIssuingForm() {
@@ -111,9 +115,12 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 		}
 	}
 	a.openForm(i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
-		kind, audience := dropdown.New(i18n.T("issuing.kind"), kinds, 0, nil), dropdown.New(i18n.T("issuing.audience"), audiences, 0, nil)
+		kind, audience := dropdown.New(i18n.T("issuing.kind"), kinds, -1, nil), dropdown.New(i18n.T("issuing.audience"), audiences, 0, nil)
 		key, subject := uuid.NewString(), f.AddInput(i18n.T("issuing.subject"), "", "", true, official.MaxSubject)
 		f.Save = func() error {
+			if kind.Selected() < 0 {
+				return device.NewError("official_no_kind")
+			}
 			ref := meeting.OfficialRef{Type: official.AddableKinds()[kind.Selected()], Item: items[audience.Selected()], Key: key}
 			a.addDocument(f, meetingID, ref, official.Settings{Subject: subject.Value()}, &file)
 			return nil

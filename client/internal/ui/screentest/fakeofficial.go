@@ -68,8 +68,13 @@ func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 }
 
 func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.View {
-	doc := f.State.OfficialDocument(ref)
-	return officialdocs.BuildView(f.meetingContext(), ref, protocol.OfficialStatus{Document: doc, Remarks: f.State.OfficialRemarks(f.User, ref),
+	c, doc := f.meetingContext(), f.State.OfficialDocument(ref)
+	if _, takesPart := f.State.People[f.User]; !takesPart { // the device gets a notice instead of the meeting
+		notices := []protocol.OfficialNotice{{Kind: ref.Type, Key: ref.Key}}
+		c.State, c.View.Received = meeting.State{}, []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
+	}
+	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
+		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
 		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate})
 }
 
@@ -143,7 +148,7 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 		return
 	}
 	v := f.State.OfficialDocument(t.Ref).Latest()
-	signature := official.Signature{Role: role, Name: f.State.People[f.User].Name, Trusted: true}
+	signature := official.Signature{Role: role, Name: f.meetingContext().PersonName(f.User), Trusted: true}
 	if role == official.Seal {
 		signature.Name = "Ủy ban nhân dân xã Tân Minh"
 	}
