@@ -76,6 +76,7 @@ func New(f *form.Form, room roster.State, value org.Issuing) *Editor {
 		return e.option(org.Recipient{Person: id})
 	})
 	e.addCapacityFields(value.Capacity)
+	e.signer.field.OnSelected = func(int) { e.lines[len(e.lines)-1].title.Field.SetText("") } // it was the previous signer's
 	for _, r := range value.Recipients {
 		e.addRecipient(r)
 	}

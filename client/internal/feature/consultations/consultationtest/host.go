@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
@@ -41,6 +42,7 @@ type Host struct {
 	Offline bool
 	// List is the user's meeting list.
 	List []protocol.MeetingSummary
+	Org  org.State
 
 	outbox []replica.OutboxCommand
 }
@@ -80,8 +82,8 @@ func (h *Host) SessionView() session.View {
 	if h.User != Secretary {
 		s.Secretariat = nil
 	}
-	v := session.View{ConnState: session.ConnLive, Me: people[h.User], Roster: roster.State{People: people}, Meetings: map[string]meeting.State{h.ID: s},
-		NonMeetings: h.List, Outbox: h.outbox}
+	v := session.View{ConnState: session.ConnLive, Me: people[h.User], Roster: roster.State{People: people, Org: h.Org},
+		Meetings: map[string]meeting.State{h.ID: s}, NonMeetings: h.List, Outbox: h.outbox}
 	if h.Offline {
 		v.ConnState = session.ConnOffline
 	}

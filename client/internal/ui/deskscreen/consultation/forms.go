@@ -65,8 +65,12 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		return nil
 	}
 	var names []string
-	for _, b := range bodies {
+	usual := 0
+	for i, b := range bodies {
 		names = append(names, b.Name)
+		if b.IssuesForOtherMeetings {
+			usual = i
+		}
 	}
 	choose := func(i int) {
 		if f.draft.Body = ""; i < len(bodies) {
@@ -74,8 +78,8 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		}
 		f.loadRules()
 	}
-	choose(0)
-	return []fyne.CanvasObject{dropdown.New(i18n.T("consultation.body"), dropdown.Labels(append(names, i18n.T("consultation.no_body"))...), 0, choose)}
+	choose(usual)
+	return []fyne.CanvasObject{dropdown.New(i18n.T("consultation.body"), dropdown.Labels(append(names, i18n.T("consultation.no_body"))...), usual, choose)}
 }
 
 func (f *contentForm) loadRules() {

@@ -16,6 +16,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -104,5 +106,13 @@ func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 	offers := Offers{Service: consultations.Desk{Service: consultations.New(h, h)}}
 	if got := len(offers.Build("next", nil)); got != 2 { // the last one is no longer on that agenda
 		t.Errorf("%d offers", got)
+	}
+}
+
+func TestNewDraftAsksTheUsualBody(t *testing.T) {
+	h := &consultationtest.Host{User: consultationtest.Secretary}
+	h.Org = org.Apply(h.Org, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(h.Org))
+	if !show(t, h, light, desktop).ShowsText("Ủy ban nhân dân xã Tân Minh") {
+		t.Error("the Committee is not preselected")
 	}
 }

@@ -45,11 +45,19 @@ func (up *Pages) openSetup() {
 		signers, objects = append(signers, d), append(objects, d.Field)
 	}
 	f.Save = func() error {
-		up.openProposal(f, official.Office{Level: level.Selected(), Place: place.Value(),
+		up.openProposal(f, official.Office{Level: level.Selected(), Place: withoutLevel(place.Value(), level.Selected()),
 			Chairman: signers[0].Selected(), CouncilChairman: signers[1].Selected(), HeadOfOffice: signers[2].Selected()})
 		return nil
 	}
 	f.Open(i18n.T("setup.title"), i18n.T("setup.propose"), objects...)
+}
+
+// withoutLevel turns "xã Tân Minh" into "Tân Minh", because the proposal adds the level.
+func withoutLevel(place string, level official.Level) string {
+	if prefix := level.Noun() + " "; len(place) > len(prefix) && strings.EqualFold(place[:len(prefix)], prefix) {
+		return place[len(prefix):]
+	}
+	return place
 }
 
 // openProposal shows everything that the setup would save. Confirming it closes this page and the form.
@@ -59,6 +67,13 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 		change, room := office.Propose(v.Room.Org), v.Room
 		room.Org = org.Apply(room.Org, change)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), form.NewControlLabel(i18n.T("letterhead.title"))}
+		warnIf := func(condition bool, key string) {
+			if condition {
+				objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, i18n.T(key), "", nil)))
+			}
+		}
+		warnIf(office.Chairman == "" || office.CouncilChairman == "" || office.HeadOfOffice == "", "setup.lacks_signers")
+		warnIf(len(v.Room.Org.IssuingBody("").Documents) > 0, "setup.replaces")
 		for _, u := range change.Units {
 			objects = append(objects, widget.NewText(u.Name, widget.StyleStrong), widget.NewText(letterheadText(u.Letterhead), widget.StyleSecondary))
 		}
@@ -133,6 +148,9 @@ func (up *Pages) openDefaults(id org.BodyID) {
 			}
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: kind.Title(), Subtitle: summary, ShowChevron: true},
 				func() { up.editDefault(v.Room, b, kind) }))
+		}
+		if b.IssuesForOtherMeetings && v.MayManage("") {
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, button("setup.again", icons.RotateCcw, up.openSetup)))
 		}
 		return p.layout(i18n.T("issuer.title"), up.host.Back, nil, objects...)
 	})

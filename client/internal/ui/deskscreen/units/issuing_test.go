@@ -15,7 +15,7 @@ var office = official.Office{Level: official.Commune, Place: "Tân Minh", Chairm
 func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
 	run(t, desktest.FakeWithUnits(), func(b harness) {
 		b.PressButton(i18n.T("setup.title"))
-		b.TextFieldAt(0).SetText("Tân Minh")
+		b.TextFieldAt(0).SetText("Xã Tân Minh")
 		b.OpenDropDown(i18n.T("setup.chairman"))
 		b.PickOption("Nguyễn Văn An")
 		b.PressButton(i18n.T("setup.propose"))
@@ -69,5 +69,34 @@ func TestEditingALetterhead(t *testing.T) {
 		want := b.Fake.Units.Room.Org.Units["economy"]
 		want.Letterhead = org.Letterhead{Superior: []string{"UBND xã Tân Minh"}, Name: []string{"Phòng Kinh tế"}, Place: "Tân Minh"}
 		answer(b, org.Change{Units: []org.Unit{want}}, nil)
+	})
+}
+
+func TestNewSignerDoesNotInheritTheTitle(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	f.Units.Room.Org = org.Apply(f.Units.Room.Org, office.Propose(f.Units.Room.Org))
+	run(t, f, func(b harness) {
+		b.UI.OpenIssuing("")
+		b.TapCard(official.Resolution.Title())
+		b.OpenDropDown(i18n.T("issuer.signer"))
+		b.PickOption("Ngô Thị Hạnh")
+		b.PressButton(i18n.T("common.save"))
+		if len(f.OrgChanges) > 0 {
+			t.Error("she was saved as the Chairman")
+		}
+	})
+}
+
+func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	f.Units.Room.Org = org.Apply(f.Units.Room.Org, office.Propose(f.Units.Room.Org))
+	run(t, f, func(b harness) {
+		b.UI.OpenIssuing("")
+		b.PressButton(i18n.T("setup.again"))
+		b.TextFieldAt(0).SetText("Tân Minh")
+		b.PressButton(i18n.T("setup.propose"))
+		if !b.ShowsText(i18n.T("setup.replaces")) || !b.ShowsText(i18n.T("setup.lacks_signers")) {
+			t.Error("a warning is missing")
+		}
 	})
 }
