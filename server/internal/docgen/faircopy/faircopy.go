@@ -35,6 +35,8 @@ type Form struct {
 	Left, Right decree30.Signature
 	// Note, if any, is printed at the foot of the first page.
 	Note string
+	// IsAdopted marks a text that was voted on.
+	IsAdopted bool
 }
 
 // Text is a text whose form has been found.
@@ -54,7 +56,20 @@ type Text struct {
 }
 
 // blank is a range of bytes in a word of Text.body.
-type blank struct{ word, from, to int }
+type blank struct {
+	word, from, to int
+	// isNumber and isAmount say whether numberGap and amountUnit match at the blank.
+	isNumber, isAmount bool
+}
+
+// changesDecision reports whether a fill would add to an adopted text what nobody voted on.
+func (b blank) changesDecision(fill string) bool {
+	fill = strings.ReplaceAll(dots.ReplaceAllString(fill, ""), " ", "")
+	if b.isNumber { // a percentage may be the result of the vote itself
+		return fill != "" && !numberFill.MatchString(fill)
+	}
+	return fill != "" && b.isAmount
+}
 
 // Read analyses the pages, of which there must be at least one.
 func Read(pages []Page, form Form) *Text {
@@ -64,6 +79,7 @@ func Read(pages []Page, form Form) *Text {
 	}
 	t.findHead()
 	t.findBlocks()
+	t.findRepeatedLabels()
 	for _, row := range t.rows {
 		if strings.Trim(row.String(), "_ ") != "" { // a rule, typed with underscores
 			t.body = append(t.body, slices.DeleteFunc(slices.Clone(row), func(w *word) bool { return w.isForm })...)
@@ -73,8 +89,11 @@ func Read(pages []Page, form Form) *Text {
 		if !dots.MatchString(w.text) || t.isAfterSignatures(w) {
 			continue
 		}
-		for _, at := range blanksIn(t.body[max(0, i-2):i].String()+" ", w.text) {
-			t.blanks = append(t.blanks, blank{i, at[0], at[1]})
+		before, after := t.body[max(0, i-3):i].String()+" ", " "+t.body[i+1:min(len(t.body), i+4)].String()
+		for _, at := range blanksIn(before, w.text, after) {
+			rest := w.text[at[1]:] + after
+			t.blanks = append(t.blanks, blank{word: i, from: at[0], to: at[1],
+				isNumber: numberGap.MatchString(before + w.text[:at[0]] + "\x00" + rest), isAmount: amountUnit.MatchString(rest)})
 		}
 	}
 	return t
@@ -100,11 +119,13 @@ func (t *Text) around(b blank) string {
 // letterhead and signature blocks, and in up to official.MaxFillText runes for each blank of the adopted text.
 func (t *Text) CheckSameWords(adopted *Text) error {
 	rest, blanks, slack := strings.ReplaceAll(t.body.String(), " ", ""), adopted.blanks, 0
+	var open blank // the blank before the next piece
 	// match consumes a piece of the adopted text.
 	match := func(piece string) bool {
 		filled, after, ok := strings.Cut(rest, piece)
 		if piece != "" {
-			ok, rest, slack = ok && utf8.RuneCountInString(filled) <= slack, after, 0
+			ok, rest, slack = ok && utf8.RuneCountInString(filled) <= slack && !open.changesDecision(filled), after, 0
+			open = blank{}
 		}
 		return ok
 	}
@@ -113,7 +134,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 		from, ok := 0, true
 		for ; len(blanks) > 0 && blanks[0].word == i; blanks = blanks[1:] {
 			ok = ok && match(piece+w.text[from:blanks[0].from])
-			piece, from, slack = "", blanks[0].to, slack+official.MaxFillText
+			piece, from, slack, open = "", blanks[0].to, slack+official.MaxFillText, blanks[0]
 		}
 		const enoughToFindAfterBlank = 30 // bytes
 		if piece += w.text[from:]; slack == 0 || len(piece) > enoughToFindAfterBlank || i == len(adopted.body)-1 {

@@ -49,3 +49,41 @@ func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
 		}
 	}
 }
+
+func TestFillsFinishAnAdoptedTextWithoutChangingIt(t *testing.T) { // [O15] [O16]
+	read := func(line string) *Text { return Read([]Page{twoColumnPage(line)}, Form{IsAdopted: true}) }
+	for _, c := range []struct{ line, fill, want string }{
+		{"Từ ngày … tháng 12", "10", "<nil>"},
+		{"Từ ngày … tháng 12", "…", protocol.CodeTextUnfinished},
+		{"Từ ngày … tháng 12", "1 đến 9", protocol.CodeTextNotAdopted},
+		{"Theo số …/TTr của xã", "…", protocol.CodeTextUnfinished},
+		{"Theo số 1/… của xã", "TTr", "<nil>"},
+		{"Thu … đồng một tháng", "500", protocol.CodeTextNotAdopted},
+		{"Có …% tán thành", "90", "<nil>"},
+		{"Chuyển đổi số… đồng thời", "…", "<nil>"},
+		{"Giao ông (bà): … làm", "", protocol.CodeTextUnfinished},
+	} {
+		if _, _, err := read(c.line).Complete([]string{c.fill}); !strings.HasPrefix(fmt.Sprint(err), c.want) {
+			t.Errorf("%v: %v", c, err)
+		}
+		err := read(strings.Replace(c.line, "…", c.fill, 1)).CheckSameWords(read(c.line))
+		if (err != nil) != (c.want == protocol.CodeTextNotAdopted) {
+			t.Errorf("%v in a filled copy: %v", c, err)
+		}
+	}
+}
+
+func TestDraftLabelIsFoundInEveryHeader(t *testing.T) { // [O16]
+	page := twoColumnPage("DỰ THẢO", "Cho ý kiến về", "dự thảo này")
+	if labels := Read([]Page{page, page}, Form{}).labels; len(labels) != 2 {
+		t.Errorf("labels %v", labels)
+	}
+}
+
+func TestQuotedDotsAreNoBlank(t *testing.T) { // [O15]
+	for text, want := range map[string]bool{"Ý kiến: “Sửa điện, đường.....”": true, "Về “phí”: giao ..... làm": false} {
+		if err := CheckFinished(decree30.Document{Body: decree30.Paragraphs(text)}); (err == nil) != want {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}

@@ -54,6 +54,19 @@ func (t *Text) findHead() {
 	t.findSymbolEnd(cells)
 }
 
+// findRepeatedLabels finds a draft label in the header of later pages. An annex keeps its label, because it may be a draft.
+func (t *Text) findRepeatedLabels() {
+	for _, row := range t.rows {
+		for _, c := range row.cells() {
+			repeats := func(l span) bool { return math.Abs(l.middle()-c.middle()) < rowTolerance && l.String() == c.String() }
+			if c[0].page > 1 && slices.ContainsFunc(t.labels, repeats) && !t.isAfterSignatures(c[0]) {
+				t.labels = append(t.labels, c)
+				c.markAsForm()
+			}
+		}
+	}
+}
+
 func (t *Text) findSymbolEnd(cells []span) {
 	if strings.HasSuffix(t.number.String(), "-") {
 		isBelow := func(c span) bool {

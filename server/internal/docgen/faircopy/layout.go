@@ -145,8 +145,11 @@ func (l *layout) placeLine(old span, column float64, style string, parts []strin
 
 func (l *layout) fillBlanks(fills []string) error {
 	for i, b := range l.blanks {
-		if i >= len(fills) || fills[i] == "" || fills[i] != official.KeepDots && dots.MatchString(fills[i]) {
+		switch needsValue := b.isNumber || b.isAmount; {
+		case i >= len(fills), fills[i] == "", (needsValue || fills[i] != official.KeepDots) && dots.MatchString(fills[i]):
 			return &Refusal{protocol.CodeTextUnfinished, l.around(b)}
+		case l.form.IsAdopted && b.changesDecision(fills[i]):
+			return &Refusal{protocol.CodeTextNotAdopted, l.around(b)}
 		}
 	}
 	filled := map[int]string{}

@@ -122,15 +122,22 @@ func withGapsAsDots(row span) (out span) {
 
 var (
 	dots        = regexp.MustCompile(`[.…]*…[.…]*|\.{3,}|_{3,}`)
-	beforeValue = regexp.MustCompile(`(?i)(^|[^\pL])(số|ngày|tháng|năm|giờ|thứ|khóa|khoá|ông|bà|đồng chí|năm 20\d?)[:)]? ?$|/$`)
+	beforeValue = regexp.MustCompile(`(?i)(^|[^\pL])(số|ngày|tháng|năm|giờ|thứ|khóa|khoá|ông|bà|đồng chí|năm 20\d?)[:)]* ?$|/$`)
+	// amountUnit matches the text after an amount. "đồng" also begins words such as "đồng thời".
+	amountUnit = regexp.MustCompile(`^ ?(%|(nghìn|ngàn|triệu|tỷ) đồng|đồng($|[^\pL ]| một | mỗi | \())`)
+	// numberGap matches a blank, written as "\x00", inside a date, a document number or a percentage.
+	numberGap = regexp.MustCompile(`(?i)ngày ?\x00 ?tháng|tháng ?\x00 ?năm|tháng ?[\d.…]+ ?năm [\d ]{0,3}\x00|\x00 ?/[^.]|/\x00|\x00 ?%`)
+	// numberFill matches digits, separators and the abbreviations of a symbol, without spaces.
+	numberFill = regexp.MustCompile(`^([\d/.,-]|\d[a-z]|\p{Lu}[a-z]?)+$`)
 )
 
-// blanksIn returns the byte ranges of the dots in s that stand for a missing value. before is the text that precedes s. Three
-// dots usually mean "and so on", so they count only after a word that announces a value.
-func blanksIn(before, s string) [][]int {
+// blanksIn returns the byte ranges of the dots in s that stand for a missing value. before and after surround s. Three
+// dots usually mean "and so on", so they count only after a word that announces a value, or before a unit.
+func blanksIn(before, s, after string) [][]int {
 	return slices.DeleteFunc(dots.FindAllStringIndex(s, -1), func(at []int) bool {
 		const ellipsisAndFullStop = 4 // "…" has three bytes
-		return at[1]-at[0] <= ellipsisAndFullStop && !beforeValue.MatchString(before+s[:at[0]]) && !strings.HasPrefix(s[at[1]:], "/")
+		return at[1]-at[0] <= ellipsisAndFullStop && !beforeValue.MatchString(before+s[:at[0]]) && !strings.HasPrefix(s[at[1]:], "/") &&
+			!amountUnit.MatchString(s[at[1]:]+after)
 	})
 }
 
@@ -142,11 +149,14 @@ func excerpt(before, after string) string {
 	return string(all[:min(len(all), maxRunes)])
 }
 
-// CheckFinished returns a *Refusal if the subject or the body of a generated document has a blank.
+// CheckFinished returns a *Refusal if the subject or the body of a generated document has a blank. Dots in a quotation,
+// such as a member's remark, are not one.
 func CheckFinished(doc decree30.Document) error {
 	previous := ""
 	for _, p := range doc.Passages() {
-		blanks := blanksIn("", p.Text)
+		blanks := slices.DeleteFunc(blanksIn("", p.Text, ""), func(at []int) bool {
+			return strings.Count(p.Text[:at[0]], "“") > strings.Count(p.Text[:at[0]], "”") && strings.Contains(p.Text[at[1]:], "”")
+		})
 		switch {
 		case p.Kind == decree30.KindBlank:
 			return &Refusal{protocol.CodeTextUnfinished, excerpt(previous, "…")}

@@ -78,7 +78,8 @@ func (h *ReportHandler) readOwnText(ctx context.Context, t officialText, hash st
 			return nil, err
 		}
 	}
-	form := faircopy.Form{Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead, Left: t.Left, Right: t.Right}
+	form := faircopy.Form{Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead, Left: t.Left, Right: t.Right,
+		IsAdopted: t.adopted.Hash != ""}
 	if t.history.Kind.IsNumbered() {
 		form.Symbol = t.data.Issuing.Symbol
 	}
