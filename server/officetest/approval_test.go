@@ -3,6 +3,7 @@ package officetest
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"testing"
 
 	"phonghop/server/internal/docgen/decree30"
@@ -43,6 +44,9 @@ func TestDocumentsForApproval(t *testing.T) {
 	council := holdShortMeeting(o, official.CouncilBody, councilChairman, motion("", "Thông qua chương trình kỳ họp", ""),
 		motion(meeting.Adoption, "Thông qua Nghị quyết về dự toán ngân sách năm 2027", ""))
 	council.of(official.Resolution, "i1.v").approve().issue().expect("01/NQ-HĐND", "!ỦY BAN NHÂN DÂN", "!Thông qua chương trình")
+	if slices.Contains(o.state(clerk, council.meetingID).OfficialRefs(), council.of(official.Resolution, "i0.v").ref) {
+		t.Error("adopting the agenda has a resolution")
+	}
 	council.of(official.Minutes, "").approve().issue().expect("01/BB-HĐND", "!Kết luận của|…")
 
 	committee := holdShortMeeting(o, official.CommitteeBody, "tuong", motion(meeting.Adoption, "Thông qua Kế hoạch năm 2027", ""))
@@ -51,6 +55,7 @@ func TestDocumentsForApproval(t *testing.T) {
 	if step := notice.status("dinh").Step; step != official.StepSign {
 		t.Errorf("the head of the office has the step %q", step)
 	}
+	notice.file("dinh")
 	notice.issue().expect("01/TB-UBND", "Tường, Phó Bí thư Thành ủy, Chủ tịch", "TL. CHỦ TỊCH CHÁNH VĂN PHÒNG Cao Xuân Đĩnh")
 
 	t.Run("Word files", func(t *testing.T) {

@@ -171,7 +171,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"vote.prepare":                  {personOffice, "open", nil},
 	"vote.remove":                   {personOffice, "open", []string{"p-vp EXAMPLE vote.prepare"}},
 	"recusal.declare":               {personBinh, "open", nil},
-	"recusal.withdraw":              {personBinh, "open", []string{"p-vp EXAMPLE recusal.declare"}},
+	"recusal.withdraw":              {personBinh, "open", []string{"p-binh EXAMPLE recusal.declare"}},
 	"vote.pose":                     {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
 	"vote.open":                     {personAn, "open", []string{"p-vp EXAMPLE vote.prepare"}},
 	"vote.cast":                     {personBinh, "voting", nil},

@@ -125,14 +125,15 @@ func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
 }
 
 // DiffersFromBody reports whether a draft with a binding rule has other members, or another Chairman, than its body has
-// now. Its result would not be a decision of that body. A body without members or without a Chairman accepts any.
+// now. Its result would not be a decision of that body. A body without members or without a Chairman accepts any,
+// and one without a member list accepts further members.
 func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 	members := s.BodyMembers(room, now)
 	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room, s.Body).Plan.Poll.Rule.IsBinding() {
 		return false
 	}
 	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })
-	return len(asked) != len(members) || slices.ContainsFunc(members, func(m org.Membership) bool {
+	return hasMemberList(members) && len(asked) != len(members) || slices.ContainsFunc(members, func(m org.Membership) bool {
 		return !s.People[m.Person].Member || m.Role == org.Chairman && !s.People[m.Person].Chairman
 	})
 }

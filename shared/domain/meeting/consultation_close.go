@@ -115,7 +115,7 @@ func (d *decision) closeConsultation(cause CloseCause) {
 // who answered or silently consented count as present.
 func tallyWrittenOpinions(v Voting, votes poll.Votes) poll.Result {
 	r := poll.Tally(v.Plan.Poll, v.Roll, votes)
-	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation {
+	if r.Rule.Base == poll.OfMembers && !r.NeedsConfirmation && r.Reason != poll.NoQuorum {
 		return r
 	}
 	v.Roll.Absent = slices.DeleteFunc(v.Roll.Seats(), func(who PersonID) bool {

@@ -135,7 +135,7 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 	out := doc.Settings.Issuing
 	if out.Issuer == "" && (s.Body != "" || ref.Type != official.Resolution) {
 		out, _ = room.Org.DefaultIssuing(s.Body, org.DocumentKind(ref.Type))
-		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out.Signer, s.Body, day) {
+		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out, s.Body, day) {
 			out.Signer, out.Capacity = "", nil
 		}
 	}

@@ -13,7 +13,8 @@ const (
 	MaxRecusalReason = 200 // runes
 )
 
-// Commands on recusals. The person, a secretary or the chair may send them while no vote of the item is open.
+// Commands on recusals. The person, a secretary or the chair may send them while no vote of the item is open. The person
+// cannot change a recusal that somebody else recorded.
 type (
 	// DeclareRecusal takes the ballot from the person's seat in the item's votes that open afterwards. Reason is required;
 	// the item's audience reads it, and the documents print it.
@@ -31,8 +32,9 @@ type (
 
 // RecusalSet replaces a person's recusal, in the item's stream. An empty Reason withdraws it.
 type RecusalSet struct {
-	Person PersonID `json:"person"`
-	Reason string   `json:"reason,omitempty"`
+	Person  PersonID `json:"person"`
+	Reason  string   `json:"reason,omitempty"`
+	ByOther bool     `json:"by_other,omitempty"`
 }
 
 // Kind implements Command or Body.
@@ -59,7 +61,8 @@ func (s State) MayBeRecused(who PersonID, item ItemID) bool {
 }
 
 func (d *decision) requireMayRecuse(c Command, item ItemID, who PersonID) error {
-	if who != d.actor.Person {
+	all := d.state.Contents[item].Recusals
+	if at := recusalIndex(all, who); who != d.actor.Person || at >= 0 && all[at].ByOther {
 		return d.requireMayPrepareVote(c, item)
 	}
 	_, err := d.findItemVisibleToActor(item)
@@ -82,7 +85,7 @@ func (d *decision) declareRecusal(c DeclareRecusal) error {
 	if err != nil {
 		return err
 	}
-	return d.setRecusal(c.Item, RecusalSet{c.Person, reason})
+	return d.setRecusal(c.Item, RecusalSet{c.Person, reason, c.Person != d.actor.Person})
 }
 
 func (d *decision) withdrawRecusal(c WithdrawRecusal) error {

@@ -21,11 +21,11 @@ func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 	return nil
 }
 
-// contradictsMembership compares a roll with the body's memberships on a day. It accepts a member of the meeting who has no
-// membership at any time, because the first setup records only the Chairman.
+// contradictsMembership compares a roll with the body's memberships on a day. Until the body has a member list, it accepts
+// members of the meeting who have no membership at any time.
 func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day org.Date) bool {
-	isCurrent := map[PersonID]bool{}
-	for _, m := range room.Org.MembersOn(s.Body, day) {
+	isCurrent, current := map[PersonID]bool{}, room.Org.MembersOn(s.Body, day)
+	for _, m := range current {
 		isCurrent[m.Person] = true
 		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || m.Role == org.Chairman && roll.Chairman != m.Person) {
 			return true
@@ -33,7 +33,13 @@ func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day
 	}
 	isOutOfTerm := func(m org.Membership) bool { return s.People[m.Person].Member && !isCurrent[m.Person] }
 	return slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) ||
+		hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) ||
 		slices.ContainsFunc(roll.Voters, func(who PersonID) bool { return !s.People[who].Member })
+}
+
+// hasMemberList reports whether more than the leaders are recorded. The first setup records only the Chairman.
+func hasMemberList(members []org.Membership) bool {
+	return slices.ContainsFunc(members, func(m org.Membership) bool { return m.Role == org.OrdinaryMember })
 }
 
 // hasVote reports whether a vote of any loaded item matches.

@@ -42,6 +42,9 @@ func TestDecisionNeedsTheMembersOfTheBody(t *testing.T) { // [Q2]
 		"a member is left off": func(s matterScript, _ []org.Membership) { s.accept(meeting.RemoveParticipant{Person: "m7"}) },
 		"others vote too":      func(s matterScript, _ []org.Membership) { s.accept(prepareOnAlpha("v", everybody)) },
 		"a new Chairman":       func(_ matterScript, m []org.Membership) { m[0].Role, m[1].Role = m[1].Role, m[0].Role },
+		"a member is not recorded": func(s matterScript, m []org.Membership) {
+			s.room.Org.Bodies["council"] = org.Body{ID: "council", Members: m[:6]}
+		},
 		"a term ends on the first day": func(s matterScript, m []org.Membership) {
 			m[6].Until, s.now = org.DateOf(s.now), s.now.AddDate(0, 0, 1)
 		},
@@ -71,6 +74,8 @@ func TestCouncilDoesNotUseTheRulesOfTheCommittee(t *testing.T) { // [Q2] [U5]
 	s, plan := newSessionOf(t, "council"), draftPlan(meeting.Adoption)
 	plan.Poll.Rule = poll.RuleFromRoster(s.room.VotingRules["own"])
 	s.accept(prepareOnAlpha("v", plan))
+	s.refuse(meeting.RuleOfOtherBody, openV)
+	delete(s.room.Org.Bodies, "committee") // the rule now belongs to no body
 	s.refuse(meeting.RuleOfOtherBody, openV)
 	s.openWithPlan(t, "v", draftPlan(meeting.Adoption))
 	if r := s.castAndAnnounce(t, "v", 0, 0, 0, 1, 1, 1); r.Verdict != poll.Failed {
@@ -179,5 +184,45 @@ func TestRecusedMemberIsNotConsulted(t *testing.T) { // [Y2]
 	c.reachDeadline()
 	if r := c.ConsultationQuestions()[0].Result; r.For != 4 || r.Base != 5 {
 		t.Errorf("%+v", r)
+	}
+}
+
+func TestBodyWithOnlyItsChairmanRecordedCanVote(t *testing.T) { // [Q2]
+	s := newSessionOf(t, "council")
+	s.room.Org.Bodies["council"] = org.Body{ID: "council", Members: s.room.Org.Bodies["council"].Members[:1]}
+	request := draftConsultation(t, sampleConsultationPlan()).State
+	if request.Body = "council"; request.DiffersFromBody(*s.room, s.now) {
+		t.Error("only the Chairman can be asked in writing")
+	}
+	s.accept(prepareOnAlpha("v", draftPlan(meeting.Adoption)), openV)
+}
+
+func TestSessionGoesOnAfterATermEnds(t *testing.T) { // [Q2]
+	s := newSessionOf(t, "council")
+	s.hold(liveResultsVoteID, 3, 0, 0)
+	s.room.Org.Bodies["council"].Members[6].Until, s.now = org.DateOf(s.now), s.now.AddDate(0, 0, 1)
+	former := s.state.People["m7"]
+	former.Member = false
+	s.accept(meeting.SetParticipant{Participant: former}, prepareOnAlpha("v", draftPlan(meeting.Adoption)), openV)
+}
+
+func TestDecisionNeedsTheQuorumOfTheBody(t *testing.T) { // [U5]
+	s, plan := newSessionOf(t, "council"), draftPlan(meeting.Adoption)
+	plan.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetMajorityOfPresent)
+	s.mark(t, attendance.Left, "m4", "m5", "m6", "m7")
+	s.openWithPlan(t, "v", plan)
+	if r := s.castAndAnnounce(t, "v", 0, 0); r.Reason != poll.NoQuorum {
+		t.Errorf("%+v", r)
+	}
+}
+
+func TestAnonymousWrittenAnswersNeedAQuorum(t *testing.T) { // [Q2]
+	plan := draftPlan(meeting.Adoption)
+	plan.InAdvance, plan.Poll.Mode, plan.Poll.Rule.Base = true, poll.Secret, poll.OfBallotsCast
+	roll := newBodyOfSeven(t, 7).state.CurrentVoterRoll("alpha", plan)
+	for _, votes := range []poll.Votes{{Manual: new(threeBallots(3, 0, 0))}, {Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 5}} {
+		if r := poll.Tally(plan.Poll, roll, votes); r.Reason != poll.NoQuorum {
+			t.Errorf("%+v", r)
+		}
 	}
 }

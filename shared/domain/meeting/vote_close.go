@@ -108,12 +108,6 @@ func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 		}
 	}
 	result := poll.Tally(v.Plan.Poll, v.Roll, votes)
-	if v.Plan.InAdvance {
-		if written := tallyWrittenOpinions(v, votes); written.Reason == poll.NoQuorum {
-			written.Absent, written.NotVoted = 0, result.NotVoted
-			result = written
-		}
-	}
 	d.emitVoteResult(item, v, VoteCounted{Vote: v.ID, Result: result})
 	d.emit(item, VoteTallied{v.ID})
 }

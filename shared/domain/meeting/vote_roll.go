@@ -82,7 +82,7 @@ func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.VoterRoll {
 
 // voteBase returns the part of CurrentVoterRoll that does not depend on attendance.
 func (s State) voteBase(item ItemID, p VotePlan) poll.VoterRoll {
-	r := poll.VoterRoll{Members: []PersonID{}, Voters: []PersonID{}}
+	r := poll.VoterRoll{Members: []PersonID{}, Voters: []PersonID{}, InWriting: p.InAdvance}
 	recusals, standIns := s.Contents[item].Recusals, s.standInsBySeat(p)
 	seesItem := func(who PersonID) bool { return s.MaySeeItem(who, item) }
 	for _, id := range slices.Sorted(maps.Keys(s.People)) {

@@ -105,6 +105,8 @@ func TestRuleDecidesWhetherRecusedSeatsStayInTheBase(t *testing.T) { // [Q2]
 		wantRefusal(t, w, "m6", meeting.DeclareRecusal{Item: "alpha", Person: "m6", Reason: " "}, meeting.NeedsReason)
 		w.mustDo(t, "m6", recuse("m6"))
 		w.mustDo(t, chair, recuse("m7"))
+		wantRefusal(t, w, "m7", meeting.WithdrawRecusal{Item: "alpha", Person: "m7"}, meeting.NotAllowed)
+		wantRefusal(t, w, "m7", meeting.DeclareRecusal{Item: "alpha", Person: "m7", Reason: "Khác"}, meeting.NotAllowed)
 		w.openWithPlan(t, "v", plan)
 		wantRefusal(t, w, "m6", voteInFavour, meeting.Recused)
 		r := w.castAndAnnounce(t, "v", 0, 0, 0, 1, 1)

@@ -8,7 +8,8 @@ import (
 
 // WithCurrentRule returns the vote with the rule that applies to it under a body's current rules. A vote that has been
 // opened keeps its rule. Before that, an amended rule replaces its earlier version, and a rule that the body entered after
-// the vote was prepared replaces the unconfirmed default. A built-in rule takes the effect of a recusal from the body.
+// the vote was prepared replaces the unconfirmed default. A built-in rule takes the effect of a recusal from the body,
+// and for a decision also the quorum, if it has none.
 func (v Voting) WithCurrentRule(room roster.State, body org.BodyID) Voting {
 	if !v.isUnopened() {
 		return v
@@ -18,6 +19,9 @@ func (v Voting) WithCurrentRule(room roster.State, body org.BodyID) Voting {
 	if p.Rule.Version == 0 {
 		if own = replacementForDefaultRule(rules); own.ID != "" {
 			p.Rule.RecusedLeaveBase = own.RecusedLeaveBase
+		}
+		if body != "" && v.Plan.Kind != Procedural && p.Rule.Quorum == (poll.RequiredFraction{}) {
+			p.Rule.Quorum = poll.SittingQuorumRule(room.SortedRulesFor(body)).Quorum
 		}
 		if room.Org.Bodies[body].IsCouncil && p.Rule.Tie == poll.TieChairmanDecides {
 			p.Rule.Tie = poll.TieUndecided

@@ -45,6 +45,14 @@ var titles = map[Kind]string{Minutes: "Biên bản", Notice: "Thông báo kết 
 // Title returns the Vietnamese name of the kind, or "" for an unknown kind.
 func (k Kind) Title() string { return titles[k] }
 
+// TitleWithKey is like Title for a document with a key. A notice that has one was added, and need not be about conclusions.
+func (k Kind) TitleWithKey(key string) string {
+	if k == Notice && key != "" {
+		return "Thông báo"
+	}
+	return k.Title()
+}
+
 // IsNumbered reports whether documents of this kind get a number from the register.
 func (k Kind) IsNumbered() bool { return k != AttendanceList }
 

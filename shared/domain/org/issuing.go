@@ -105,9 +105,10 @@ func (s State) DefaultIssuing(body BodyID, kind DocumentKind) (out Issuing, ok b
 }
 
 // HasLeftOffice reports whether a default's signer no longer holds, on a day, the office for which they were chosen: all
-// their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman.
-func (s State) HasLeftOffice(signer PersonID, body BodyID, day Date) bool {
-	wasChairman, leads := false, false
+// their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman, or
+// they have lost the title under which they sign.
+func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
+	signer, wasChairman, leads := i.Signer, false, false
 	for _, m := range s.IssuingBody(body).Members {
 		if m.Person == signer {
 			wasChairman = wasChairman || m.Role == Chairman && m.EndedBefore(day)
@@ -116,7 +117,16 @@ func (s State) HasLeftOffice(signer PersonID, body BodyID, day Date) bool {
 	}
 	positions := s.PositionsOf(signer)
 	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
-	return !leads && (wasChairman || hasRetired)
+	return !leads && (wasChairman || hasRetired) || len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day)
+}
+
+// hasLostTitle reports whether some positions contain a title, other than as its deputy, and all of those have ended.
+func hasLostTitle(positions []Position, title string, day Date) bool {
+	key := UnitKey(title)
+	held := filter(positions, func(p Position) bool {
+		return strings.Contains(strings.ReplaceAll(UnitKey(p.Title), UnitKey("Phó "+title), ""), key)
+	})
+	return len(held) > 0 && !slices.ContainsFunc(held, func(p Position) bool { return !p.EndedBefore(day) })
 }
 
 // AccountsOf returns who receives a document for a recipient on a day: the person, the body's members, or the

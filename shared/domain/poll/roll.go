@@ -22,12 +22,16 @@ type VoterRoll struct {
 	Recused []Recusal `json:"recused,omitempty"`
 	// Chairman is the person whose vote may break a tie.
 	Chairman PersonID `json:"chairman,omitempty"`
+	// InWriting marks a vote outside a sitting. Nobody is absent from it, and its quorum consists of answers.
+	InWriting bool `json:"in_writing,omitempty"`
 }
 
 // Recusal records that a person does not vote on an item, for example because of a conflict of interest.
 type Recusal struct {
 	Person PersonID `json:"person"`
 	Reason string   `json:"reason"`
+	// ByOther is true if a secretary or the chair recorded it for the person.
+	ByOther bool `json:"by_other,omitempty"`
 }
 
 // Seats returns the members' seats and those of any other voters, sorted.
@@ -148,7 +152,7 @@ func containsSorted(sorted []PersonID, who PersonID) bool {
 	return ok
 }
 
-// intersectionSize returns the size of the intersection of two sorted lists.
+// intersectionSize returns the size of the intersection of two lists, of which b is sorted.
 func intersectionSize(a, b []PersonID) (n int) {
 	for _, x := range a {
 		if containsSorted(b, x) {

@@ -2,6 +2,7 @@ package poll
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 )
 
@@ -232,7 +233,27 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 		r.Cast, r.InvalidBallots = r.Cast-f.Invalid, f.Invalid
 	}
 	r.decide(p, roll, votes)
+	if roll.InWriting {
+		r.requireQuorumOfAnswers(p, roll, votes)
+	}
 	return r
+}
+
+// requireQuorumOfAnswers withdraws the outcome of a written vote that too few members answered. A majority of all members
+// needs no quorum. Anonymous ballots are all taken to be members'.
+func (r *Result) requireQuorumOfAnswers(p Poll, roll VoterRoll, votes Votes) {
+	answers := r.Cast + r.InvalidBallots
+	if votes.Manual == nil && p.Mode != Secret {
+		answers = intersectionSize(slices.AppendSeq(slices.Clone(votes.SilentConsent), maps.Keys(votes.Named)), roll.Members)
+	}
+	if answers >= r.Quorum || r.Rule.Base == OfMembers && !r.NeedsConfirmation || r.Reason == TooManyBallots {
+		return
+	}
+	r.Present, r.NeedsConfirmation = answers, false
+	for i, o := range r.Options {
+		r.Options[i] = OptionResult{Count: o.Count, Grades: o.Grades}
+	}
+	r.setVerdict(Undecided, NoQuorum)
 }
 
 // addBallot counts a ballot as cast or as invalid.

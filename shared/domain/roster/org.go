@@ -208,14 +208,14 @@ func withEntry[K, V comparable](m map[K]V, key K, value V) map[K]V {
 
 // RulesFor returns the voting rules that apply to the meetings of a body. A body without rules of its own gets the
 // rules that belong to no body. So does a meeting without a body; if there are none, it gets those of the body that
-// serves such meetings, or else all rules.
+// serves such meetings, or else all rules. A council has only its own.
 func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	if len(s.Org.Bodies) == 0 {
 		return s.VotingRules
 	}
 	own, out := s.Org.Bodies[body].Rules, map[RuleID]Rule{}
 	for id, r := range s.VotingRules {
-		if slices.Contains(own, string(id)) || len(own) == 0 && !s.belongsToBody(id) {
+		if slices.Contains(own, string(id)) || len(own) == 0 && !s.Org.Bodies[body].IsCouncil && !s.belongsToBody(id) {
 			out[id] = r
 		}
 	}

@@ -62,7 +62,7 @@ type blank struct {
 	isNumber, isAmount bool
 }
 
-// changesDecision reports whether a fill would add to an adopted text what nobody voted on.
+// changesDecision reports whether a fill would change the meaning of an adopted text.
 func (b blank) changesDecision(fill string) bool {
 	fill = strings.ReplaceAll(dots.ReplaceAllString(fill, ""), " ", "")
 	if b.isNumber { // a percentage may be the result of the vote itself

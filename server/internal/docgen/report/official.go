@@ -25,7 +25,7 @@ func (s MeetingData) ForApproval(doc decree30.Document, history official.Documen
 
 // ReplacementNote names the version that the newest one of history replaces. It is empty for a first version.
 func (s MeetingData) ReplacementNote(history official.Document) string {
-	kind := history.Kind
+	title := history.Kind.TitleWithKey(history.Key)
 	old, ok := history.Predecessor()
 	switch {
 	case !ok:
@@ -33,7 +33,7 @@ func (s MeetingData) ReplacementNote(history official.Document) string {
 	case !old.WasIssued():
 		return "(Thay thế bản đã duyệt " + datefmt.LongDate(old.Approved.At.In(s.Zone)) + ", chưa ban hành)"
 	case old.Number.Serial == 0:
-		return "(Thay thế " + kind.Title() + " ban hành " + datefmt.LongDate(old.Issued.At.In(s.Zone)) + ")"
+		return "(Thay thế " + title + " ban hành " + datefmt.LongDate(old.Issued.At.In(s.Zone)) + ")"
 	}
-	return "(Thay thế " + kind.Title() + " số " + old.NumberText() + " " + datefmt.LongDate(old.Number.Day()) + ")"
+	return "(Thay thế " + title + " số " + old.NumberText() + " " + datefmt.LongDate(old.Number.Day()) + ")"
 }
