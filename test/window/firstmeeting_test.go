@@ -147,7 +147,8 @@ func (m *firstMeeting) pasteStaff() error {
 }
 
 func (m *firstMeeting) addParticipants() error {
-	return runAll(m.clickCheckbox("Nguyễn Văn An", false), m.clickCheckbox("Ngô Văn Hải", true), m.button("role.member"), m.see(m.label("desk.did_people.other", "7")),
+	return runAll(m.clickCheckbox("Nguyễn Văn An", false), m.clickCheckbox("Ngô Văn Hải", true),
+		m.button("desk.members_with_chairman", "Nguyễn Văn An"), m.see(m.label("desk.did_people.other", "7")),
 		m.clickCheckbox(m.label("desk.not_participants"), false), m.button("role.whole_meeting_guest"), m.see(m.label("desk.did_people.other", "3")),
 		m.screenshot("participants"), m.click(m.label("common.back")))
 }

@@ -124,7 +124,7 @@ func (s State) AdoptedText(ref OfficialRef) (draft Document, version Version, ok
 }
 
 // OfficialSubject returns what distinguishes a document from others of its kind, in at most official.MaxSubject runes: its
-// subject, the title of the adopted draft or the question of the vote. It is empty for a document without a key.
+// subject, the title of the adopted text or the question of the vote. It is empty for a document without a key.
 func (s State) OfficialSubject(ref OfficialRef) string {
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
@@ -132,6 +132,7 @@ func (s State) OfficialSubject(ref OfficialRef) string {
 	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question
 		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
 	}
+	draft.Title = strings.TrimPrefix(draft.Title, "Dự thảo ")
 	subject := []rune(strings.Join(strings.Fields(cmp.Or(s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question)), " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
 }

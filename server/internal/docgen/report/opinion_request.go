@@ -26,7 +26,7 @@ func (s MeetingData) OpinionRequest() (decree30.Document, error) {
 	out.Body = append(append(out.Body, s.consultationDocuments()...),
 		paragraphPart("deadline", "Ý kiến gửi qua hệ thống phòng họp không giấy trước "+s.formatDateTime(c.FirstDeadline)+"."))
 	if c.Questions[0].Plan.CountsSilenceAsConsent() {
-		out.Body = append(out.Body, paragraphPart("silence", s.translate("vote.silence.warning")))
+		out.Body = append(out.Body, paragraphPart("silence", s.translate("vote.silence.warning")+"."))
 	}
 	out.Body = append(out.Body, paragraphPart("closing", s.terms("Đề nghị các thành viên trả lời đúng thời hạn./.")))
 	return s.issue(official.OpinionRequest, out, time.Time{}), nil

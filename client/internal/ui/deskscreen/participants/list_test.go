@@ -115,6 +115,15 @@ func TestAddChairmanOnPhone(t *testing.T) {
 	})
 }
 
+func TestChairmanIsChosenInAnOfficeWithoutBodies(t *testing.T) {
+	suite.RunWithFake(t, desktest.NewFake(desktest.EmptyMeetingView()), desktest.WideWindowSize, func(b harness) {
+		b.UI.OpenParticipantList()
+		b.TapCard("Phạm Thị Ngọc Ánh")
+		b.PressButton(i18n.T("desk.members_with_chairman", "Phạm Thị Ngọc Ánh"))
+		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}})
+	})
+}
+
 func TestSavedGroups(t *testing.T) {
 	f := desktest.FakeWithDraftMeeting()
 	f.SavedGroups = []admin.Group{{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}}}

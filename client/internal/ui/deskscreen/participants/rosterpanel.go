@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -25,6 +26,7 @@ type rosterPanel struct {
 	search             *input.TextField
 	table              *table.Table
 	buttons, emptyNote *pane.Component
+	chairmanOffer      *pane.Component
 	addLabel           *widget.Text
 	addButtons         []*widget.Button
 	onAdding           func() // may be nil
@@ -54,7 +56,32 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonFilled, func() { addAs(0) })
 	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonOutlined, func() { addAs(1) })
 	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}
-	return widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest))
+	r.chairmanOffer = pane.NewComponent()
+	return widget.Column(0, widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)), r.chairmanOffer.Object())
+}
+
+// refreshChairmanOffer shows a button that adds the selection as members, and its first person as Chairman and chair. It is
+// for an office that has recorded no bodies yet. The result is true if the layout changed.
+func (r *rosterPanel) refreshChairmanOffer() bool {
+	var first device.PersonRow
+	v, selected := r.meeting.View, r.table.Selection()
+	leads := func(p admin.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
+	at := slices.IndexFunc(v.NonParticipants, func(p device.PersonRow) bool { return slices.Contains(selected, string(p.ID)) })
+	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.services.RoomAdmin.People().Org.Bodies) == 0 {
+		first = v.NonParticipants[at]
+	}
+	return r.chairmanOffer.RebuildIfChanged(first, func() fyne.CanvasObject {
+		if first.ID == "" || first.IsProjector {
+			return nil
+		}
+		return widget.NewButton(i18n.T("desk.members_with_chairman", first.Name), widget.ButtonBorderless, func() {
+			people := r.withPreset(r.table.Selection(), rolePresets[0])
+			if len(people) > 0 && people[0].Person == first.ID {
+				people[0].Chairman, people[0].Roles = true, []meeting.Role{meeting.Chair}
+			}
+			r.addToMeeting(people)
+		})
+	})
 }
 
 // addPeople opens the roster on a page of its own, for narrow screens.
@@ -95,6 +122,7 @@ func (r *rosterPanel) refresh() bool {
 		}
 		return widget.NewText(i18n.T("desk.roster_empty"), widget.StyleSecondary)
 	})
+	changed = r.refreshChairmanOffer() || changed
 	count := len(r.table.Selection())
 	for _, b := range r.addButtons {
 		b.SetEnabled(count > 0)
