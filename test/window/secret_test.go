@@ -73,7 +73,7 @@ func (s *secretVote) startItemWithVote() (err error) {
 	if !ok {
 		return errors.New("no template for personnel")
 	}
-	plan.Question = secretVoteQuestion
+	plan.Question, plan.Kind = secretVoteQuestion, meeting.Procedural              // any other kind needs the quorum
 	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.RuleSetMajorityOfPresent); !ok { // the other members have no device here
 		return errors.New("no rule for those present")
 	}
@@ -94,7 +94,8 @@ func (s *secretVote) openWindows() (err error) {
 	if s.secondDelegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280}); err != nil {
 		return err
 	}
-	return runAll(s.tap(s.chair, s.meetingTitle), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
+	return runAll(s.tap(s.delegate, s.label("attendance.i_am_here")), s.tap(s.secondDelegate, s.label("attendance.i_am_here")),
+		s.tap(s.chair, s.meetingTitle), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
 }
 
 // showQuestion shows the vote's question and opens the vote with the chair's primary button.
