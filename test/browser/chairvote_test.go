@@ -15,10 +15,11 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.joinAndOpenMeeting()
 	s.turnPages(1, 3)
 	s.waitBothTabsShowPage(3)
+	s.markAllPresent()
 	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.newTestVotePlan(electors)})
 
 	s.press(label("vote.chair.pose"))
-	s.must(s.chairWindow.PressAndConfirm(t.Context(), label("vote.chair.open"))) // there is no quorum
+	s.must(s.chairWindow.PressAndConfirm(t.Context(), label("vote.chair.open"))) // two voters cannot reach a majority
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
 	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")

@@ -93,7 +93,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	eval[int](b, `(document.activeElement.blur(), 0)`)
 	b.dragUp(field)
 	if b.hasKeyboard() {
-		t.Error("scrolling opened the keyboard")
+		t.Errorf("scrolling opened the keyboard for %q", eval[string](b, `document.activeElement.ariaLabel`))
 	}
 	b.tapAndWait(field, b.hasKeyboard)
 	b.dragUp(field) // now an HTML input covers it
