@@ -89,7 +89,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.waitForClient()
 	field := textBox("desk.kind")
 	b.tapAndExpect(button("desk.edit_details"), field)
-	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 440, DeviceScaleFactor: b.scale, Mobile: true})
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 620, DeviceScaleFactor: b.scale, Mobile: true})
 	eval[int](b, `(document.activeElement.blur(), 0)`)
 	b.dragUp(field)
 	if b.hasKeyboard() {
