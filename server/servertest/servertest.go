@@ -34,6 +34,7 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/api"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
@@ -254,9 +255,9 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	config := web.Config{
+	r.web, err = web.New(web.Config{
 		Identity: provider,
-		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{BeforeAnnotate: r.runAnnotateHook}, Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
+		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: r.annotator(), Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
 		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
 		Erasure:           r.services.Erasure,
@@ -267,11 +268,8 @@ func (r *Room) Start() {
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },
-	}
-	if pool, ok := deps.Renderer.(*pdf.Pool); ok {
-		config.Annotator = pool
-	}
-	if r.web, err = web.New(config); err != nil {
+	})
+	if err != nil {
 		r.t.Fatal(err)
 	}
 	jobs.Go(func() { mailQueue.Run(ctx) })
@@ -279,6 +277,13 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	r.serve(app.NewHTTPServer(r.web, identity, r.deps.Logger))
+}
+
+func (r *Room) annotator() api.Annotator {
+	if pool, ok := r.deps.Renderer.(*pdf.Pool); ok {
+		return pool
+	}
+	return Renderer{BeforeAnnotate: r.runAnnotateHook}
 }
 
 func (r *Room) newMailQueue() *mailqueue.Service {

@@ -102,6 +102,9 @@ func (u *update) addOverlay(o Overlay) error {
 	return err
 }
 
+// maxContentBytes limits one decoded content stream.
+const maxContentBytes = 64 << 20
+
 // contentWithout returns a page's content streams, joined, without the text in the areas.
 func (u *update) contentWithout(areas []Rect, page, resources types.Dict) (string, error) {
 	streams, err := u.ctx.DereferenceArray(page["Contents"])
@@ -112,7 +115,7 @@ func (u *update) contentWithout(areas []Rect, page, resources types.Dict) (strin
 	for _, ref := range streams {
 		stream, _, err := u.ctx.DereferenceStreamDict(ref)
 		if err == nil && stream != nil {
-			err = stream.Decode()
+			err = stream.DecodeWithLimit(maxContentBytes)
 			content = append(append(content, stream.Content...), '\n')
 		}
 		if err != nil {
