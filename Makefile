@@ -150,6 +150,11 @@ screenshots: build-packages ## save every tested screen as a PNG file in bin/scr
 	mkdir -p '$(BIN)/screenshots'
 	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 
+.PHONY: gallery
+gallery: build-packages ## save the components of the UI kit, in their states and both densities, as PNG files in bin/gallery
+	mkdir -p '$(BIN)/gallery'
+	SCREENSHOT_DIR='$(abspath $(BIN))/gallery' $(PATCHED) test -vet=off -count=1 -run '^TestGallery' ./client/internal/ui/kit/widget
+
 .PHONY: test-all
 test-all: ## run every check (over an hour on two cores; needs root)
 	.ci/run all

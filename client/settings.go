@@ -129,6 +129,7 @@ const (
 	coverPagePreferenceKey    = "cover-page"
 	leftHandedPreferenceKey   = "left-handed"
 	reduceMotionPreferenceKey = "reduce-motion"
+	mousePreferenceKey        = "mouse"
 	contrastPreferenceKey     = "contrast"
 )
 
@@ -165,6 +166,7 @@ func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	}
 	p.Cover = prefs.BoolWithFallback(coverPagePreferenceKey+prefs.keySuffix, false)
 	p.LeftHand = prefs.BoolWithFallback(leftHandedPreferenceKey+prefs.keySuffix, false)
+	p.Mouse = prefs.Bool(mousePreferenceKey + prefs.keySuffix)
 	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, system.Still)
 	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, system.Contrast)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
@@ -190,6 +192,7 @@ func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preference
 	to.SetBool(coverPagePreferenceKey+to.keySuffix, p.Cover)
 	to.SetBool(leftHandedPreferenceKey+to.keySuffix, p.LeftHand)
 	to.SetBool(reduceMotionPreferenceKey+to.keySuffix, p.Still)
+	to.SetBool(mousePreferenceKey+to.keySuffix, p.Mouse)
 	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
 	// A value that equals the system's is not stored, so that it keeps following the system.
 	system := systemPreferences()

@@ -162,11 +162,8 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 	st := v.view.Status
 	if v.view.Exists {
 		kind := widget.ChipNeutral
-		switch v.view.Phase {
-		case meeting.Open:
-			kind = widget.ChipInSession
-		case meeting.Draft, meeting.Paused, meeting.Adjourned:
-			kind = widget.ChipNotice
+		if v.view.Phase == meeting.Open {
+			kind = widget.ChipPositive
 		}
 		word := i18n.T(v.view.PhaseTranslationKey)
 		if !v.view.BreakEndsAt.IsZero() {
@@ -191,7 +188,7 @@ func (v *Page) buildLoadingPlaceholder() []fyne.CanvasObject {
 	out := v.Shell.StatusBanners(v.view.Status)
 	switch {
 	case v.view.UnavailableErrorCode != "":
-		leave := widget.NewButton(i18n.T("meetings.title"), widget.ButtonOutlined, v.Shell.Pop)
+		leave := widget.NewButton(i18n.T("meetings.title"), widget.ButtonTinted, v.Shell.Pop)
 		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.view.UnavailableErrorCode), leave))
 	case v.view.Status.ConnState == session.ConnOffline:
 		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
@@ -247,7 +244,7 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 	}
 	v.cachedCardsByItem = cards
 	if v.RollCall.CanRecuse(v.MeetingID) {
-		open := widget.NewButton(i18n.T("recusal.title"), widget.ButtonOutlined, func() { v.OpenRecusals(v.MeetingID) })
+		open := widget.NewButton(i18n.T("recusal.title"), widget.ButtonTinted, func() { v.OpenRecusals(v.MeetingID) })
 		out = append(out, widget.NewWrappingRow(8, open))
 	}
 	return append(out, v.exportButton()...)
@@ -329,7 +326,7 @@ func (v *Page) buildFollowAndSpeakButtons() []fyne.CanvasObject {
 		out = append(out, speak)
 	}
 	if v.Speakers.Questions(v.MeetingID).CanAsk {
-		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.ButtonOutlined, func() { v.OpenQuestions(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))
+		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.ButtonTinted, func() { v.OpenQuestions(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))
 	}
 	return out
 }
@@ -358,7 +355,7 @@ func (v *Page) buildConsoleButtons() []*widget.Button {
 		if of == main {
 			return widget.ButtonFilled
 		}
-		return widget.ButtonOutlined
+		return widget.ButtonTinted
 	}
 	if v.view.IsChair && v.OpenChairConsole != nil {
 		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.OpenChairConsole(v.MeetingID) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.LayoutGrid))

@@ -47,11 +47,11 @@ func itemSubtitle(i agenda.ItemRow) string {
 func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	var out []*widget.Chip
 	if i.Restricted && i.Title != "" {
-		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
+		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock))
 	}
 	switch {
 	case i.NotYetSeenByUser:
-		out = append(out, widget.NewChip(i18n.T("reading_list.new"), widget.ChipNotice))
+		out = append(out, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 	case i.AddedAfterInvitation:
 		out = append(out, widget.NewChip(i18n.T("reading_list.late"), widget.ChipNeutral))
 	}
@@ -63,7 +63,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	case meeting.Running:
 		out = append(out, widget.NewChip(i18n.T(i.StateTranslationKey), widget.ChipAccent))
 		if i.ExceedsPlannedTime {
-			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.UsedTime-i.PlannedTime)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
+			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.UsedTime-i.PlannedTime)/time.Minute), 1)), widget.ChipNegative).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
 		out = append(out, widget.NewChip(i18n.T(i.StateTranslationKey), widget.ChipNeutral))
@@ -89,7 +89,7 @@ func (v *Page) checkInPanel() fyne.CanvasObject {
 	if in.NeedsCheckIn() {
 		kind := widget.ButtonFilled
 		if len(v.presentedPageButton()) > 0 || v.roleOfConsoleToOpenNext() != "" {
-			kind = widget.ButtonOutlined // only one button per screen is filled
+			kind = widget.ButtonTinted // only one button per screen is filled
 		}
 		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
 			if err := v.RollCall.CheckIn(v.MeetingID); err != nil {
@@ -146,5 +146,5 @@ func (v *Page) exportButton() []fyne.CanvasObject {
 	if v.OpenExports == nil || v.view.IsProjector {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(0, widget.NewButton(i18n.T("export.title"), widget.ButtonOutlined, func() { v.OpenExports(v.MeetingID) }).WithIcon(icons.Download))}
+	return []fyne.CanvasObject{widget.NewWrappingRow(0, widget.NewButton(i18n.T("export.title"), widget.ButtonTinted, func() { v.OpenExports(v.MeetingID) }).WithIcon(icons.Download))}
 }

@@ -86,9 +86,9 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
 	case v.UserGaveOpinion:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipInSession).WithIcon(icons.Check)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipPositive).WithIcon(icons.Check)}
 	case v.NeedsOpinion:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipWaiting)}
 	}
 	if !v.ResultAnnounced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()

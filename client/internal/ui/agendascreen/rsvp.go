@@ -46,7 +46,7 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 		return nil
 	}
 	if i.NeedsAnswer() || v.isEditingInvitationReply {
-		kind := widget.ButtonOutlined
+		kind := widget.ButtonTinted
 		if v.roleOfConsoleToOpenNext() == "" && !v.view.CheckIn.NeedsCheckIn() { // check-in has priority for a user who is in the room
 			kind = widget.ButtonFilled
 		}
@@ -64,7 +64,7 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 	if i.Answer.Reply == meeting.SendsSubstitute {
 		caption = i18n.T("rsvp.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
 	}
-	change := widget.NewButton(i18n.T("rsvp.change"), widget.ButtonOutlined, func() {
+	change := widget.NewButton(i18n.T("rsvp.change"), widget.ButtonTinted, func() {
 		v.isEditingInvitationReply = true
 		v.Shell.Update()
 	})
@@ -84,8 +84,8 @@ func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.B
 	}
 	return widget.NewWrappingRow(theme.Gap,
 		button(meeting.Coming, attendKind, func() { a.submitInvitationReply(meetingID, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
-		button(meeting.Absent, widget.ButtonOutlined, form(meeting.Absent)),
-		button(meeting.SendsSubstitute, widget.ButtonOutlined, form(meeting.SendsSubstitute)))
+		button(meeting.Absent, widget.ButtonTinted, form(meeting.Absent)),
+		button(meeting.SendsSubstitute, widget.ButtonTinted, form(meeting.SendsSubstitute)))
 }
 
 // submitInvitationReply sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
@@ -172,7 +172,7 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
 	}
 	objects = append(objects, v.reasonField, v.reasonButtons(),
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
 			widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.sendReply).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
@@ -181,7 +181,7 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 func (v *invitationReplyForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"rsvp.away", "rsvp.other_meeting", "rsvp.ill", "rsvp.private"} {
-		out = append(out, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.reasonField.SetText(i18n.T(key)) }))
+		out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.reasonField.SetText(i18n.T(key)) }))
 	}
 	return widget.NewWrappingRow(8, out...)
 }

@@ -29,7 +29,7 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T(yes), widget.ButtonFilled, func() { a.continueMeetingWithoutChair(absence) }),
-			widget.NewButton(i18n.T("alone.later"), widget.ButtonOutlined, postpone),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonTinted, postpone),
 		))).WithColors(theme.CardBackground, theme.NoticeColor)
 }
 

@@ -127,7 +127,7 @@ func (v *rollCallPage) selectionFooter() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("table.selected", i18n.FormatNumber(len(people))), widget.StyleStrong)}
 	for _, p := range presenceOptions {
-		objects = append(objects, widget.NewButton(i18n.T(p.key), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T(p.key), widget.ButtonTinted, func() {
 			v.table.SetSelection()
 			v.record(p.as, people...)
 		}))

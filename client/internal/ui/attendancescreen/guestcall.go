@@ -28,6 +28,6 @@ func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone fun
 		widget.NewText(display.JoinWithDots(display.MeetingAndItem(call.MeetingTitle, ""), i18n.T("guests.called_at", datefmt.Time(call.Since.Local()))), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonFilled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
-			widget.NewButton(i18n.T("alone.later"), widget.ButtonOutlined, postpone),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonTinted, postpone),
 		))).WithColors(theme.CardBackground, theme.AccentColor)
 }

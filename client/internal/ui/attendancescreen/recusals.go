@@ -65,7 +65,7 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 			if p.Reason == "" {
 				continue
 			}
-			withdraw := widget.NewButton(i18n.T("recusal.withdraw"), widget.ButtonOutlined, func() {
+			withdraw := widget.NewButton(i18n.T("recusal.withdraw"), widget.ButtonTinted, func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawRecusal{Item: item.ID, Person: p.ID}))
 			})
 			title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", item.Number), p.Name), widget.StyleStrong)

@@ -89,7 +89,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	}
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
-			return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
+			return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
 		}
 		objects = append(objects, widget.WithPadding(0, 10, widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
@@ -99,7 +99,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 
 // toolbar returns the search field and the buttons for the whole list.
 func (v *rollCallPage) toolbar() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{v.search, widget.NewButton(i18n.T("seats.title"), widget.ButtonOutlined, func() { v.openSeatingPlan(v.meetingID) }).WithIcon(icons.LayoutGrid)}
+	objects := []fyne.CanvasObject{v.search, widget.NewButton(i18n.T("seats.title"), widget.ButtonTinted, func() { v.openSeatingPlan(v.meetingID) }).WithIcon(icons.LayoutGrid)}
 	if v.attendanceView.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
 		objects = append(objects, widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).WithIcon(icons.Users))
 	}
@@ -115,9 +115,9 @@ func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleHeading)}
 	if q.Needed > 0 {
-		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipInSession).WithIcon(icons.Check)
+		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipPositive).WithIcon(icons.Check)
 		if !q.IsMet() {
-			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
+			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNegative).WithIcon(icons.Clock)
 		}
 		source := i18n.T("attendance.no_rule")
 		if q.RuleCitation != "" {

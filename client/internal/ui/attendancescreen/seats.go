@@ -150,7 +150,7 @@ func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.
 		return nil
 	}
 	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Name), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() {
+	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
 				if v.Shell.ShowCommandResult(err); err == nil {
@@ -180,7 +180,7 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 		key   string
 		kind  widget.ChipKind
 	}{
-		{chart.SeatPresent, "attendance.present", widget.ChipInSession},
+		{chart.SeatPresent, "attendance.present", widget.ChipPositive},
 		{chart.SeatAbsent, "seats.away", widget.ChipOffline},
 		{chart.SeatAwaitingOccupant, "attendance.unknown", widget.ChipNeutral},
 		{chart.SeatFree, "seats.free", widget.ChipNeutral},
@@ -194,7 +194,7 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 		}
 	}
 	if n := len(v.seatsView.PeopleWithoutSeat); n > 0 {
-		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipWaiting))
 	}
 	return widget.NewWrappingRow(8, chips...)
 }
@@ -260,7 +260,7 @@ func (v *seatingPage) selectPerson(p device.PersonRow) {
 // because it discards manual changes.
 func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, do).WithIcon(icon)
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, do).WithIcon(icon)
 	}
 	return widget.NewWrappingRow(theme.Gap, append(slices.Concat(v.exportQRCodesButton(), v.hallButton("seats.hall_save", icons.MapPin, v.seatsView.Hall.Plan)),
 		button("seats.more", icons.Plus, func() {
@@ -279,7 +279,7 @@ func (v *seatingPage) exportQRCodesButton() []fyne.CanvasObject {
 	if v.Shell.Options.SaveFile == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.ButtonOutlined, func() {
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
 		v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
 	}).WithIcon(icons.QRCode)}
 }
@@ -289,7 +289,7 @@ func (v *seatingPage) exportQRCodesButton() []fyne.CanvasObject {
 func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, do).WithIcon(icon))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, do).WithIcon(icon))
 	}
 	if v.zoomedSeatNumber > 0 {
 		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeatNumber = 0; v.Shell.Update() })

@@ -70,7 +70,7 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 		data := widget.CardData{Badge: widget.Badge{Text: r.Number, IsCurrent: r.IsCurrent, ShowsCheckMark: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.IsCurrent, Compact: true}
 		if r.Restricted && i.Title != "" {
-			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)}
 		}
 		var card fyne.CanvasObject = widget.NewCard(data, func() { s.openItem(r.ID) })
 		if r.IsSubItem {

@@ -28,9 +28,9 @@ func (s *Screen) buildConclusionPanel() fyne.CanvasObject {
 		return nil
 	}
 	item := s.view.CurrentItem
-	state := widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice)
+	state := widget.NewChip(i18n.T("conclusion.open"), widget.ChipWaiting)
 	if !is.ApprovedAt.IsZero() {
-		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipInSession).WithIcon(icons.Check)
+		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive).WithIcon(icons.Check)
 	}
 	text := is.Text
 	if r := []rune(text); len(r) > maxConclusionPreviewRunes {
@@ -38,17 +38,17 @@ func (s *Screen) buildConclusionPanel() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApproveConclusion {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.ApproveConclusion{Item: item, Number: is.Revision})) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.ButtonTinted, func() { s.showCommandResult(s.submit(meeting.ApproveConclusion{Item: item, Number: is.Revision})) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.SetProjectorView{Show: show})) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { s.showCommandResult(s.submit(meeting.SetProjectorView{Show: show})) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnOpenConclusion != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.ButtonBorderless, func() { s.options.OnOpenConclusion(item) }))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.ButtonPlain, func() { s.options.OnOpenConclusion(item) }))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.T("conclusion.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)), state),
 		widget.NewText(text, widget.StyleBody), widget.NewWrappingRow(theme.Gap, buttons...)))

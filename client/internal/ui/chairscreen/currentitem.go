@@ -42,7 +42,7 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	}
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.AccentColor))}
 	if item.Restricted {
-		head = append(head, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
+		head = append(head, widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock))
 	}
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
 	if by := reporterText(item); by != "" {
@@ -70,7 +70,7 @@ func (s *Screen) buildItemElapsedTime(item agenda.ItemRow) []fyne.CanvasObject {
 	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber.Colored(map[bool]fyne.ThemeColorName{true: theme.NoticeColor}[used > planned])),
 		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleCardTitle.Colored(theme.SecondaryTextColor))}
 	if used > planned {
-		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
+		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNegative).WithIcon(icons.Clock))
 	}
 	bar := widget.NewProgressBar()
 	bar.Set(float32(used)/float32(planned), color)
@@ -232,8 +232,8 @@ func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 		}
 	}
 	page := p.Position.Place.Page
-	back := widget.NewButton(i18n.T("reader.previous"), widget.ButtonOutlined, turn(page-1)).WithIcon(icons.ChevronLeft)
-	on := widget.NewButton(i18n.T("reader.next"), widget.ButtonOutlined, turn(page+1)).WithIcon(icons.ChevronRight)
+	back := widget.NewButton(i18n.T("reader.previous"), widget.ButtonTinted, turn(page-1)).WithIcon(icons.ChevronLeft)
+	on := widget.NewButton(i18n.T("reader.next"), widget.ButtonTinted, turn(page+1)).WithIcon(icons.ChevronRight)
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.PageCount)
 	objects := []fyne.CanvasObject{back, on}
@@ -267,7 +267,7 @@ func (s *Screen) buildProjectorScrollButton() fyne.CanvasObject {
 	if s.projectorScrollOffset() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
-	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		s.projectorScrollPosition = projectorScrollPosition{s.view.Presenting.Position, to}
 		s.services.Reader.ScrollProjector(s.meetingID, to)
 		s.Refresh()
@@ -279,25 +279,25 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
 	if v.CanReturnAllToPresenter {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.RecallFollowers{Item: s.view.CurrentItem})) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.ButtonTinted, func() { s.showCommandResult(s.submit(meeting.RecallFollowers{Item: s.view.CurrentItem})) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanForbidReadingAhead {
 		key := "presenter.hold"
 		if v.ReadingAheadForbidden {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 			s.showCommandResult(s.submit(meeting.HoldFollowers{Item: s.view.CurrentItem, On: !v.ReadingAheadForbidden}))
 		}).WithIcon(icons.Users))
 	}
 	if !v.CurrentItemHidden {
-		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.ButtonOutlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.ButtonTinted, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
 	if s.isVoteOnProjector() {
 		buttons = append(buttons, s.takePresenterRoleButton()...)
 	}
 	if len(v.PresenterCandidates) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.ButtonOutlined, s.pickPresenter).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.ButtonTinted, s.pickPresenter).WithIcon(icons.Users))
 	}
 	return widget.NewWrappingRow(10, buttons...)
 }
@@ -314,7 +314,7 @@ func (s *Screen) takePresenterRoleButton() []fyne.CanvasObject {
 	take := func() {
 		s.showCommandResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: s.view.Me.Person}))
 	}
-	return []fyne.CanvasObject{widget.NewButton(label, widget.ButtonOutlined, take).WithIcon(icons.Presentation)}
+	return []fyne.CanvasObject{widget.NewButton(label, widget.ButtonTinted, take).WithIcon(icons.Presentation)}
 }
 
 func containsPerson(people []device.PersonRow, id meeting.PersonID) bool {
@@ -340,8 +340,8 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonOutlined, func() { s.showCommandResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: w.Person})) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonBorderless, func() {
+		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonTinted, func() { s.showCommandResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: w.Person})) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonPlain, func() {
 			s.showCommandResult(s.submit(meeting.CancelPresenterRequest{Item: s.view.CurrentItem, Person: w.Person}))
 		})
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.AccentColor, 24),

@@ -31,8 +31,8 @@ type footer struct {
 func newFooter(s *Screen) *footer {
 	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), background: canvas.NewRectangle(nil), separator: canvas.NewLine(nil)}
 	f.nextStepButton = widget.NewButton("", widget.ButtonFilled, f.runNextStep).WithHeight(widget.ButtonHeightExtraLarge).WithDoubleTapGuard()
-	f.breakButton = widget.NewButton("", widget.ButtonOutlined, s.pickBreakLength).WithIcon(icons.Pause)
-	f.moreButton = widget.NewButton("", widget.ButtonOutlined, s.openMoreActions).WithIcon(icons.Ellipsis)
+	f.breakButton = widget.NewButton("", widget.ButtonTinted, s.pickBreakLength).WithIcon(icons.Pause)
+	f.moreButton = widget.NewButton("", widget.ButtonTinted, s.openMoreActions).WithIcon(icons.Ellipsis)
 	f.ExtendBaseWidget(f)
 	return f
 }
@@ -152,7 +152,7 @@ func (f *footer) computeLayout(width float32) footerLayout {
 	p.singleRow = width >= theme.Scaled(760)
 	inner := width - 2*p.padding
 	if !f.breakButton.Hidden || !f.moreButton.Hidden {
-		p.smallButtonHeight = theme.Scaled(theme.MinTouchTarget)
+		p.smallButtonHeight = theme.ControlSize()
 	}
 	if f.nextStepButton.Hidden {
 		p.height = p.smallButtonHeight

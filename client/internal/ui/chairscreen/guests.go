@@ -63,7 +63,7 @@ func (s *Screen) buildGuestsPanel() fyne.CanvasObject {
 		}
 	}
 	if v.CanCallIn && len(v.Rows) > 1 {
-		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.ButtonBorderless, s.openGuestListPage))
+		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.ButtonPlain, s.openGuestListPage))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
@@ -76,7 +76,7 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonOutlined, func() {
+	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonTinted, func() {
 		s.showCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
 	}).WithIcon(step.icon)
 	return widget.NewWrappingRow(theme.Gap, button)
@@ -100,7 +100,7 @@ func (s *Screen) openGuestListPage() {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(i18n.JoinWithDots(g.Position, g.Unit), widget.StyleSecondary),
+			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(g.FullPosition(), widget.StyleSecondary),
 				s.guestButton(guestActionsByPresence[presenceGroupOfGuest(g)], g)), widget.Divider())
 		}
 		return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)

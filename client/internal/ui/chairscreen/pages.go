@@ -50,7 +50,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 		r := newAgendaRow(i)
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
-			objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
+			objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)))
 		}
 		for _, line := range []string{reporterText(i), r.Subtitle} {
 			if line != "" {
@@ -79,7 +79,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
 	if i.CanReadDocuments && len(i.Documents) > 0 {
-		add(i18n.T("chair.read"), widget.ButtonOutlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
+		add(i18n.T("chair.read"), widget.ButtonTinted, icons.BookOpen, func() { s.openDocuments(i.ID) })
 	}
 	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
@@ -92,20 +92,20 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	if inSitting && i.IsCurrent {
 		label := i18n.T("chair.suspend_item")
-		add(label, widget.ButtonOutlined, icons.Pause, s.itemAction(label, i, true, meeting.Suspended))
+		add(label, widget.ButtonTinted, icons.Pause, s.itemAction(label, i, true, meeting.Suspended))
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
 		label := i18n.T("chair.end_item", i.Number)
-		add(label, widget.ButtonOutlined, icons.Check, s.itemAction(label, i, i.IsCurrent, meeting.Done))
+		add(label, widget.ButtonTinted, icons.Check, s.itemAction(label, i, i.IsCurrent, meeting.Done))
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.ButtonOutlined, icons.CornerUpLeft, func() {
+		add(i18n.T("chair.hold_after_all"), widget.ButtonTinted, icons.CornerUpLeft, func() {
 			s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: meeting.Waiting}))
 		})
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(i18n.T("chair.postpone"), widget.ButtonOutlined, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed) })
+			add(i18n.T("chair.postpone"), widget.ButtonTinted, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed) })
 		}
 		if i.State != meeting.Withdrawn {
 			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), meeting.Withdrawn) })
@@ -148,7 +148,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 		s.closePagesAndShowResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
+	foot := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading), widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field}
 	if waiting := s.waitingPeopleText(); waiting != "" && s.includesRunningItem(i) { // this form already asks, so no dialog follows
 		objects = slices.Insert(objects, 1, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, waiting, "", nil)))
@@ -178,16 +178,16 @@ func (s *Screen) openMoreActions() {
 			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
 		}
 		if v.CanHandOverChair {
-			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.ButtonOutlined, s.pickNewChair).WithIcon(icons.UserCheck))
+			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.ButtonTinted, s.pickNewChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
-			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.ButtonOutlined, s.pickProjectorMode).WithIcon(icons.Presentation))
+			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.ButtonTinted, s.pickProjectorMode).WithIcon(icons.Presentation))
 		}
 		if canChooseActingSecretaries(v) {
 			objects = append(objects, s.buildActingSecretaryList())
 		}
 		if v.CanEndSitting {
-			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.ButtonOutlined, s.confirmEndSitting).WithIcon(icons.Clock))
+			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.ButtonTinted, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
 		if v.CanCloseMeeting {
 			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.ButtonDestructive, s.confirmCloseMeeting).WithIcon(icons.Square))
@@ -253,7 +253,7 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinWithDots(p.Position, p.Unit), ShowChevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}

@@ -283,13 +283,13 @@ func (s *Screen) stopActingForChair() {
 func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(i18n.T("state.live_for", i18n.FormatHoursAndMinutes(timeSinceOpened(v))), widget.ChipInSession)
+		return widget.NewChip(i18n.T("state.live_for", i18n.FormatHoursAndMinutes(timeSinceOpened(v))), widget.ChipPositive)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseTranslationKey)
 		if !v.BreakEndsAt.IsZero() {
 			word = i18n.T("meetings.paused_until", datefmt.Time(v.BreakEndsAt.Local()))
 		}
-		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
+		return widget.NewChip(word, widget.ChipNeutral).WithIcon(icons.Pause)
 	}
 	return widget.NewChip(i18n.T(v.PhaseTranslationKey), widget.ChipNeutral)
 }

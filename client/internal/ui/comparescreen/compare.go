@@ -183,7 +183,7 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}
 	if err := cmp.Or(c.older.err, c.newer.err); err != nil {
-		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, c.retryLoading).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, c.retryLoading).WithIcon(icons.RefreshCw)
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()

@@ -173,7 +173,7 @@ func (p *sideBySidePage) drawSide(s *documentSide) fyne.CanvasObject {
 	case s.version.Hash == "":
 		body = widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil)
 	case s.err != nil:
-		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() { s.err = nil; p.Shell.Redraw() })
+		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, func() { s.err = nil; p.Shell.Redraw() })
 		body = widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(s.err), retry)
 	case s.doc == nil:
 		body = widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil)

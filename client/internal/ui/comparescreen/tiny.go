@@ -29,7 +29,7 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	case !hasMultipleVersions(c.versions):
 		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
 	case s.err != nil:
-		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, c.retryLoading))
+		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, c.retryLoading))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
 		middle = pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}
@@ -71,11 +71,11 @@ func (c *comparePage) drawAlignControls() fyne.CanvasObject {
 		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleStrong),
 	}
 	for _, w := range c.alignmentActions() {
-		b := widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonOutlined, w.run).WithIcon(w.icon)
+		b := widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonTinted, w.run).WithIcon(w.icon)
 		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}
 	pane.SetScrollContent(c.alignControlsScroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
-	closeButton := widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, func() { c.setAlignControlsVisible(false) })
+	closeButton := widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { c.setAlignControlsVisible(false) })
 	return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 6, closeButton), c.alignControlsScroll, nil)
 }

@@ -29,7 +29,7 @@ func (v *page) buildActions() (out []fyne.CanvasObject) {
 	var buttons []fyne.CanvasObject
 	add := func(condition bool, key string, icon icons.Name, action func()) {
 		if condition {
-			buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, action).WithIcon(icon))
+			buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon))
 		}
 	}
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
@@ -64,7 +64,7 @@ func (v *page) buildApprovalFooter() fyne.CanvasObject {
 		return nil
 	}
 	return pane.ButtonFooter([]fyne.CanvasObject{
-		widget.NewButton(i18n.T("issuing.return"), widget.ButtonOutlined, func() {
+		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
 			v.Shell.Push(&returnForm{Area: v.Area, id: v.id, submission: c.Submissions, scroll: pane.NewScroll()})
 		}).WithIcon(icons.Undo2).WithHeight(widget.ButtonHeightLarge),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {

@@ -97,10 +97,10 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	}
 	switch pick := v.Shell.Options.PickFiles; {
 	case f.file.Hash != "":
-		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonOutlined, func() { f.change(func() { f.file = secretariat.AnswerFile{} }) })
+		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() { f.change(func() { f.file = secretariat.AnswerFile{} }) })
 		out = append(out, widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody), widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)))
 	case pick != nil && len(v.uploads) == 0:
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonOutlined, func() { pick(v.Shell.Window, f.upload) }).WithIcon(icons.Upload)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(v.Shell.Window, f.upload) }).WithIcon(icons.Upload)))
 	}
 	return out
 }
@@ -119,7 +119,7 @@ func (f *answerForm) buildFooter() fyne.CanvasObject {
 	v := f.page
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send).WithHeight(widget.ButtonHeightLarge)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
-		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() {
+		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 			f.change(func() { v.form = nil })
 		}).WithHeight(widget.ButtonHeightLarge)))
 	}
@@ -176,7 +176,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	}
 	out := v.buildAnswer(v.id, c.Questions, c.LateAnswer)
 	button := func(key string, icon icons.Name, action func()) *widget.Button {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, action).WithIcon(icon)
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
 	}
 	edit := func() { v.form = newAnswerForm(v, c.Answer); v.Shell.Update() }
 	switch {

@@ -216,9 +216,9 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 		}
 	}
 	add(m.HasAnswered, "consultation.answered", widget.ChipAccent)
-	add(!m.HasAnswered && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNotice)
+	add(!m.HasAnswered && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNeutral)
 	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
-	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNotice)
+	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNegative)
 	add(m.HasLeft, "consultation.left", widget.ChipNeutral)
 	return chips
 }

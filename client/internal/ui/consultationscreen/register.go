@@ -32,9 +32,9 @@ func stageChip(stage meeting.ConsultationStage) *widget.Chip {
 	kind := widget.ChipNeutral
 	switch stage {
 	case meeting.StageOpen:
-		kind = widget.ChipInSession
+		kind = widget.ChipPositive
 	case meeting.StageSubmitted, meeting.StageReturned:
-		kind = widget.ChipNotice
+		kind = widget.ChipWaiting
 	}
 	return widget.NewChip(i18n.T(stageKeys[stage]), kind)
 }
@@ -76,7 +76,7 @@ func (a *Area) RegisterButtons() []fyne.CanvasObject {
 	if !a.hasRegister(a.Consultations.Register()) {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.register"), widget.ButtonOutlined, a.OpenRegister).WithIcon(icons.Vote)}
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.register"), widget.ButtonTinted, a.OpenRegister).WithIcon(icons.Vote)}
 }
 
 func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
@@ -93,11 +93,11 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	case r.Answer == protocol.AnswerGiven:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipNeutral).WithIcon(icons.Check))
 	case r.Answer == protocol.AnswerLate:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.late"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.late"), widget.ChipNegative))
 	case r.NeedsAction && stage == meeting.StageOpen && !r.Reminded.IsZero():
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.reminded_you"), widget.ChipNotice).WithIcon(icons.Bell))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.reminded_you"), widget.ChipWaiting).WithIcon(icons.Bell))
 	case r.NeedsAction && stage == meeting.StageOpen:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipWaiting))
 	}
 	return widget.NewCard(data, func() { a.Open(r.ID) })
 }
@@ -154,7 +154,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	for _, f := range registerFilters {
 		labels = append(labels, i18n.T(f.labelKey))
 	}
-	objects = append(objects, v.search, input.NewChoice(labels, v.filter, func(i int) { v.filter = i; v.Shell.Update() }))
+	objects = append(objects, v.search, widget.NewTabs(labels, v.filter, func(i int) { v.filter = i; v.Shell.Update() }))
 	rows := v.register.Rows
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
 		objects = append(objects, v.buildCard(r))

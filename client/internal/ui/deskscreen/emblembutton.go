@@ -10,7 +10,7 @@ import (
 
 // emblemButton returns the button that opens the page for the office's emblem. It is hidden if there is no such page.
 func (s *Screen) emblemButton() fyne.CanvasObject {
-	button := widget.NewButton(i18n.T("emblem.title"), widget.ButtonOutlined, func() { s.callbacks.OpenEmblem(s.host) }).WithIcon(icons.Tv)
+	button := widget.NewButton(i18n.T("emblem.title"), widget.ButtonTinted, func() { s.callbacks.OpenEmblem(s.host) }).WithIcon(icons.Tv)
 	if s.callbacks.OpenEmblem == nil {
 		button.Hide()
 	}

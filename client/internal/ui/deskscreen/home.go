@@ -50,20 +50,20 @@ func (h *homePage) buttons(v agenda.MeetingsView) (out []fyne.CanvasObject) {
 	if v.CanCreate {
 		out = append(out,
 			widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { s.meetingForms.OpenNewMeetingForm(meetingsWhereUserIsSecretary(v.Past)) }).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonOutlined, s.openCopySourceList).WithIcon(icons.Copy))
+			widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, s.openCopySourceList).WithIcon(icons.Copy))
 	}
 	if v.CanCreate || v.CanAdminister {
 		out = append(out,
-			widget.NewButton(i18n.T("desk.roster"), widget.ButtonOutlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
-			widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { s.unitPages.Open(s.host.Back) }).WithIcon(icons.ListIndent))
+			widget.NewButton(i18n.T("desk.roster"), widget.ButtonTinted, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("units.title"), widget.ButtonTinted, func() { s.unitPages.Open(s.host.Back) }).WithIcon(icons.ListIndent))
 	}
 	if v.CanCreate {
 		out = append(out,
-			widget.NewButton(i18n.T("lists.title"), widget.ButtonOutlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.ButtonOutlined, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton())
+			widget.NewButton(i18n.T("lists.title"), widget.ButtonTinted, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.ButtonTinted, s.rulesPages.Open).WithIcon(icons.Vote), s.emblemButton())
 	}
 	if (v.CanCreate || v.CanAdminister) && s.callbacks.OpenErasures != nil {
-		out = append(out, widget.NewButton(i18n.T("erase.title"), widget.ButtonOutlined, func() { s.callbacks.OpenErasures(s.host) }).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("erase.title"), widget.ButtonTinted, func() { s.callbacks.OpenErasures(s.host) }).WithIcon(icons.Trash2))
 	}
 	return out
 }
@@ -92,9 +92,9 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	kind := widget.ChipNeutral
 	switch m.Phase {
 	case meeting.Draft:
-		kind = widget.ChipNotice
+		kind = widget.ChipWaiting
 	case meeting.Open, meeting.Paused:
-		kind = widget.ChipInSession
+		kind = widget.ChipPositive
 	}
 	when := i18n.FormatTimeRange(m.Starts, m.Ends)
 	if when == "" {

@@ -21,14 +21,14 @@ func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 		data.Selected = true
 	}
 	if label := ConfidentialLabel(d); label != "" {
-		data.Chips = append(data.Chips, widget.NewChip(label, widget.ChipNotice).WithIcon(icons.Lock))
+		data.Chips = append(data.Chips, widget.NewChip(label, widget.ChipNeutral).WithIcon(icons.Lock))
 	}
 	if d.AddedAfterClose {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNeutral))
 	}
 	switch {
 	case d.IsErased:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNotice)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
 	case d.Progress.IsComplete():
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
 	case d.Progress.CachedPages > 0:

@@ -53,7 +53,7 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
-		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
+		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent).WithIcon(icons.RefreshCw)}
 	case d.LastReadPage == 0 && markUnopened:
 		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.unread"), widget.ChipNeutral)}
 	}
@@ -114,9 +114,9 @@ func SpeakerTime(s speakers.Speaker) (string, widget.ChipKind) {
 	case !s.HasTimeLimit:
 		return i18n.FormatDuration(s.Elapsed), widget.ChipNeutral
 	case s.Remaining < 0:
-		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNegative
 	case s.InLastMinute():
-		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipWaiting
 	}
 	return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNeutral
 }

@@ -49,5 +49,5 @@ func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID strin
 	if u.Stage != admin.UploadFailed && u.Stage != admin.UploadDone {
 		return row
 	}
-	return widget.Column(4, row, widget.NewWrappingRow(8, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, row.OnCancel).WithIcon(icons.X)))
+	return widget.Column(4, row, widget.NewWrappingRow(8, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, row.OnCancel).WithIcon(icons.X)))
 }

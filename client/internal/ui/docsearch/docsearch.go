@@ -192,7 +192,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.HitCount {
-		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.ButtonTinted, func() {
 			f.MaxListedHits += hitsPageSize
 			f.shell.Redraw()
 		}))

@@ -153,7 +153,7 @@ func (v *page) retentionChoice() fyne.CanvasObject {
 }
 
 func (v *page) section(kind protocol.ExportKind, titleKey, helpKey, buttonKey string, options ...fyne.CanvasObject) fyne.CanvasObject {
-	button := widget.NewButton(i18n.T(buttonKey), widget.ButtonOutlined, func() { v.start(kind) }).WithIcon(icons.Download)
+	button := widget.NewButton(i18n.T(buttonKey), widget.ButtonTinted, func() { v.start(kind) }).WithIcon(icons.Download)
 	button.SetEnabled(!v.model.IsCreating && !v.model.Export.IsActive())
 	heading := []fyne.CanvasObject{widget.NewText(i18n.T(titleKey), widget.StyleHeading), widget.NewText(i18n.T(helpKey), widget.StyleSecondary)}
 	return widget.NewPanel(widget.Column(theme.Gap, append(append(heading, options...), widget.NewWrappingRow(theme.Gap, button))...))

@@ -76,7 +76,7 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.list.OnTap = x.onTap
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
-	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonOutlined, x.toggleSelectAll)
+	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonTinted, x.toggleSelectAll)
 	folder := fp.LastFolder
 	if places := x.browser.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
@@ -120,7 +120,7 @@ func (x *fileBrowserPage) openFolder(folder string) {
 func (x *fileBrowserPage) build() fyne.CanvasObject {
 	var places []fyne.CanvasObject
 	for _, p := range x.browser.Roots() {
-		places = append(places, widget.NewButton(p.Name, widget.ButtonOutlined, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
+		places = append(places, widget.NewButton(p.Name, widget.ButtonTinted, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
 	}
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, places...)}
 	switch {
@@ -142,7 +142,7 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 	if cancel == nil {
 		cancel = x.picker.host.Back
 	}
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, cancel))
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, cancel))
 	if x.multiSelect {
 		buttons.Objects = append(buttons.Objects, x.selectAllButton, x.addButton)
 	} else if x.confirmButton != nil {

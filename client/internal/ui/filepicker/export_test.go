@@ -12,7 +12,7 @@ func (fp *Picker) ShowFolder(folder string, selected map[int]bool) {
 	x := &fileBrowserPage{picker: fp, browser: fp.Chooser.Browser(), multiSelect: true, selectedFileIndexes: selected}
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.addButton = widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Check)
-	x.selectAllButton = widget.NewButton("", widget.ButtonOutlined, nil)
+	x.selectAllButton = widget.NewButton("", widget.ButtonTinted, nil)
 	x.listing, _ = x.browser.List(folder)
 	x.refresh()
 	fp.host.Push(func() (any, bool) { return 0, true }, x.build)

@@ -105,7 +105,7 @@ func (v *Pages) IsLoaded() bool { return v.doc != nil }
 func (v *Pages) DrawBelow(top fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.err != nil:
-		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(v.err), again)), nil)
 	case v.doc == nil:
 		return widget.NewTopMiddleBottomLayout(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)

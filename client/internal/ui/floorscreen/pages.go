@@ -42,15 +42,15 @@ func (c *Section) openWaitingSpeakerActions(person meeting.PersonID, kind floor.
 		if c.view.CanGiveFloor {
 			objects = append(objects,
 				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonOutlined, func() {
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonTinted, func() {
 					c.closePagesAndShowResult(c.submit(meeting.MoveFloorRequest{Item: c.view.Item, Person: person, Before: first}))
 				}).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }

@@ -40,7 +40,7 @@ func (c *Section) buildQuestions() fyne.CanvasObject {
 	for _, q := range c.questionsView.Rows {
 		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), ShowChevron: true, Compact: true}
 		if q.BeingAnswered {
-			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipInSession)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipPositive)}
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
 	}
@@ -59,7 +59,7 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleCardTitle)}
-		settle := widget.ButtonOutlined
+		settle := widget.ButtonTinted
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
@@ -69,7 +69,7 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 			widget.NewButton(i18n.T("question.settle"), settle, func() {
 				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
 			}).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("floor.drop"), widget.ButtonOutlined, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
 	})
 }

@@ -109,8 +109,8 @@ func (c *Section) build() fyne.CanvasObject {
 	}
 	objects = append(objects, c.buildCurrentSpeaker()...)
 	objects = append(objects, c.buildQueue()...)
-	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonOutlined, c.openAddSpeakerPage).WithIcon(icons.Plus)
-	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonBorderless, c.openQueueOptions).WithIcon(icons.Ellipsis)
+	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
+	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonPlain, c.openQueueOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
@@ -127,9 +127,9 @@ func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonOutlined, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonTinted, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
 		if s.HasTimeLimit {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.ButtonTinted, func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
 		}
 		out = append(out, widget.NewWrappingRow(8, buttons...))
 	}
@@ -141,13 +141,13 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
 	if v.QueueClosed {
-		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNotice)))
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNeutral)))
 	}
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
-		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonOutlined, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	rows := v.Queue
@@ -158,7 +158,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openWaitingSpeakerActions(w.ID, w.Kind) }))
 	}
 	if n := len(v.Queue) - len(rows); n > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.ButtonBorderless, func() { c.queueExpanded = true; c.Refresh() }))
+		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.ButtonPlain, func() { c.queueExpanded = true; c.Refresh() }))
 	}
 	return out
 }

@@ -225,7 +225,7 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 		t.Errorf("the clock says %q", text)
 	}
 	r.view.Speaker.Remaining = 59 * time.Second
-	if _, kind := display.SpeakerTime(r.view.Speaker); kind != widget.ChipNotice {
+	if _, kind := display.SpeakerTime(r.view.Speaker); kind != widget.ChipWaiting {
 		t.Error("the last minute is not told")
 	}
 }

@@ -74,7 +74,7 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 		if s.Link.File != "" {
 			label := []rune(s.Text)
 			label[0] = unicode.ToUpper(label[0])
-			button := widget.NewButton(string(label), widget.ButtonOutlined, func() { v.followLink(s.Link) })
+			button := widget.NewButton(string(label), widget.ButtonTinted, func() { v.followLink(s.Link) })
 			if s.Link.File != v.guideFile {
 				button.SetIcon(icons.BookOpen)
 			}

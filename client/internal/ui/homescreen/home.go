@@ -129,23 +129,23 @@ func (v *Page) Draw() fyne.CanvasObject {
 	objects = append(objects, v.buildReadingListSection("reading_list.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
 	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
 	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.ButtonOutlined, func() {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.ButtonTinted, func() {
 			v.OpenSecretaryConsole("")
 		}).WithIcon(icons.Calendar)}
 		if v.takeoverCandidateCount > 0 {
-			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.ButtonOutlined, func() {
+			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.ButtonTinted, func() {
 				v.Shell.Push(&takeoverPage{Area: v.Area, scroll: pane.NewScroll()})
 			}))
 		}
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 	} else if v.meetingsView.CanAdminister && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("roles.console"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("roles.console"), widget.ButtonTinted, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	} else if v.meetingsView.AdministersUnit && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonOutlined, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonTinted, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
 	}
 	objects = append(objects, widget.NewWrappingRow(theme.Gap, append(v.ConsultationButtons(),
-		widget.NewButton(i18n.T("library.title"), widget.ButtonOutlined, v.OpenLibrary).WithIcon(icons.BookOpen),
-		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, v.OpenNotes).WithIcon(icons.Pencil))...))
+		widget.NewButton(i18n.T("library.title"), widget.ButtonTinted, v.OpenLibrary).WithIcon(icons.BookOpen),
+		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, v.OpenNotes).WithIcon(icons.Pencil))...))
 	objects = slices.Concat(objects, v.statisticsButton(), v.buildPastMeetingsSection())
 	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
 		objects = append(objects, v.emptyState())
@@ -182,9 +182,9 @@ func (v *Page) emptyState() fyne.CanvasObject {
 
 // buildRunningMeetingPanel builds the large panel of a meeting in progress, with its join button.
 func (v *Page) buildRunningMeetingPanel(m agenda.MeetingRow) fyne.CanvasObject {
-	kind, word := widget.ChipInSession, i18n.T(m.PhaseKey)
+	kind, word := widget.ChipPositive, i18n.T(m.PhaseKey)
 	if m.Phase == meeting.Paused {
-		kind = widget.ChipNotice
+		kind = widget.ChipNeutral
 	}
 	enter := widget.NewButton(i18n.T("signin.enter"), widget.ButtonFilled, func() { v.openMeeting(m) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.LogIn)
 	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
@@ -221,7 +221,7 @@ func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 			continue
 		}
 		if listed == v.meetingSearch.maxListedMeetings {
-			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, func() {
+			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
 				v.meetingSearch.maxListedMeetings += pastMeetingsPageSize
 				v.Shell.Redraw()
 			})))
@@ -247,7 +247,7 @@ func (v *Page) statisticsButton() []fyne.CanvasObject {
 	if !hasFigures || v.OpenStatistics == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("stats.title"), widget.ButtonOutlined, v.OpenStatistics).WithIcon(icons.ChartColumn))}
+	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("stats.title"), widget.ButtonTinted, v.OpenStatistics).WithIcon(icons.ChartColumn))}
 }
 
 // auditSection shows an auditor the current alert. An auditor who has no other role also gets a button for the log.
@@ -261,7 +261,7 @@ func (v *Page) auditSection() []fyne.CanvasObject {
 	case me.Has(roster.Administrator) || me.Has(roster.Secretary):
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonOutlined, v.OpenAuditLog).WithIcon(icons.Eye))}
+	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonTinted, v.OpenAuditLog).WithIcon(icons.Eye))}
 }
 
 // monthLabel returns the month heading for a planned start time.
@@ -278,14 +278,14 @@ func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool
 	for _, m := range rows {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), ShowChevron: true}
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
 		}
 		if m.CancellationReason != "" {
 			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
 		}
 		if m.Unseen {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 		}
 		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), unansweredOpinionRequestChips(m), buildInvitationReplyChips(m.Invitation))
 		for _, f := range m.Roles {
@@ -293,7 +293,7 @@ func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool
 		}
 		out = append(out, widget.NewCard(data, func() { v.openMeeting(m) }))
 		if m.Invitation.NeedsAnswer() && withReplyButtons {
-			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.ButtonOutlined, nil))
+			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.ButtonTinted, nil))
 		}
 	}
 	return out
@@ -337,7 +337,7 @@ func unansweredOpinionRequestChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.PendingOpinions == 0 {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}
+	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipWaiting).WithIcon(icons.Vote)}
 }
 
 // buildInvitationReplyChips returns the chip that shows the user's reply in the meeting list, or nil if they have not

@@ -31,7 +31,7 @@ func (a *Area) buildReadingListSection(titleKey string, entriesOf func(agenda.Re
 		out = append(out, a.buildReadingListCard(e))
 	}
 	if len(rows) > maxReadingListPreviewEntries {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("reading_list.all", len(rows)), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("reading_list.all", len(rows)), widget.ButtonTinted, func() {
 			a.Shell.Push(&readingListPage{Area: a, scroll: pane.NewScroll(), titleTranslationKey: titleKey, selectEntries: entriesOf})
 		})))
 	}
@@ -49,16 +49,16 @@ func (a *Area) buildReadingListCard(e agenda.ReadingListEntry) fyne.CanvasObject
 	case agenda.UpdateKindSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.MeetingTitle
 		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.meetingVenue(e.MeetingID))
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.time"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.time"), widget.ChipAccent))
 	case agenda.UpdateKindItem:
 		data.Badge = widget.Badge{Text: e.ItemNumber}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = i18n.T("state.restricted")
 		}
 		data.Subtitle = display.JoinWithDots(e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{}))
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.item"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.item"), widget.ChipAccent))
 	case agenda.UpdateKindDocument:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.document"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.document"), widget.ChipAccent))
 	}
 	if e.UserResponsibility != "" {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list."+string(e.UserResponsibility)), widget.ChipAccent))

@@ -189,14 +189,14 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
-			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonOutlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
+			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
 	if v.HasMore && !v.IsSearching {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, f.Search.FindMoreMeetings)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, f.Search.FindMoreMeetings)))
 	}
 	return out
 }
@@ -226,7 +226,7 @@ func (f *meetingSearch) buildUnitFilterButton() fyne.CanvasObject {
 	if caption == "" {
 		caption = i18n.T("search_meetings.any_unit")
 	}
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonOutlined, func() {
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonTinted, func() {
 		f.Shell.Push(&organizationUnitPicker{meetingSearch: f, scroll: pane.NewScroll()})
 	}).WithIcon(icons.ChevronDown))
 }

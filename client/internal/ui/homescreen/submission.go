@@ -48,7 +48,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNotice).WithIcon(icons.TriangleAlert)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNegative).WithIcon(icons.TriangleAlert)))
 	} else if request.Awaited {
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
 	}
@@ -64,7 +64,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
-	kind, word, edge := widget.ButtonOutlined, "submission.more", theme.BorderColor
+	kind, word, edge := widget.ButtonTinted, "submission.more", theme.BorderColor
 	if request.Awaited && len(request.Uploads) == 0 {
 		kind, word, edge = widget.ButtonFilled, "submission.do", theme.AccentColor
 	}

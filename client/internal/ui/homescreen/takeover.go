@@ -60,7 +60,7 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNotice)}
+	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNeutral)}
 }
 
 func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {

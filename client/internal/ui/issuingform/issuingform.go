@@ -135,7 +135,7 @@ func (e *Editor) showRecipients() {
 	var chosen []org.Recipient
 	for i, r := range e.recipients {
 		chosen = append(chosen, r.target)
-		remove := widget.NewButton(i18n.T("issuer.remove_recipient"), widget.ButtonOutlined, func() {
+		remove := widget.NewButton(i18n.T("issuer.remove_recipient"), widget.ButtonTinted, func() {
 			e.recipients = slices.Delete(e.recipients, i, i+1)
 			e.showRecipients()
 		}).WithIcon(icons.Trash2)

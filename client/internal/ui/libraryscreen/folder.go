@@ -86,7 +86,7 @@ func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 		if v.data.IsEditing {
 			label, icon = "common.done", icons.Check
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(label), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(label), widget.ButtonTinted, func() {
 			v.data.IsEditing = !v.data.IsEditing
 			v.Shell.Update()
 		}).WithIcon(icon))
@@ -108,11 +108,11 @@ func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 
 func (v *folderPage) folderActions(f library.Folder) fyne.CanvasObject {
 	s := v.data.Shelf
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("library.edit_folder"), widget.ButtonOutlined, func() { v.openFolderForm(s, f) }).WithIcon(icons.Settings)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("library.edit_folder"), widget.ButtonTinted, func() { v.openFolderForm(s, f) }).WithIcon(icons.Settings)}
 	if f.Parent == "" {
 		buttons = append(buttons, v.newFolderButton(s, f.ID))
 	}
-	return widget.NewWrappingRow(theme.Gap, append(buttons, widget.NewButton(i18n.T("library.remove_folder"), widget.ButtonOutlined, func() {
+	return widget.NewWrappingRow(theme.Gap, append(buttons, widget.NewButton(i18n.T("library.remove_folder"), widget.ButtonTinted, func() {
 		err := v.Commands.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
 		if err == nil {
 			v.Shell.Pop()

@@ -10,7 +10,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/library"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -157,7 +156,7 @@ func (p *audiencePicker) draw() []fyne.CanvasObject {
 	objects = append(objects, widget.NewText(i18n.T("library.chosen_help", len(p.selected)), widget.StyleSecondary))
 	var groups []fyne.CanvasObject
 	for _, g := range p.groups {
-		groups = append(groups, widget.NewButton(g.Name, widget.ButtonOutlined, func() { p.set(true, g.People...) }).WithIcon(icons.Users))
+		groups = append(groups, widget.NewButton(g.Name, widget.ButtonTinted, func() { p.set(true, g.People...) }).WithIcon(icons.Users))
 	}
 	if len(groups) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, groups...))
@@ -168,7 +167,7 @@ func (p *audiencePicker) draw() []fyne.CanvasObject {
 func (p *audiencePicker) personCards() (out []fyne.CanvasObject) {
 	phrase := text.FoldedForm(p.query.Text())
 	for _, person := range p.people {
-		details, isSelected := display.JoinWithDots(person.Position, person.Unit), p.selected[person.ID]
+		details, isSelected := person.FullPosition(), p.selected[person.ID]
 		if !strings.Contains(text.FoldedForm(person.Name+" "+details), phrase) {
 			continue
 		}

@@ -91,7 +91,7 @@ func (v *notesPage) Draw() fyne.CanvasObject {
 	case v.data.IsLoading:
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case listed < total || v.data.Next > 0:
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("library.more_notes"), widget.ButtonOutlined, func() { v.showMore(listed == total) })))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("library.more_notes"), widget.ButtonTinted, func() { v.showMore(listed == total) })))
 	case total == 0:
 		objects = append(objects, widget.EmptyState(icons.Pencil, i18n.T("library.no_notes"), i18n.T("library.notes_help"), nil))
 	}

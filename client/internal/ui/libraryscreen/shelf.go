@@ -67,7 +67,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	})}
 	var buttons []fyne.CanvasObject
 	if len(s.Folders) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("common.search"), widget.ButtonOutlined, v.StartSearch).WithIcon(icons.Search))
+		buttons = append(buttons, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	}
 	if s.CanEdit {
 		buttons = append(buttons, v.newFolderButton(s, ""))
@@ -98,7 +98,7 @@ func emptyShelfState(s library.Shelf) fyne.CanvasObject {
 }
 
 func (a *Area) newFolderButton(s library.Shelf, parent meeting.ItemID) fyne.CanvasObject {
-	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonOutlined, func() { a.openFolderForm(s, library.Folder{Parent: parent}) }).WithIcon(icons.Plus)
+	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonTinted, func() { a.openFolderForm(s, library.Folder{Parent: parent}) }).WithIcon(icons.Plus)
 }
 
 // folderCards returns a card for each folder with the given parent.
@@ -126,5 +126,5 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 }
 
 func audienceChip(a library.Audience) *widget.Chip {
-	return widget.NewChip(i18n.N("library.readers", len(a.People)), widget.ChipNotice).WithIcon(icons.Lock)
+	return widget.NewChip(i18n.N("library.readers", len(a.People)), widget.ChipNeutral).WithIcon(icons.Lock)
 }

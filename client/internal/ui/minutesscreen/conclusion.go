@@ -112,10 +112,10 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	var chips, objects []fyne.CanvasObject
 	about := i18n.T("conclusion.by", conclusion.AuthorName, display.FormatDateTime(conclusion.At))
 	if !conclusion.ApprovedAt.IsZero() {
-		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipInSession).WithIcon(icons.Check))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive).WithIcon(icons.Check))
 		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.ApprovedAt)))
 	} else if isCurrent {
-		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipWaiting))
 	}
 	if conclusion.IsCorrection {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
@@ -131,7 +131,7 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 func (v *conclusionPage) buttons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
-		kind := widget.ButtonOutlined
+		kind := widget.ButtonTinted
 		if len(out) == 0 {
 			kind = widget.ButtonFilled
 		}

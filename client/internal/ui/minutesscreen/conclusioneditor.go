@@ -119,7 +119,7 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 		if p.FullPosition() != "" {
 			name += ", " + p.FullPosition()
 		}
-		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonOutlined, func() { v.insertSentence(name) }))
+		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonTinted, func() { v.insertSentence(name) }))
 	}
 	for _, n := range notes {
 		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker), n.Text))

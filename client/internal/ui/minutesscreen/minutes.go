@@ -143,9 +143,9 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 	if v.selectedItem != "" {
 		which = i18n.T("notes.only", v.notesView.Target.Number)
 	}
-	actions := []fyne.CanvasObject{widget.NewButton(which, widget.ButtonOutlined, v.openItemPicker).WithIcon(icons.List)}
+	actions := []fyne.CanvasObject{widget.NewButton(which, widget.ButtonTinted, v.openItemPicker).WithIcon(icons.List)}
 	if on := v.notesView.Target; on.ID != "" {
-		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.ButtonOutlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
+		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.ButtonTinted, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewWrappingRow(theme.Gap, actions...))}
 	if len(v.Requests.AssistanceRequests(v.meetingID).OpenRequests) > 0 { // the secretary must see pending service calls while typing
@@ -165,7 +165,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 		objects = append(objects, v.noteRow(r))
 	}
 	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
-		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonTinted, func() {
 			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
 		}))
@@ -257,7 +257,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680,
 		widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
 		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(i18n.T("notes.remove"), widget.ButtonOutlined, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
+			widget.NewButton(i18n.T("notes.remove"), widget.ButtonTinted, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
 }
 
 func (v *noteEditor) save() {

@@ -124,9 +124,10 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 		if v.Title == "" {
 			return widget.Column(20, append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...)
 		}
-		objects := []fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))), widget.NewText(v.Title, headlineStyle(size+1))}
+		name := widget.NewText(v.Title, headlineStyle(min(size+1, 2))) // always the largest text
+		objects := []fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))), name}
 		if when := p.startTimeAndVenueText(); when != "" {
-			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.AccentColor)))
+			objects = append(objects, widget.NewText(when, widget.StyleHeading.Colored(theme.AccentColor)))
 		}
 		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
 		if len(joinObjects) == 0 {

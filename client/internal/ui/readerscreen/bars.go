@@ -265,7 +265,7 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 func (r *Page) panelHeader() fyne.CanvasObject {
 	key := map[sidePanelKind]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
-		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, func() { r.togglePanel(noPanel) }))
+		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
 	return widget.WithPadding(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), closeButton))
@@ -333,7 +333,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		{v.CanWithdrawPresenterRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {
 		if w.live {
-			out = append(out, widget.NewButton(i18n.T(w.key), widget.ButtonOutlined, func() {
+			out = append(out, widget.NewButton(i18n.T(w.key), widget.ButtonTinted, func() {
 				r.openSidePanel = noPanel
 				err := w.do(id)
 				r.Shell.ShowCommandResult(err)

@@ -26,7 +26,7 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	if t := p.exportProgress; t != nil {
 		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
 	}
-	b := widget.NewButton(label, widget.ButtonOutlined, p.chooseFolder).WithIcon(icons.Download)
+	b := widget.NewButton(label, widget.ButtonTinted, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.exportProgress == nil)
 	return b
 }

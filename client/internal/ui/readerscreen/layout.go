@@ -94,7 +94,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		if r.Shell.Preferences().Cover {
 			key = "reader.cover_paired"
 		}
-		parts = append(parts, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+		parts = append(parts, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 			p := r.Shell.Preferences()
 			p.Cover = !p.Cover
 			r.Shell.SetPreferences(p)
@@ -125,7 +125,7 @@ func (r *Page) turnPages(delta int) {
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
 func (r *Page) rotateButton() fyne.CanvasObject {
-	b := widget.NewButton(i18n.T("reader.rotate"), widget.ButtonOutlined, func() {
+	b := widget.NewButton(i18n.T("reader.rotate"), widget.ButtonTinted, func() {
 		r.Reader.RotateDocument(r.documentHash)
 		r.Shell.Redraw()
 	}).WithIcon(icons.RotateCw)
@@ -186,7 +186,7 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 	if r.isViewportPrivate {
 		key = "presenter.show_part"
 	}
-	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		if !r.isViewportPrivate {
 			r.Reader.ShareViewport(r.meetingID, 0, 1) // the whole page
 		}

@@ -196,7 +196,7 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		out = append(out, withIndent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
 	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
-		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonTinted, func() {
 			l.maxListedOutlineEntries += outlinePageSize
 			l.reader.Shell.Redraw()
 		}))

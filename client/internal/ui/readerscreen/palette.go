@@ -85,7 +85,7 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 	out = append(out, p.styleControls()...)
 	out = append(out, widget.Row(8, -1, p.undoButton(), p.redoButton()))
 	if p.view.SelectedStrokeCount() > 0 {
-		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonOutlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
@@ -199,14 +199,14 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
-			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 				p.reader.openSidePanel = noPanel
 				p.showCommandResult(do())
 				p.reader.Shell.Redraw()
 			}).WithIcon(icon))
 		}
 	}
-	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
 	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
 	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
@@ -216,7 +216,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
 	if v.CanClear {
-		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.ButtonOutlined, p.confirmClearAnnotations).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.ButtonTinted, p.confirmClearAnnotations).WithIcon(icons.Trash2))
 	}
 	return append(out, p.buildLayerInfoRows()...)
 }
@@ -245,7 +245,7 @@ func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	}
 	if p.view.HasDetectedStylus() {
 		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
-		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.ButtonOutlined, func() {
+		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.ButtonTinted, func() {
 			h := p.inkState.Pen
 			h.UsePressure = !h.UsePressure
 			p.applySettings(h)
@@ -264,9 +264,9 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	rows := r.Ink.MyNotes(r.meetingID)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil && !r.documentRules.NoDownload {
-		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.ButtonOutlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_shared"), widget.ButtonOutlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(r.saveFileLabel(), widget.ButtonOutlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
+		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.ButtonTinted, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
+			widget.NewButton(i18n.T("ink.take_shared"), widget.ButtonTinted, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
+			widget.NewButton(r.saveFileLabel(), widget.ButtonTinted, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
 		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))

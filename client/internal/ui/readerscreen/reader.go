@@ -308,7 +308,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 	case r.readerView.Document.BlockedCode != "":
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
 	case r.loadErr != nil:
-		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, r.retry).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, r.retry).WithIcon(icons.RefreshCw)
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
 	case r.doc == nil:
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))

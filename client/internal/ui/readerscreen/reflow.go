@@ -259,7 +259,7 @@ func (v *reflowView) buildBlocks() []fyne.CanvasObject {
 		out = append(out, widget.NewWrappingRow(4, v.textSizeButtons()...))
 	}
 	if r.readerView.Page < r.readerView.PageCount {
-		out = append(out, widget.WithPadding(0, 12, widget.NewButton(i18n.T("reader.next"), widget.ButtonOutlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
+		out = append(out, widget.WithPadding(0, 12, widget.NewButton(i18n.T("reader.next"), widget.ButtonTinted, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out
 }
@@ -333,9 +333,9 @@ func (v *reflowView) scrollOrTurnPage(dy float32, pageDelta int) {
 // toggleButton returns the button that switches between the page and its text.
 func (v *reflowView) toggleButton() fyne.CanvasObject {
 	if v.enabled {
-		return widget.NewButton(i18n.T("reader.original_page"), widget.ButtonOutlined, v.toggle).WithIcon(icons.FileText)
+		return widget.NewButton(i18n.T("reader.original_page"), widget.ButtonTinted, v.toggle).WithIcon(icons.FileText)
 	}
-	b := widget.NewButton(i18n.T("reader.text"), widget.ButtonOutlined, v.toggle).WithIcon(icons.ScanText)
+	b := widget.NewButton(i18n.T("reader.text"), widget.ButtonTinted, v.toggle).WithIcon(icons.ScanText)
 	b.SetEnabled(v.reader.doc != nil)
 	return b
 }

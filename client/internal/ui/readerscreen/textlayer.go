@@ -204,7 +204,7 @@ func (w *textLayer) followLink(page int) {
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.linkSourcePage
-	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonOutlined, func() {
+	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, from))
 	}).WithIcon(icons.Undo2)

@@ -111,9 +111,9 @@ func (p *annotator) editNote(n noteDraft) {
 			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
 		}, drop)
 	}
-	no := widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, drop)
+	no := widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, drop)
 	yes := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done)
-	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.NewWrappingRow(theme.Gap, no, yes)), 520)
+	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(no, yes)), 520)
 	popup.OnTappedOutside = done // a tap outside the dialog saves the note
 	popup.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
 	if n.Text != "" {

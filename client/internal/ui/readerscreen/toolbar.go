@@ -146,7 +146,7 @@ func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObje
 	}
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
-		t.pageNumberButton = widget.NewButton("", widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) })
+		t.pageNumberButton = widget.NewButton("", widget.ButtonTinted, func() { r.togglePanel(pagesPanel) })
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
 	t.update(r)

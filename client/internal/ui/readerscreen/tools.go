@@ -26,7 +26,7 @@ func (r *Page) compareVersionsButton() fyne.CanvasObject {
 	if _, all := r.Reader.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document); len(all) < 2 {
 		return nil
 	}
-	return widget.NewButton(i18n.T("compare.open"), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T("compare.open"), widget.ButtonTinted, func() {
 		r.openSidePanel = noPanel
 		r.OpenVersionComparison(r.meetingID, r.readerView.Position)
 	}).WithIcon(icons.PanelLeft)
@@ -64,7 +64,7 @@ func (r *Page) signatureButton() fyne.CanvasObject {
 		return nil
 	}
 	all := r.doc.Signatures()
-	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonBorderless, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
+	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonPlain, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
 }
 
 func (r *Page) saveFileLabel() string {
@@ -86,7 +86,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		label = i18n.T("signed.save_file") // the room does not have the signed original
 	}
-	original := widget.NewButton(label, widget.ButtonOutlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
+	original := widget.NewButton(label, widget.ButtonTinted, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
 	return append(pane.SignatureDetails(all), original)
 }
 
@@ -108,7 +108,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	out = append(out, r.tabs.buildTabList()...)
 	out = append(out, r.reflow.toggleButton())
 	if !r.readerView.Position.IsZero() && r.readerView.LastAllowedPage == 0 && !r.isTinyWindow {
-		out = append(out, widget.NewButton(i18n.T("compare.side_by_side"), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewButton(i18n.T("compare.side_by_side"), widget.ButtonTinted, func() {
 			r.openSidePanel = noPanel
 			r.OpenSideBySide(r.meetingID, r.readerView.Position)
 		}).WithIcon(icons.PanelRight))
@@ -119,17 +119,17 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	short := r.hasToolsThatDoNotFit()
 	if short {
 		out = append(out,
-			widget.NewButton(i18n.T("reader.pages"), widget.ButtonOutlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
-			widget.NewButton(i18n.T("reader.search"), widget.ButtonOutlined, r.StartSearch).WithIcon(icons.Search),
+			widget.NewButton(i18n.T("reader.pages"), widget.ButtonTinted, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
+			widget.NewButton(i18n.T("reader.search"), widget.ButtonTinted, r.StartSearch).WithIcon(icons.Search),
 			r.fitModeButton())
 	}
 	if r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance {
-		out = append(out, widget.NewButton(i18n.T("service.title"), widget.ButtonOutlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
+		out = append(out, widget.NewButton(i18n.T("service.title"), widget.ButtonTinted, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
 	}
-	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonOutlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)
 	out = append(out, r.layoutSelector(), r.rotateButton(), pane.WithLabelAbove("reader.paper", r.colourModeSelector()),
-		widget.NewButton(i18n.T("help.inside"), widget.ButtonOutlined, r.OpenHelp).WithIcon(icons.Info))
+		widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, r.OpenHelp).WithIcon(icons.Info))
 	if short {
 		out = append(out, widget.WithPadding(0, 8, widget.Divider()))
 		out = append(out, r.presenterPanelContent()...)
@@ -142,7 +142,7 @@ func (r *Page) fitModeButton() fyne.CanvasObject {
 	if r.pageView.FitMode() == pageview.FitWidth {
 		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
 	}
-	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		r.openSidePanel = noPanel
 		r.setFit(mode)
 	}).WithIcon(fit)
@@ -154,7 +154,7 @@ func (r *Page) bookmarkButton() fyne.CanvasObject {
 	if r.readerView.Bookmarked {
 		key = "reader.unmark_page"
 	}
-	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.ButtonOutlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.ButtonTinted, r.toggleBookmark).WithIcon(icons.Bookmark)
 	b.SetEnabled(!r.readerView.Position.IsZero())
 	return b
 }
@@ -169,9 +169,9 @@ func (r *Page) historyButtons() []fyne.CanvasObject {
 	if !r.readerView.CanGoBack && !r.readerView.CanGoForward {
 		return nil
 	}
-	back := widget.NewButton(i18n.T("reader.go_back"), widget.ButtonOutlined, r.goBack).WithIcon(icons.Undo2)
+	back := widget.NewButton(i18n.T("reader.go_back"), widget.ButtonTinted, r.goBack).WithIcon(icons.Undo2)
 	back.SetEnabled(r.readerView.CanGoBack)
-	on := widget.NewButton(i18n.T("reader.go_forward"), widget.ButtonOutlined, r.goForward).WithIcon(icons.Redo2)
+	on := widget.NewButton(i18n.T("reader.go_forward"), widget.ButtonTinted, r.goForward).WithIcon(icons.Redo2)
 	on.SetEnabled(r.readerView.CanGoForward)
 	return []fyne.CanvasObject{widget.NewWrappingRow(8, back, on)}
 }

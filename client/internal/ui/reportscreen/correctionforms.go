@@ -137,7 +137,7 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 		for _, span := range f.spans {
 			objects = append(objects, form.NewFieldPair(span.from, span.to))
 		}
-		more := widget.NewButton(i18n.T("correct.add_span"), widget.ButtonOutlined, func() {
+		more := widget.NewButton(i18n.T("correct.add_span"), widget.ButtonTinted, func() {
 			f.addSpan(attendance.Span{})
 			f.Shell.Refresh()
 		}).WithIcon(icons.Plus)

@@ -84,7 +84,7 @@ func (v *editor) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.title)
 	switch {
 	case !v.saver.loaded && v.saver.err != nil:
-		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, v.saver.reload).WithIcon(icons.RefreshCw)
+		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.saver.reload).WithIcon(icons.RefreshCw)
 		failed := widget.EmptyState(icons.CloudOff, i18n.T("reports.text_failed"), i18n.ErrorMessage(v.saver.err), retry)
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(pane.NewScroll(), pane.ListWidth, failed), nil)
 	case !v.saver.loaded:
@@ -228,7 +228,7 @@ func (v *editor) correctionButtons() []fyne.CanvasObject {
 	if !v.saver.edits.MayEdit() || v.saver.key.ref.Type == protocol.ReportInvitation {
 		return nil
 	}
-	correct := widget.NewButton(i18n.T("correct.title"), widget.ButtonOutlined, func() {
+	correct := widget.NewButton(i18n.T("correct.title"), widget.ButtonTinted, func() {
 		v.closePassage()
 		v.openCorrections(v.saver.key.meetingID, v.saver.reload)
 	}).WithIcon(icons.UserCheck)
@@ -239,7 +239,7 @@ func (v *editor) correctionButtons() []fyne.CanvasObject {
 func (v *editor) downloads() []fyne.CanvasObject {
 	key := v.saver.key
 	button := func(labelKey, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() { v.reports.export(key.ref, format) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { v.reports.export(key.ref, format) }).WithIcon(icons.Download)
 	}
 	out := []fyne.CanvasObject{button("reports.pdf", "pdf"), button("reports.word", "docx")}
 	if _, exists := v.reports.customTemplate(string(key.ref.Type)); exists {

@@ -144,7 +144,7 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	if len(v.view.Remarks) > 0 {
 		label = i18n.T("issuing.details_with_remarks", len(v.view.Remarks))
 	}
-	details := widget.NewButton(label, widget.ButtonBorderless, func() { v.showPDF(false) })
+	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := stateLabel(v.view.Row)
 	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleStrong), details)}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
@@ -207,7 +207,7 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out = append(out, titled("issuing.other_versions", v.buildOtherVersions())...)
 	buttons := v.buildButtons(v.view.OtherActions, false)
 	if v.view.State == official.Issued && !v.view.IsExternal {
-		buttons = append(buttons, widget.NewButton(i18n.T("library.add_official"), widget.ButtonOutlined, func() { v.AddToLibrary(v.view.Target) }).WithIcon(icons.FolderOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("library.add_official"), widget.ButtonTinted, func() { v.AddToLibrary(v.view.Target) }).WithIcon(icons.FolderOpen))
 	}
 	if len(buttons) > 0 {
 		out = append(out, titled("common.more_actions", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
@@ -234,7 +234,7 @@ func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
 	urgent := v.view.Step.NeedsAction() || v.view.Outdated
 	buttons := v.buildButtons(v.view.MainActions, urgent)
 	if withReadButton {
-		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonOutlined, v.read).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, v.read).WithIcon(icons.BookOpen))
 	}
 	if len(buttons) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, buttons...))

@@ -53,7 +53,7 @@ func (v *officialPage) buildButtons(actions []officialdocs.Action, fillFirst boo
 		if !v.supports(a) {
 			continue
 		}
-		kind, spec := widget.ButtonOutlined, actionButtons[a]
+		kind, spec := widget.ButtonTinted, actionButtons[a]
 		if fillFirst && len(out) == 0 {
 			kind = widget.ButtonFilled
 		}

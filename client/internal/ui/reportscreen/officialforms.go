@@ -184,7 +184,7 @@ func (v *officialPage) openNumberForm() {
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}
 	if v.Agenda.Meetings().CanCreate {
-		register := widget.NewButton(i18n.T("register.title"), widget.ButtonOutlined, func() { v.openRegister(now.Year()) })
+		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, func() { v.openRegister(now.Year()) })
 		f.otherButtons = []fyne.CanvasObject{register.WithHeight(widget.ButtonHeightLarge)}
 	}
 	f.send = func(done func(error)) bool {

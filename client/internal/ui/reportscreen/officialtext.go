@@ -42,19 +42,19 @@ func failureText(err error) string {
 func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
 	switch {
 	case r.Returned:
-		return i18n.T("issuing.state_returned"), widget.ChipNotice
+		return i18n.T("issuing.state_returned"), widget.ChipWaiting
 	case r.State == official.Draft:
-		return i18n.T("issuing.state_correction"), widget.ChipNotice
+		return i18n.T("issuing.state_correction"), widget.ChipNeutral
 	case r.State == official.Submitted:
 		return i18n.T("issuing.state_submitted"), widget.ChipAccent
 	case r.State == official.Approved:
 		return i18n.T("issuing.state_approved"), widget.ChipAccent
 	case r.State == official.Issued:
-		return i18n.T("issuing.state_issued"), widget.ChipInSession
+		return i18n.T("issuing.state_issued"), widget.ChipPositive
 	case r.State == official.Replaced:
-		return i18n.T("issuing.state_replaced"), widget.ChipNotice
+		return i18n.T("issuing.state_replaced"), widget.ChipNeutral
 	case r.State == official.Cancelled:
-		return i18n.T("issuing.state_cancelled"), widget.ChipNotice
+		return i18n.T("issuing.state_cancelled"), widget.ChipNeutral
 	}
 	return i18n.T("issuing.state_draft"), widget.ChipNeutral
 }

@@ -186,7 +186,7 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 
 // editButton returns a button that applies an edit to a passage and saves it at once.
 func (v *editor) editButton(labelKey, id string, edit func(id string)) *widget.Button {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
 		edit(id)
 		v.saver.saveDraft()
 		v.saver.sync()
@@ -199,7 +199,7 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
-		buttons = append(buttons, widget.NewButton(i18n.T("reports.add"), widget.ButtonOutlined, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
+		buttons = append(buttons, widget.NewButton(i18n.T("reports.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
 	}
 	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
@@ -222,7 +222,7 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 	}
 	switch {
 	case p.Orphaned:
-		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonOutlined, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
+		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
 		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("reports.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
 	case p.Conflict:
 		caption := i18n.T("reports.source_news")

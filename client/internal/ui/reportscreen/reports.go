@@ -112,13 +112,13 @@ func (v *reportsPage) buildReportRow(row officialdocs.Row) fyne.CanvasObject {
 		return widget.NewPanel(card)
 	}
 	get := func(key, format string) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() { v.export(ref, format) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.export(ref, format) }).WithIcon(icons.Download)
 	}
 	openKey := "approving.look"
 	if v.view.IsSecretary {
 		openKey = "reports.open"
 	}
-	read := widget.NewButton(i18n.T(openKey), widget.ButtonOutlined, func() { v.openText(row) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(openKey), widget.ButtonTinted, func() { v.openText(row) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("reports.pdf", "pdf"), get("reports.word", "docx")}
 	if _, own := v.customTemplate(string(ref.Type)); own {
 		actions = append(actions, get("reports.word_own", formatCustomTemplate))

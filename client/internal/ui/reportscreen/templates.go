@@ -46,7 +46,7 @@ func (v *templatesPage) Draw() fyne.CanvasObject {
 
 func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	button := func(key string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon)
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, onTapped).WithIcon(icon)
 	}
 	var actions []fyne.CanvasObject
 	if v.Shell.Options.SaveFile != nil {

@@ -97,9 +97,9 @@ func (v *serviceRequestPage) Model() any {
 func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonTinted, func() {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item, scroll: pane.NewScroll()})
-		}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonOutlined, func() {
+		}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonTinted, func() {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
@@ -135,14 +135,14 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
-	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonOutlined, secretariat.ServiceRequestDone)}
+	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonTinted, secretariat.ServiceRequestDone)}
 	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
-		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonTinted, func() {
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID, scroll: pane.NewScroll()})
 		}).WithHeight(widget.ButtonHeightLarge))
 	}
 	if c.State == secretariat.ServiceRequestNew {
-		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonOutlined, secretariat.ServiceRequestSeen)}, buttons...)
+		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonTinted, secretariat.ServiceRequestSeen)}, buttons...)
 	}
 	return widget.NewPanel(widget.Column(8, append(objects, widget.NewWrappingRow(theme.Gap, buttons...))...))
 }
@@ -156,14 +156,14 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonTinted, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: secretariat.ServiceRequestWithdrawn}))
 		})))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.ServiceKindQuestion {
-			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonOutlined, func() {
+			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
 			}).WithHeight(widget.ButtonHeightLarge))
 		}
@@ -173,7 +173,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
-	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...), v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonOutlined, v.sendQuestion).WithIcon(icons.Send)))
+	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...), v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send)))
 }
 
 func (v *serviceRequestPage) sendQuestion() {
@@ -261,7 +261,7 @@ func (v *recipientPicker) Model() any {
 func (v *recipientPicker) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, p := range v.recipients {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true}, func() {
 			v.Shell.Pop()
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p, scroll: pane.NewScroll()})
 		}))

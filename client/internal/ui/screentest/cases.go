@@ -45,6 +45,12 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 			continue // the projector has a fixed size
 		}
 		t.Run(c.Name+" screen reader", func(t *testing.T) { uitest.AssertAccessible(t, startCase(t, c).Window.Canvas()) })
+		t.Run(c.Name+" mouse", func(t *testing.T) {
+			c := c
+			c.Options.Preferences.Mouse = true
+			s := startCase(t, c)
+			uitest.Device{Sizes: []fyne.Size{{Width: 1024, Height: 768}}}.CheckLayout(t, s.Window.Canvas(), s.Update)
+		})
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
 				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]

@@ -35,6 +35,9 @@ func (*FakeBallotOverlay) Refresh() {}
 
 func (*FakeBallotOverlay) BannerHeight() float32 { return 0 }
 
+// OnBannerResized implements shell.BallotOverlay.
+func (*FakeBallotOverlay) OnBannerResized(func()) {}
+
 func (*FakeBallotOverlay) IsModal() bool { return false }
 
 func (*FakeBallotOverlay) Back() bool { return false }

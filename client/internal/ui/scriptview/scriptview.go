@@ -72,14 +72,14 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 	case script == "" && !canEdit:
 		return nil
 	case script == "":
-		return widget.NewButton(i18n.T("script.write"), widget.ButtonOutlined, edit).WithIcon(icons.Pencil)
+		return widget.NewButton(i18n.T("script.write"), widget.ButtonTinted, edit).WithIcon(icons.Pencil)
 	}
 	var buttons []fyne.CanvasObject
 	if utf8.RuneCountInString(script) > maxPreviewRunes {
-		buttons = append(buttons, widget.NewButton(i18n.T("script.read"), widget.ButtonOutlined, func() { p.openWholeText(meetingID, item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("script.read"), widget.ButtonTinted, func() { p.openWholeText(meetingID, item) }).WithIcon(icons.BookOpen))
 	}
 	if canEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("script.edit"), widget.ButtonBorderless, edit).WithIcon(icons.Pencil))
+		buttons = append(buttons, widget.NewButton(i18n.T("script.edit"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
 	heading := widget.Row(8, 1, widget.NewIcon(icons.Lock, theme.SecondaryTextColor, 20), widget.NewText(i18n.T("script.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
 	return widget.NewPanel(widget.Column(8, heading, pane.Paragraphs(display.Truncate(script, maxPreviewRunes), widget.StyleBody), widget.NewWrappingRow(theme.Gap, buttons...)))
@@ -120,7 +120,7 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 			onSaved()
 		}
 	}
-	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { draft.Discard(); p.closePage() }),
+	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { draft.Discard(); p.closePage() }),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
 	p.stack.Push(pane.Page{Object: pane.WideLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field), InitialFocus: field.Focusable()})
 }

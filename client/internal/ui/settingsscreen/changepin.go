@@ -76,7 +76,7 @@ func (v *changePINPage) Draw() fyne.CanvasObject {
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit)
 	save.SetEnabled(!v.busy)
 	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop), save))
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop), save))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
 

@@ -51,12 +51,12 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.currentUser.ID != "" {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
-			widget.NewText(display.JoinWithDots(v.currentUser.Position, v.currentUser.Unit, v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+			widget.NewText(display.JoinWithDots(v.currentUser.FullPosition(), v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.title"), widget.ButtonOutlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.title"), widget.ButtonTinted, v.OpenServerConsole).WithIcon(icons.Monitor)))
 		}
 		if v.currentUser.Has(roster.Auditor) && v.OpenAuditLog != nil {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonOutlined, v.OpenAuditLog).WithIcon(icons.Eye)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonTinted, v.OpenAuditLog).WithIcon(icons.Eye)))
 		}
 	}
 	objects = append(objects,
@@ -64,22 +64,24 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		pane.WithLabelAbove("common.text_size", v.buildTextScaleChoice()),
 		pane.WithLabelAbove("common.appearance", v.themeChoice()),
 		pane.WithLabelAbove("settings.contrast", v.buildOnOffChoice("settings.contrast_usual", "settings.contrast_high", v.Shell.Preferences().Contrast, func(p *shell.Preferences, on bool) { p.Contrast = on })),
+		pane.WithLabelAbove("settings.density", v.buildOnOffChoice("settings.density_touch", "settings.density_mouse",
+			v.Shell.Preferences().Mouse, func(p *shell.Preferences, on bool) { p.Mouse = on })),
 		pane.WithLabelAbove("settings.hand", v.buildOnOffChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
 		pane.WithLabelAbove("settings.motion", v.buildOnOffChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
 	if v.Shell.Options.ToggleFullScreen != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonOutlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonTinted, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
-	help := widget.NewButton(i18n.T("help.inside"), widget.ButtonOutlined, v.OpenHelp).WithIcon(icons.Info)
+	help := widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info)
 	if v.currentUser.ID == "" {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, help))
 	} else {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, help,
-			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonOutlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
+			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonTinted, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
 		if !v.currentUser.IsProjector {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("bindings.title"), widget.ButtonOutlined, v.OpenBindings).WithIcon(icons.ShieldCheck)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("bindings.title"), widget.ButtonTinted, v.OpenBindings).WithIcon(icons.ShieldCheck)))
 		}
 		if v.OpenExports != nil && !v.currentUser.IsProjector {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("export.all"), widget.ButtonOutlined, v.OpenExports).WithIcon(icons.Download)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("export.all"), widget.ButtonTinted, v.OpenExports).WithIcon(icons.Download)))
 		}
 		out := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonDestructive, v.confirmSignOut).WithIcon(icons.LogOut)
 		objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), widget.NewWrappingRow(theme.Gap, out))

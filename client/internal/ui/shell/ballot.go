@@ -22,6 +22,8 @@ type BallotOverlay interface {
 	Refresh()
 	// BannerHeight returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
 	BannerHeight() float32
+	// OnBannerResized sets the function that is called when the overlay has changed its BannerHeight.
+	OnBannerResized(func())
 	// IsModal reports whether the overlay covers the screens and receives key events.
 	IsModal() bool
 	// Back goes one step back within the overlay and reports whether there was a step.

@@ -23,6 +23,8 @@ type Preferences struct {
 	LeftHand, Still bool
 	// Contrast enables the high-contrast theme, with strong lines and black or white text.
 	Contrast bool
+	// Mouse selects the smaller controls and text for a mouse.
+	Mouse bool
 }
 
 // Preferences returns the current preferences.
@@ -42,6 +44,7 @@ func (s *Shell) ApplyTheme(scale float32) {
 		return // Fyne has already released the window at shutdown
 	}
 	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
+	o.Mouse = s.prefs.Mouse && scale == 0
 	if scale > 0 {
 		o.Scale, o.ForProjector = scale, true
 	}

@@ -91,6 +91,9 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	s.Window.SetPadded(false)
 	s.ballotLayout = &ballotBarLayout{shell: s}
 	s.ballotLayout.box = container.New(s.ballotLayout, s.contentWithFooter, s.ballotLayer())
+	if ballot != nil {
+		ballot.OnBannerResized(s.ballotLayout.relayout)
+	}
 	layers := []fyne.CanvasObject{s.ballotLayout.box}
 	for _, p := range s.prompts {
 		layers = append(layers, p.layer)

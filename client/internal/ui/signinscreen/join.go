@@ -73,7 +73,7 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), j.addressField(),
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.ButtonOutlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.ButtonTinted, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...), nil)
 }
 
@@ -130,9 +130,9 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	case r.Key == j.roomsView.JoiningRowKey:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNegative).WithIcon(icons.TriangleAlert)}
 	case r.Status == device.RoomReachable:
-		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipInSession)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipPositive)}
 	case r.Status == device.RoomUnreachable:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
@@ -161,7 +161,7 @@ func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
 	if key := j.roomIDWithRejectedServerKey(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.ButtonBorderless, func() { j.confirmForgetRoom(key) })))
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.ButtonPlain, func() { j.confirmForgetRoom(key) })))
 	}
 	return pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...)
 }

@@ -71,7 +71,7 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 		v.pinPad.SetBusy(v.view.Busy)
 		objects = append(objects, widget.MaxWidth(340, v.pinPad))
 	}
-	signOut := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonOutlined, func() {
+	signOut := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonTinted, func() {
 		v.Shell.Confirm(widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
 			YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 			v.Device.SignOut()

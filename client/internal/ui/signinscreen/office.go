@@ -84,7 +84,7 @@ func (v *signInPage) submitOfficeAccount() {
 // providerPageControls returns the help and the button for getting a code from the OpenID Connect page.
 func providerPageControls(address string) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("identity.browser_help"), widget.StyleSecondary),
-		widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonOutlined, func() { openProviderPage(address) }).WithHeight(widget.ButtonHeightLarge)}
+		widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonTinted, func() { openProviderPage(address) }).WithHeight(widget.ButtonHeightLarge)}
 }
 
 // openProviderPage opens only HTTPS addresses, because the system would start a program for any other scheme.

@@ -22,7 +22,7 @@ func chooseOfficeAccount(s *screentest.Harness) { s.Tap(i18n.T("identity.title")
 func TestOfficePasswordIsSentAsTyped(t *testing.T) { // [G20]
 	f := fakeWithProvider(protocol.IdentityLDAP)()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText(i18n.T("signin.pin_hint")) {
+	if !s.ShowsText(i18n.T("signin.pin_prompt")) {
 		t.Fatal("the PIN pad is not the default")
 	}
 	chooseOfficeAccount(s)

@@ -193,7 +193,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		v.Device.ConfirmKeyCode()
 		v.Shell.Update()
 	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
-	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonOutlined, func() { v.Back() }).WithHeight(widget.ButtonHeightLarge)
+	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonTinted, func() { v.Back() }).WithHeight(widget.ButtonHeightLarge)
 	objects := []fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
 	return pane.FillScrollWithColumn(v.scroll, 560, objects...)
@@ -258,7 +258,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true}, func() { v.selectPerson(p.ID) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true}, func() { v.selectPerson(p.ID) })
 		if p.IsProjector {
 			screens = append(screens, card)
 		} else {
@@ -290,7 +290,7 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 	}
 	v.updatePINMessage()
 	objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}
-	if sub := display.JoinWithDots(p.Position, p.Unit); sub != "" {
+	if sub := p.FullPosition(); sub != "" {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	}
 	objects = append(objects, v.errorBanner()...)
@@ -337,7 +337,7 @@ func (v *signInPage) updatePINMessage() {
 	case wrong:
 		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode), true)
 	default:
-		v.pinPad.SetMessage(i18n.T("signin.pin_hint"), false)
+		v.pinPad.SetMessage(i18n.T("signin.pin_prompt"), false)
 	}
 }
 

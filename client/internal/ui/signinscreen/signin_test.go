@@ -36,7 +36,7 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	}
 	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
 	s.Update()
-	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("too_many_attempts")) || !s.ShowsText(i18n.T("signin.pin_hint")) {
+	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("too_many_attempts")) || !s.ShowsText(i18n.T("signin.pin_prompt")) {
 		t.Error("the lockout message remains after the wait")
 	}
 }

@@ -75,7 +75,7 @@ func (a *Area) secretKindButton(usesPassword *bool) fyne.CanvasObject {
 	if *usesPassword {
 		label = i18n.T("signin.use_pin")
 	}
-	return widget.NewButton(label, widget.ButtonOutlined, func() {
+	return widget.NewButton(label, widget.ButtonTinted, func() {
 		*usesPassword = !*usesPassword
 		a.Shell.Window.Canvas().Unfocus()
 		a.Shell.Redraw()
@@ -150,7 +150,7 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 	case device.StepRecoveryCodes:
 		title, help, back = i18n.T("signin.recovery_codes"), i18n.T("signin.recovery_codes_help"), nil
 		body = append(body, widget.NewPanel(widget.NewText(step.Detail, widget.StyleBody.Centered())),
-			widget.NewButton(i18n.T("integrations.copy"), widget.ButtonOutlined, func() { input.CopyText(step.Detail) }).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("integrations.copy"), widget.ButtonTinted, func() { input.CopyText(step.Detail) }).WithIcon(icons.Copy),
 			mainButton(i18n.T("signin.recovery_codes_saved"), busy, func() { proceed("") }))
 	default:
 		title, help = i18n.T("signin.second_factor"), i18n.Refusal(step.Kind)

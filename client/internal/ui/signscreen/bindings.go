@@ -49,7 +49,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 		}
 		day, _ := time.Parse(time.DateOnly, string(b.Certificate.Day)) // the server sets it
 		ask, request := nextChange(b)
-		change := widget.NewButton(ask.YesLabel, widget.ButtonOutlined, func() {
+		change := widget.NewButton(ask.YesLabel, widget.ButtonTinted, func() {
 			v.Shell.Confirm(ask, func() { v.all.Load(v.Shell.Host, request, nil) })
 		})
 		objects = append(objects, widget.NewPanel(widget.Column(8, widget.NewText(b.HolderName, widget.StyleStrong),

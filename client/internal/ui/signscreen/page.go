@@ -160,7 +160,7 @@ func (v *signPage) buildKeyFile() fyne.CanvasObject {
 }
 
 func (v *signPage) buildImage() fyne.CanvasObject {
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("sign.choose_image"), widget.ButtonOutlined, v.chooseImage).WithIcon(icons.Upload)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("sign.choose_image"), widget.ButtonTinted, v.chooseImage).WithIcon(icons.Upload)}
 	preview := helpText(i18n.T("sign.no_image"))
 	if data := v.state.choice.Image; len(data) > 0 {
 		picture := canvas.NewImageFromReader(bytes.NewReader(data), "signature.png")
@@ -168,7 +168,7 @@ func (v *signPage) buildImage() fyne.CanvasObject {
 		picture.SetMinSize(fyne.NewSquareSize(110))
 		preview = container.NewStack(canvas.NewRectangle(color.White), picture) // like paper, also in dark mode
 		remove := func() { v.change(func() { v.state.choice.Image = nil }) }
-		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonOutlined, remove).WithIcon(icons.Trash2))
+		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonTinted, remove).WithIcon(icons.Trash2))
 	}
 	return widget.Column(theme.Gap, widget.NewText(v.textFor("sign.image", "sign.seal_image"), widget.StyleStrong), preview, widget.NewWrappingRow(theme.Gap, buttons...))
 }

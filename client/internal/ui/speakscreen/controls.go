@@ -98,7 +98,7 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 // Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
 func (s *floorControls) Button() fyne.CanvasObject {
 	if s.canQueueOtherSpeakers() && s.floorView.QueuePosition == 0 { // that list includes the user
-		return widget.NewButton(i18n.T("floor.enter"), widget.ButtonOutlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
+		return widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
 	}
 	if !s.hasRequestToSpeakButton() {
 		return nil
@@ -107,7 +107,7 @@ func (s *floorControls) Button() fyne.CanvasObject {
 	if s.floorView.QueuePosition > 0 {
 		word = i18n.T("floor.turn", s.floorView.QueuePosition)
 	}
-	return widget.NewButton(word, widget.ButtonOutlined, s.onTapped).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
+	return widget.NewButton(word, widget.ButtonTinted, s.onTapped).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
 }
 
 // ToolbarButton is the toolbar variant of Button.
@@ -147,7 +147,7 @@ func (s *floorControls) showOptions() {
 	v := s.floorView
 	var popup *widget.Dialog
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonOutlined, func() {
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 			popup.Hide()
 			do()
 		}).WithIcon(icon)
@@ -178,7 +178,7 @@ func (s *floorControls) showOptions() {
 		objects = append(objects, withdraw("floor.withdraw", v.RequestKind))
 	}
 	objects = append(objects, button("overview.title", icons.Users, func() { s.openOverview(s.meetingID) }),
-		widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
+		widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, func() { popup.Hide() }))
 	popup = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 0, widget.Column(theme.Gap, objects...))), 460)
 	popup.ShowOn(s.Shell.Window.Canvas())
 }

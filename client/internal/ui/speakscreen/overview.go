@@ -129,17 +129,17 @@ func (v *overviewPage) participantList() []fyne.CanvasObject {
 	people := v.data.People
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("overview.people", len(people)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	for _, p := range people[:min(len(people), v.listed)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true}
 		for _, role := range p.Roles {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleLabelKeys[role]), widget.ChipNeutral))
 		}
 		if p.Present {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipInSession))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipPositive))
 		}
 		out = append(out, widget.NewCard(data, nil))
 	}
 	if rest := len(people) - v.listed; rest > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", min(rest, participantsPerPage)), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewButton(i18n.T("floor.others", min(rest, participantsPerPage)), widget.ButtonTinted, func() {
 			v.listed += participantsPerPage
 			v.Shell.Update()
 		}))

@@ -6,7 +6,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -54,7 +53,7 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true, Compact: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true, Compact: true},
 			func() { v.Shell.Push(newQuestionForm(v.Area, v.meetingID, p)) }))
 	}
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
@@ -68,7 +67,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonTinted, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
 		})))
 	}
@@ -96,8 +95,8 @@ func (v *questionForm) Title() string { return i18n.T("question.title") }
 func (v *questionForm) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
-		widget.NewText(i18n.T("question.to", v.recipient.Name), widget.StyleHeading), widget.NewText(display.JoinWithDots(v.recipient.Position, v.recipient.Unit), widget.StyleSecondary), v.Field,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
+		widget.NewText(i18n.T("question.to", v.recipient.Name), widget.StyleHeading), widget.NewText(v.recipient.FullPosition(), widget.StyleSecondary), v.Field,
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
 			widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))), nil)
 }
 

@@ -23,7 +23,7 @@ import (
 
 // newTaskButton returns the button that opens the form for a new task.
 func (a *Area) newTaskButton() fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.ButtonOutlined, func() { a.openAssignTaskForm(tasks.TaskDraft{}) }).WithIcon(icons.Plus))
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.ButtonTinted, func() { a.openAssignTaskForm(tasks.TaskDraft{}) }).WithIcon(icons.Plus))
 }
 
 // openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
@@ -181,7 +181,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	if lead.ID == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the picker
 		var recent []fyne.CanvasObject
 		for _, p := range v.candidates.RecentAssignees {
-			recent = append(recent, widget.NewButton(p.Name, widget.ButtonOutlined, func() { choose(p) }).WithIcon(icons.User))
+			recent = append(recent, widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p) }).WithIcon(icons.User))
 		}
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, recent...))
 	}

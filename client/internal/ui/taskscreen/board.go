@@ -27,7 +27,7 @@ func (a *Area) assignedTasksCard(assigned []tasks.TaskRow) fyne.CanvasObject {
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), ShowChevron: true}
 	if late > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNegative).WithIcon(icons.TriangleAlert))
 	}
 	return widget.NewCard(data, func() { a.Shell.Push(&taskBoard{Area: a, scroll: pane.NewScroll()}) })
 }
@@ -77,7 +77,7 @@ func (v *taskBoard) filterControls() fyne.CanvasObject {
 	statuses := []string{i18n.T("task.going"), i18n.T("task.late"), i18n.T("task.waiting"), i18n.T("task.over")}
 	orders := []string{i18n.T("task.by_day"), i18n.T("task.by_unit"), i18n.T("task.by_meeting")}
 	if v.Shell.IsPhoneWidth() && !v.filtersExpanded {
-		return widget.NewWrappingRow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.ButtonOutlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
+		return widget.NewWrappingRow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.ButtonTinted, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
 	}
 	return widget.Column(8,
 		input.NewChoice(statuses, int(v.query.Status), func(i int) {
@@ -134,7 +134,7 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			out = append(out, v.taskCard(r))
 		}
 		if left -= len(g.Rows); left < 0 {
-			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonOutlined, func() {
+			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
 				v.maxListedTasks += tasksPageSize
 				v.refreshList()
 			}))...)

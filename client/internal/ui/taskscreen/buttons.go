@@ -24,7 +24,7 @@ type taskAction struct {
 func taskButtons(firstIsPrimary bool, actions ...taskAction) fyne.CanvasObject {
 	out := make([]fyne.CanvasObject, len(actions))
 	for i, w := range actions {
-		kind := widget.ButtonOutlined
+		kind := widget.ButtonTinted
 		if firstIsPrimary && i == 0 {
 			kind = widget.ButtonFilled
 		}
@@ -149,19 +149,13 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	return []taskAction{report, ask}, nil
 }
 
-// showMoreActions shows the rarely used actions in a dialog.
+// showMoreActions shows the rarely used actions in a menu.
 func (v *taskPage) showMoreActions(actions []taskAction) {
-	var popup *widget.Dialog
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more_actions"), widget.StyleHeading)}
-	for _, w := range actions {
-		objects = append(objects, widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonOutlined, func() {
-			popup.Hide()
-			w.run()
-		}).WithIcon(w.icon))
+	var items []widget.MenuItem
+	for _, a := range actions {
+		items = append(items, widget.MenuItem{Icon: a.icon, Label: i18n.T(a.labelTranslationKey), Run: a.run})
 	}
-	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.ButtonBorderless, func() { popup.Hide() }))
-	popup = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
-	popup.ShowOn(v.Shell.Window.Canvas())
+	widget.ShowMenu(v.Shell.Window.Canvas(), items...)
 }
 
 // showCommandResult shows a confirmation or the refusal.

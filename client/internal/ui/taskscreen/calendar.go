@@ -25,7 +25,7 @@ type taskCalendar struct {
 
 // calendarButton returns the button that opens the calendar feed screen.
 func (a *Area) calendarButton() fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.ButtonOutlined, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.ButtonTinted, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
 }
 
 func newTaskCalendar(a *Area) *taskCalendar {
@@ -82,6 +82,6 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 			v.Shell.ShowSuccess(i18n.T("desk.copied"))
 		}).WithHeight(widget.ButtonHeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
-		widget.NewWrappingRow(theme.Gap, button("task.calendar_renew", widget.ButtonOutlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
+		widget.NewWrappingRow(theme.Gap, button("task.calendar_renew", widget.ButtonTinted, icons.RefreshCw, sure("task.calendar_renew", renew)),
 			button("task.calendar_end", widget.ButtonDestructive, icons.X, sure("task.calendar_end", v.revokeFeedURL)))}
 }

@@ -62,7 +62,7 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		out = append(out, a.taskCard(r))
 	}
 	if set.CanAssign {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.ButtonOutlined, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
 	}
 	return out
 }

@@ -41,7 +41,7 @@ func (a *Area) tasksCard(summary taskSummary) []fyne.CanvasObject {
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), ShowChevron: true}
 	if summary.OverdueCount > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", summary.OverdueCount), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", summary.OverdueCount), widget.ChipNegative).WithIcon(icons.TriangleAlert))
 	}
 	if summary.WaitingCount > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", summary.WaitingCount), widget.ChipAccent))
@@ -148,7 +148,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	if v.showClosed {
 		group("task.over", finished)
 	} else if len(finished) > 0 {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.ButtonTinted, func() {
 			v.showClosed = true
 			v.Shell.Redraw()
 		}).WithIcon(icons.Check)))
@@ -211,7 +211,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	}
 	switch {
 	case r.State == task.Confirmed:
-		add(i18n.T("task.confirmed"), widget.ChipInSession, icons.Check)
+		add(i18n.T("task.confirmed"), widget.ChipPositive, icons.Check)
 	case r.State == task.Withdrawn:
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
@@ -223,15 +223,15 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	}
 	switch {
 	case r.Overdue:
-		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNotice, icons.TriangleAlert)
+		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNegative, icons.TriangleAlert)
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
 	case r.DaysFromDeadline == 0:
-		add(i18n.T("task.today"), widget.ChipNotice, icons.Clock)
+		add(i18n.T("task.today"), widget.ChipWaiting, icons.Clock)
 	case r.DaysFromDeadline <= dueSoonWorkingDays:
 		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
 	}
 	if r.HasUnseenChange && !r.NeedsAction {
-		add(i18n.T("reading_list.new"), widget.ChipNotice, icons.Bell)
+		add(i18n.T("reading_list.new"), widget.ChipAccent, icons.Bell)
 	}
 	if r.HasUnsentCommand {
 		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)

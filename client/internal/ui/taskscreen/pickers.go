@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
 )
@@ -30,7 +31,7 @@ func (a *Area) personCard(labelKey string, chosen device.PersonRow, onPicked fun
 func (a *Area) selectedPersonCard(labelKey string, chosen device.PersonRow, change func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(labelKey), ShowChevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(labelKey), chosen.Position, chosen.Unit), widget.Badge{Text: display.NameInitials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(labelKey), org.TitleWithUnit(chosen.Position, chosen.Unit)), widget.Badge{Text: display.NameInitials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
@@ -46,9 +47,9 @@ func (a *Area) pickPerson(labelKey string, onPicked func(device.PersonRow)) {
 func helperButtons(helpers []meeting.PersonID, assignee meeting.PersonID, nameOf func(meeting.PersonID) string, pick func(onPicked func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for i, id := range helpers {
-		out = append(out, widget.NewButton(nameOf(id), widget.ButtonOutlined, func() { set(slices.Delete(slices.Clone(helpers), i, i+1)) }).WithIcon(icons.X))
+		out = append(out, widget.NewButton(nameOf(id), widget.ButtonTinted, func() { set(slices.Delete(slices.Clone(helpers), i, i+1)) }).WithIcon(icons.X))
 	}
-	add := widget.NewButton(i18n.T("task.add_helper"), widget.ButtonOutlined, func() {
+	add := widget.NewButton(i18n.T("task.add_helper"), widget.ButtonTinted, func() {
 		pick(func(p device.PersonRow) {
 			if p.ID != assignee && !slices.Contains(helpers, p.ID) {
 				set(append(slices.Clip(helpers), p.ID))
@@ -119,7 +120,7 @@ func (v *personPicker) refreshList() {
 	objects := []fyne.CanvasObject{v.searchField}
 	add := func(all []device.PersonRow) {
 		for _, p := range all {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.NameInitials(p.Name)}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.NameInitials(p.Name)}, Title: p.Name, Subtitle: p.FullPosition()}, func() { v.pick(p) }))
 		}
 	}
 	found := v.matchingPeople()
@@ -199,7 +200,7 @@ func (v *datePicker) Draw() fyne.CanvasObject {
 	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Calendar.TodayDate)
 	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
 	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("search_meetings.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
-	none := widget.NewButton(i18n.T("task.no_due"), widget.ButtonOutlined, func() { v.pick("") })
+	none := widget.NewButton(i18n.T("task.no_due"), widget.ButtonTinted, func() { v.pick("") })
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 560, head, grid, widget.NewWrappingRow(theme.Gap, none)), nil)
 }
 

@@ -180,7 +180,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		f.refreshAttachmentList()
 		objects = append(objects, f.attachments.Object())
 	}
-	objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, f.cancel).WithHeight(widget.ButtonHeightLarge),
+	objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel).WithHeight(widget.ButtonHeightLarge),
 		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), pane.FillScrollWithColumn(f.scroll, 640, objects...), nil)
 }
@@ -211,7 +211,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
 	}
 	if len(attachments.Files) < task.MaxFiles {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {
 			f.Shell.Options.PickFiles(f.Shell.Window, func(files []admin.File) {
 				for _, file := range files {
 					f.Steps.AttachToStep(f.draftStorageKey(), file)

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/task"
 )
 
@@ -132,7 +133,7 @@ func personDescription(p task.Party) string {
 	if !p.RemovedAt.IsZero() {
 		left = i18n.T("task.left")
 	}
-	return display.JoinWithDots(p.Name, p.Position, p.Unit, left)
+	return display.JoinWithDots(p.Name, org.TitleWithUnit(p.Position, p.Unit), left)
 }
 
 // historyStyleByEventKind maps each kind of task event to its icon and translation key.
@@ -240,7 +241,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 		out = append(out, v.subtaskCard(r))
 	}
 	if v.data.Row.CanAssignSubtasks {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.ButtonOutlined, v.assignSubtask).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.ButtonTinted, v.assignSubtask).WithIcon(icons.Plus)))
 	}
 	return out
 }

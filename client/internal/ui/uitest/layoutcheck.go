@@ -12,6 +12,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -218,7 +219,7 @@ func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLay
 	p := &paintedItem{name: describeControl(o), bounds: box, paintOrder: l.paintOrder}
 	w, h := box.bottomRight.X-box.topLeft.X, box.bottomRight.Y-box.topLeft.Y
 	switch {
-	case w < minTouchTargetSize-0.5 || h < minTouchTargetSize-0.5:
+	case min(w, h) < min(minTouchTargetSize, theme.ControlSize())-0.5:
 		l.report("%s is only %.0f x %.0f at %v", p.name, w, h, box)
 	case !parent.scrollsX && (box.topLeft.X < -0.5 || box.bottomRight.X > l.window.bottomRight.X+0.5):
 		l.report("%s at %v is out of the window's %.0f", p.name, box, l.window.bottomRight.X)

@@ -52,7 +52,7 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	}
 	App(theme.Options{Mode: theme.Light})
 	s := &sampleScreen{text: canvas.NewText("Agenda", color.Black), icon: widget.NewIcon(icons.Check, theme.AccentColor, 24),
-		button: widget.NewButton("Save", widget.ButtonOutlined, func() {}), pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1))}
+		button: widget.NewButton("Save", widget.ButtonTinted, func() {}), pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1))}
 	picture := canvas.NewImageFromImage(s.pixels)
 	picture.SetMinSize(fyne.NewSquareSize(40))
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -54,6 +55,8 @@ type Ballot struct {
 	OnViewDocument func(ballot votes.BallotView)
 	// SaveFile lets the user save the form of their written opinion. It is nil if saving is not supported.
 	SaveFile FileSaver
+
+	onBannerResized func()
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
@@ -102,6 +105,9 @@ func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
 // BannerHeight returns the height of the minimised banner at the bottom. The screens must end above it.
 func (b *Ballot) BannerHeight() float32 { return b.overlay.bannerHeight }
 
+// OnBannerResized implements shell.BallotOverlay.
+func (b *Ballot) OnBannerResized(f func()) { b.onBannerResized = f }
+
 // Back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot. It
 // reports whether the key was handled.
 func (b *Ballot) Back() bool {
@@ -135,8 +141,18 @@ func (b *Ballot) minimize() {
 	b.Refresh()
 }
 
-// dismiss hides the vote until the vote's state changes.
+// isUnsent reports whether the user's ballot for a vote in the room has not reached the server.
+func (b *Ballot) isUnsent() bool {
+	s := b.view.BallotState
+	return b.isVoteOpen() && !b.view.IsWrittenOpinion && (s == votes.BallotSending || s == votes.BallotWaitingForConnection)
+}
+
+// dismiss hides the vote until the vote's state changes. The notice of an unsent ballot stays as a banner.
 func (b *Ballot) dismiss() {
+	if b.isUnsent() {
+		b.minimize()
+		return
+	}
 	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
@@ -146,6 +162,11 @@ func (b *Ballot) dismiss() {
 
 // Refresh shows the controller's current state. It rebuilds the page only if something changed.
 func (b *Ballot) Refresh() {
+	defer func(before float32) {
+		if b.BannerHeight() != before {
+			render.CallIfSet(b.onBannerResized)
+		}
+	}(b.BannerHeight())
 	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
 		if b.isShown = ok; ok {

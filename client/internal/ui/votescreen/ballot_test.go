@@ -70,3 +70,22 @@ func TestMemberChecksInFromTheBallot(t *testing.T) {
 		}
 	})
 }
+
+func TestNoticeOfUnsentBallotStays(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive)}}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
+	var reserved float32
+	b.OnBannerResized(func() { reserved = b.BannerHeight() })
+	if b.dismiss(); b.IsModal() || reserved == 0 ||
+		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
+		t.Error("want the document, with a notice and without the choice")
+	}
+	switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))(b)
+	if showsText(canvas, i18n.T("vote.unsent_notice")) || !showsText(canvas, i18n.T("vote.counted")) {
+		t.Error("the banner does not report that the ballot has arrived")
+	}
+	d.views = append(d.views, modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))
+	if b.Refresh(); !b.IsModal() || b.view.Vote != "next" {
+		t.Error("the banner hides the next ballot")
+	}
+}

@@ -78,7 +78,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 		chips = append(chips, b.timeLeftChip)
 	}
 	if v.ReminderCount > 0 && v.MayVote {
-		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipNotice).WithIcon(icons.Bell))
+		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipWaiting).WithIcon(icons.Bell))
 	}
 	style := widget.StyleTitle
 	switch {
@@ -114,7 +114,7 @@ func (b *Ballot) isWindowShort() bool {
 }
 
 func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
-	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNotice)
+	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNeutral)
 	if m == poll.Secret {
 		return chip.WithIcon(icons.Lock)
 	}
@@ -135,7 +135,7 @@ func (b *Ballot) buildVoteDetails() []fyne.CanvasObject {
 	if v.SubjectOutdated {
 		label += " (" + i18n.T("vote.of_version", v.SubjectPage.Place.Version) + ")"
 	}
-	return append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonOutlined, b.viewDocument).WithIcon(icons.FileText)))
+	return append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonTinted, b.viewDocument).WithIcon(icons.FileText)))
 }
 
 func (b *Ballot) buildChoicePage() *overlayPage {
@@ -339,7 +339,7 @@ func (b *Ballot) buildConfirmationPage() *overlayPage {
 	objects = append(objects, b.refusalBanner()...)
 	send := widget.NewButton("", widget.ButtonFilled, b.castBallot).WithHeight(widget.ButtonHeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
 	send.SetLabel(i18n.T("vote.send"))
-	again := widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonOutlined, func() { b.Back() }).WithHeight(widget.ButtonHeightExtraLarge)
+	again := widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonTinted, func() { b.Back() }).WithHeight(widget.ButtonHeightExtraLarge)
 	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
 }
 
@@ -401,7 +401,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	back := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChangeBallot {
-		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.ButtonOutlined, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
+		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.ButtonTinted, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
 	}
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
 }
@@ -445,47 +445,4 @@ func (b *Ballot) resultPage() *overlayPage {
 	}
 	footer := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
-}
-
-// buildMinimizedBanner builds the minimised banner for a pending vote or a result.
-func (b *Ballot) buildMinimizedBanner() *overlayPage {
-	v := b.view
-	open := func() { b.minimized = false; b.Refresh() }
-	var text, action string
-	icon, color := icons.Vote, theme.AccentColor
-	switch {
-	case v.State == meeting.Announced:
-		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
-	case v.State.IsVoid():
-		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
-	case v.MayVote && v.IsWrittenOpinion:
-		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
-	case v.MayVote:
-		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
-	default:
-		text, action = v.Question, i18n.T("common.open")
-	}
-	limit := 160
-	if b.isNarrowerThan(420) {
-		limit = 60
-	}
-	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
-		text = i18n.T("vote.pending_banner")
-	}
-	if r := []rune(text); len(r) > limit {
-		text = string(r[:limit-1]) + "…"
-	}
-	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonFilled, open)}
-	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
-		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
-		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
-	}
-	if v.MayVote && v.IsWrittenOpinion {
-		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonOutlined, b.snooze))
-	}
-	if !v.MayVote {
-		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, b.dismiss))
-	}
-	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleStrong), fyne.TextAlignLeading))
-	return &overlayPage{widget.Column(8, line, widget.NewWrappingRow(10, buttons...)), nil, widePageWidth}
 }

@@ -141,7 +141,7 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
 	}
 	if c.successMessageTranslationKey != "" {
-		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipInSession).WithIcon(icons.Check)))
+		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipPositive).WithIcon(icons.Check)))
 	}
 	return out
 }
@@ -176,9 +176,9 @@ func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	kind := widget.ChipNeutral
 	switch vote.State {
 	case meeting.AcceptingBallots:
-		kind = widget.ChipInSession
+		kind = widget.ChipPositive
 	case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied:
-		kind = widget.ChipNotice
+		kind = widget.ChipWaiting
 	}
 	chips := []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
 	if vote.EarlierRounds > 0 {
@@ -241,7 +241,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {
-		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNeutral))
 	}
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
 	objects = append(objects, matterSection(vote)...)
@@ -301,7 +301,7 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
 	if len(vote.NotYetVoted) == 0 {
-		return append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipInSession).WithIcon(icons.Check)))
+		return append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
 	}
 	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
 	if vote.CanVoteOnBehalf {
@@ -392,17 +392,17 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(vote.CanRemind, "vote.chair.remind", widget.ButtonOutlined, icons.Bell, func() {
+	add(vote.CanRemind, "vote.chair.remind", widget.ButtonTinted, icons.Bell, func() {
 		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RemindVoters{Item: vote.Item, Vote: vote.Vote}))
 	})
-	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonOutlined, icons.Check, func() { c.confirmCloseVote(vote) })
-	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonOutlined, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanEnterTally, "vote.figures.enter", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonOutlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
-	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonOutlined, icons.Users, func() { c.openTellersForm(vote) })
-	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonOutlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
-	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonOutlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonTinted, icons.Check, func() { c.confirmCloseVote(vote) })
+	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanEnterTally, "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonTinted, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
+	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonTinted, icons.Users, func() { c.openTellersForm(vote) })
+	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonTinted, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonTinted, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
 	c.addDownloadButtons(vote, add)
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })

@@ -1,6 +1,8 @@
 package votescreen
 
 import (
+	"strings"
+
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -18,6 +20,15 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	}
 	if n := len(vote.NotYetVoted); n > 0 {
 		help = i18n.T("vote.chair.close_help", n)
+	}
+	var disconnected []string
+	for _, v := range vote.NotYetVoted {
+		if v.ConnectionKnown && !v.Connected && !vote.IsWrittenOpinion {
+			disconnected = append(disconnected, v.Name)
+		}
+	}
+	if len(disconnected) > 0 {
+		help += " " + i18n.T("vote.chair.close_disconnected", strings.Join(disconnected, ", "))
 	}
 	return widget.Confirmation{Title: i18n.T(key) + "?", HelpText: help, YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel")}
 }

@@ -17,12 +17,14 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, lacks
 	})
 	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true })
+	open := openVoteRow()
+	open.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true}, {Name: "Bình", ConnectionKnown: true, Connected: true}, {Name: "Cúc"}}
 	for name, p := range map[string]struct {
 		row  votes.VoteRow
 		help string
 	}{
 		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
-		"some are late":  {openVoteRow(), i18n.T("vote.chair.close_help", 3)},
+		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_disconnected", "An")},
 		"to be told":     {talliedVoteRow(), translatePhrase(talliedVoteRow().Result.Sentence)},
 		"nothing to ask": {sure, ""},
 	} {

@@ -105,7 +105,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		objects = append(objects, d.chairPanel.allVotesButton())
 	}
 	if d.view.CanPrepareVote {
-		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonOutlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonTinted, func() {
 			const template = meeting.TemplateResolution
 			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))

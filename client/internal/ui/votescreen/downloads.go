@@ -48,12 +48,12 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
-	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonOutlined, icons.Download, opinionsAs(protocol.OpinionReportSummary))
-	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonOutlined, icons.Download,
+	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonTinted, icons.Download, opinionsAs(protocol.OpinionReportSummary))
+	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonTinted, icons.Download,
 		opinionsAs(protocol.OpinionReportForms))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonOutlined, icons.Download, protocolAs("pdf"))
-	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonOutlined, icons.Download, protocolAs("docx"))
-	add(saves, "vote.chair.table", widget.ButtonOutlined, icons.Download, protocolAs("csv"))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonTinted, icons.Download, protocolAs("pdf"))
+	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonTinted, icons.Download, protocolAs("docx"))
+	add(saves, "vote.chair.table", widget.ButtonTinted, icons.Download, protocolAs("csv"))
 }
 
 // buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
@@ -111,9 +111,9 @@ func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonOutlined, b.downloadOpinionForm).WithIcon(icons.Download)}
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonTinted, b.downloadOpinionForm).WithIcon(icons.Download)}
 	if b.opinionFormSaved {
-		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipInSession).WithIcon(icons.Check))
+		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipPositive).WithIcon(icons.Check))
 	}
 	return append(b.refusalBanner(), widget.MaxWidth(520, widget.NewWrappingRow(10, out...)))
 }

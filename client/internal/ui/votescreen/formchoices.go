@@ -59,7 +59,7 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 // advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
 func (v *voteForm) advancedSection() []fyne.CanvasObject {
 	if !v.showAdvanced {
-		open := widget.NewButton(i18n.T("vote.desk.more"), widget.ButtonOutlined, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
+		open := widget.NewButton(i18n.T("vote.desk.more"), widget.ButtonTinted, func() { v.showAdvanced = true; v.rebuild() }).WithIcon(icons.ChevronDown)
 		return []fyne.CanvasObject{widget.NewText(v.votersAndSettingsSummary(), widget.StyleSecondary), widget.NewWrappingRow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
@@ -175,11 +175,11 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 		if !s.isSupported {
 			continue
 		}
-		icon := icons.Square
+		icon, kind := icons.Square, widget.ButtonPlain
 		if *s.value {
-			icon = icons.Check
+			icon, kind = icons.Check, widget.ButtonTinted
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(s.labelTranslationKey), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(s.labelTranslationKey), kind, func() {
 			*s.value = !*s.value
 			v.rebuild()
 		}).WithIcon(icon))

@@ -164,7 +164,7 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { typed.Discard(); leave() }), widget.NewButton(title, widget.ButtonDestructive, submit))
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }), widget.NewButton(title, widget.ButtonDestructive, submit))
 	sheet := pane.FormLayout(title, leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
 	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
 }

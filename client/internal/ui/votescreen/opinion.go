@@ -171,7 +171,7 @@ func (b *Ballot) shouldShowOtherVote() bool {
 	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}
-	if !over && !(opensAsBanner(b.view) && b.minimized) {
+	if mayWait := b.minimized && (opensAsBanner(b.view) || !b.view.MayVote); !over && !mayWait {
 		return false
 	}
 	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef })

@@ -44,7 +44,7 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 
 func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
-	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipInSession)
+	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipPositive)
 	if voter.Absent {
 		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
@@ -80,7 +80,7 @@ func (b *Ballot) obstaclePage() *overlayPage {
 		b.lastErr = b.actions.CheckIn(b.view.Meeting)
 		b.Refresh()
 	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check).WithDoubleTapGuard()
-	away := widget.NewButton(i18n.T("common.close"), widget.ButtonOutlined, b.dismiss).WithHeight(widget.ButtonHeightLarge)
+	away := widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	objects := append(b.header(), widget.NewBanner(widget.BannerNotice, i18n.T("vote.obstacle.not_checked_in"), "", nil))
 	objects = append(objects, b.refusalBanner()...)
 	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, away, checkIn), narrowPageWidth}

@@ -67,7 +67,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
@@ -110,7 +110,7 @@ func (v *voteForm) rebuild() {
 			for _, o := range v.optionFields {
 				objects = append(objects, o)
 			}
-			objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonOutlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
 		}
 		if v.form.Template.IsElection() {
 			objects = append(objects, v.seatCountField)
@@ -134,11 +134,11 @@ func (v *voteForm) rebuild() {
 func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyne.CanvasObject {
 	objects := make([]fyne.CanvasObject, len(labels))
 	for i, l := range labels {
-		icon := icons.Circle
+		icon, kind := icons.Circle, widget.ButtonPlain
 		if i == chosen {
-			icon = icons.CircleCheck
+			icon, kind = icons.CircleCheck, widget.ButtonTinted
 		}
-		b := widget.NewButton(l, widget.ButtonOutlined, func() { pick(i) }).WithIcon(icon)
+		b := widget.NewButton(l, kind, func() { pick(i) }).WithIcon(icon)
 		objects[i] = b
 	}
 	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.NewWrappingRow(8, objects...))

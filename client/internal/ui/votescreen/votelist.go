@@ -25,7 +25,7 @@ func (c *ChairPanel) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonOutlined, c.openAllVotes).WithIcon(icons.List))
+	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonTinted, c.openAllVotes).WithIcon(icons.List))
 }
 
 // openAllVotes opens the list of all votes of the meeting on top of the console.
@@ -74,7 +74,7 @@ func (c *ChairPanel) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", vote.ItemNumber), widget.StyleStrong.Colored(theme.AccentColor))}
 	if isCurrent {
-		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipInSession))
+		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipPositive))
 	}
 	return widget.WithPadding(0, 6, widget.Column(2, widget.NewWrappingRow(8, head...), widget.NewText(vote.ItemTitle, widget.StyleSecondary)))
 }
@@ -97,12 +97,12 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
 		buttons = append(buttons, b)
 	}
 	if vote.CanShowQuestion {
-		add("vote.chair.pose", widget.ButtonOutlined, icons.Presentation, func() {
+		add("vote.chair.pose", widget.ButtonTinted, icons.Presentation, func() {
 			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.PoseVote{Item: vote.Item, Vote: vote.Vote}))
 		})
 	}
 	if vote.CanOpen {
-		kind := widget.ButtonOutlined
+		kind := widget.ButtonTinted
 		if vote.State == meeting.QuestionDisplayed {
 			kind = widget.ButtonFilled // the question is already posed, so this is the next step
 		}

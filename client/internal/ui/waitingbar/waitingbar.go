@@ -150,7 +150,7 @@ func (b *Bar) arrange(d detail, lines int) (cells []cell, width float32) {
 		c := cell{i / perLine, x, theme.Scaled(iconSide+iconGap) + labelStyles[d].Measure(e.labels[d]).Width + 1}
 		cells, x, width = append(cells, c), x+c.width+gap, max(width, x+c.width+theme.Scaled(padding))
 	}
-	return cells, max(width, theme.Scaled(theme.MinTouchTarget))
+	return cells, max(width, theme.ControlSize())
 }
 
 // fit returns the most detailed arrangement that fits a width, or else the narrowest.
@@ -225,7 +225,7 @@ func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	minSize := func() fyne.Size {
 		_, width := b.arrange(countsOnly, 2)
-		return fyne.NewSize(width, theme.Scaled(theme.MinTouchTarget))
+		return fyne.NewSize(width, theme.ControlSize())
 	}
 	return render.NewRenderer(b, layout, minSize, refresh, objects...)
 }

@@ -135,7 +135,7 @@ func (s *Screen) build() fyne.CanvasObject {
 	s.list.SetRows(rows, false, true)
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("audit.search"), widget.ButtonFilled, s.reload).WithIcon(icons.Search)}
 	if s.host.Save != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonOutlined, s.export).WithIcon(icons.Download))
+		buttons = append(buttons, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonTinted, s.export).WithIcon(icons.Download))
 	}
 	objects := append(s.banners(), widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, s.filters()...), s.searchField, widget.NewWrappingRow(theme.Gap, buttons...), s.list)
 	objects = append(objects, s.footer()...)
@@ -189,7 +189,7 @@ func (s *Screen) footer() (out []fyne.CanvasObject) {
 	case len(s.records) == 0:
 		out = append(out, widget.NewText(i18n.T("audit.none"), widget.StyleSecondary))
 	case s.log.Value.Next > 0:
-		out = append(out, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, s.fetchNextPage))
+		out = append(out, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonTinted, s.fetchNextPage))
 	}
 	facts := i18n.T("audit.help", i18n.FormatNumber(s.log.Value.RetentionDays))
 	if f := s.log.Value.Forwarding; f != nil && f.Error == "" {
@@ -218,7 +218,7 @@ func recordCard(r protocol.AuditRecord) widget.CardData {
 	}
 	data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(object, detail), i18n.JoinWithDots(i18n.FormatLogTime(r.At), r.Device.Name, r.Address))
 	if r.Times > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNeutral))
 	}
 	if !r.DeviceTime.IsZero() && r.At.Sub(r.DeviceTime).Abs() >= lateReport {
 		data.Subtitle += "\n" + i18n.T("audit.column.device_time") + ": " + i18n.FormatLogTime(r.DeviceTime)

@@ -173,7 +173,7 @@ func (s *Screen) buildRecusals(v consultations.View) (out []fyne.CanvasObject) {
 	if len(others) < 2 {
 		return out
 	}
-	add := widget.NewButton(i18n.T("recusal.title"), widget.ButtonOutlined, func() { s.openRecusalForm(others) })
+	add := widget.NewButton(i18n.T("recusal.title"), widget.ButtonTinted, func() { s.openRecusalForm(others) })
 	return append(out, widget.NewWrappingRow(0, add))
 }
 

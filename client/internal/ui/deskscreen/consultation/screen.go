@@ -131,7 +131,7 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 		objects, buttons = append(objects, s.buildDraft(v, draft, uploads)...), s.draftButtons(uploads)
 	case meeting.StageSubmitted:
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("consultation.submitted_help"), "", nil))
-		buttons = append(buttons, widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonOutlined, func() { s.send(meeting.ReturnConsultation{Submission: v.Submissions}) }).WithIcon(icons.Undo2))
+		buttons = append(buttons, widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() { s.send(meeting.ReturnConsultation{Submission: v.Submissions}) }).WithIcon(icons.Undo2))
 	case meeting.StageOpen:
 		objects = append(objects, s.buildOpen(v)...)
 		buttons = append(buttons, widget.NewButton(i18n.T("consultation.cancel"), widget.ButtonDestructive, func() {
@@ -179,7 +179,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	for _, u := range uploads {
 		out = append(out, s.buildUpload(u))
 	}
-	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonOutlined, func() {
+	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonTinted, func() {
 		s.files.PickFiles(true, func(files []admin.File) {
 			for _, f := range files {
 				s.Uploads.AttachFile(s.id, meeting.ConsultationItem, f)
@@ -213,7 +213,7 @@ func (s *Screen) draftButtons(uploads []admin.Upload) []fyne.CanvasObject {
 func (s *Screen) buildOpen(v consultations.View) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("consultation.leave_help"), widget.StyleBody)}
 	for _, m := range v.Members {
-		button := widget.NewButton(i18n.T("consultation.leave"), widget.ButtonOutlined, func() {
+		button := widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, func() {
 			s.host.Confirm(widget.Confirmation{Title: i18n.T("consultation.leave_ask", m.Name), HelpText: i18n.T("consultation.leave_help"),
 				YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { s.send(meeting.RemoveParticipant{Person: m.ID}) })
 		})
@@ -225,7 +225,7 @@ func (s *Screen) buildOpen(v consultations.View) []fyne.CanvasObject {
 			if m.ID == v.Sent.By {
 				p = p.WithRole(meeting.Chair)
 			}
-			button = widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonOutlined, func() { s.send(meeting.SetParticipant{Participant: p}) }).WithIcon(icons.Undo2)
+			button = widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, func() { s.send(meeting.SetParticipant{Participant: p}) }).WithIcon(icons.Undo2)
 		}
 		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.FullPosition()), widget.StyleBody), widget.NewWrappingRow(0, button)))
 	}

@@ -5,7 +5,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/dropdown"
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -13,7 +12,7 @@ import (
 func PersonOptions(people []device.PersonRow) []dropdown.Option {
 	options := make([]dropdown.Option, len(people))
 	for i, p := range people {
-		options[i] = dropdown.Option{Label: p.Name, Detail: i18n.JoinWithDots(p.Position, p.Unit)}
+		options[i] = dropdown.Option{Label: p.Name, Detail: p.FullPosition()}
 	}
 	return options
 }

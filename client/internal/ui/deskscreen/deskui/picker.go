@@ -89,7 +89,7 @@ func (p *PersonPicker) refreshList() {
 	var rows []table.Row
 	var selected []string
 	for _, r := range SearchPeople(p.people, p.searchField.Text()) {
-		rows = append(rows, table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: r.Name, Bold: true}, {Text: i18n.JoinWithDots(r.Position, r.Unit)}}})
+		rows = append(rows, table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: r.Name, Bold: true}, {Text: r.FullPosition()}}})
 		if p.selected[r.ID] {
 			selected = append(selected, string(r.ID))
 		}

@@ -111,9 +111,9 @@ func PickPeople(h *pane.Host, title string, room roster.State, offer func(meetin
 // LockButton returns the button that locks an account after a confirmation, or unlocks it.
 func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.Button {
 	if locked {
-		return widget.NewButton(i18n.T("accounts.unlock"), widget.ButtonOutlined, toggle).WithIcon(icons.LogIn)
+		return widget.NewButton(i18n.T("accounts.unlock"), widget.ButtonTinted, toggle).WithIcon(icons.LogIn)
 	}
-	return widget.NewButton(i18n.T("accounts.lock"), widget.ButtonOutlined, func() {
+	return widget.NewButton(i18n.T("accounts.lock"), widget.ButtonTinted, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("accounts.lock_ask", name), HelpText: i18n.T("accounts.lock_help"), YesLabel: i18n.T("accounts.lock"), NoLabel: i18n.T("common.cancel"), Destructive: true}, toggle)
 	}).WithIcon(icons.Lock)
 }

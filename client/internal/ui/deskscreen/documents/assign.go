@@ -163,7 +163,7 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, x.section.host.Back), x.uploadButton)
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)
 }
 
 // rows returns a row for each listed file, with a drop-down of the agenda items.

@@ -52,13 +52,13 @@ func (d *Section) addConfidentialFiles(item meeting.ItemID) {
 // handlingButtons returns the buttons for a document's rules. They also work after the meeting has closed.
 func (d *Section) handlingButtons(doc agenda.DocumentRow) []fyne.CanvasObject {
 	pages := d.handlingPages()
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("handling.title"), widget.ButtonOutlined, func() {
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("handling.title"), widget.ButtonTinted, func() {
 		pages.EditRules(doc.Title, doc.Handling, func(rules meeting.Handling) error {
 			return d.meeting.Submit(meeting.SetDocumentHandling{Item: doc.Item, Document: doc.ID, Handling: rules})
 		})
 	}).WithIcon(icons.Lock)}
 	if doc.Handling.IsConfidential() {
-		buttons = append(buttons, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonTinted, func() {
 			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title, func() bool {
 				_, now, _ := d.findDocument(doc.Item, doc.ID)
 				return now.BlockedCode == protocol.CodeRecalled
@@ -66,7 +66,7 @@ func (d *Section) handlingButtons(doc agenda.DocumentRow) []fyne.CanvasObject {
 		}).WithIcon(icons.Monitor))
 	}
 	if doc.Handling.Grade != "" {
-		buttons = append(buttons, widget.NewButton(i18n.T("handling.register"), widget.ButtonOutlined, pages.OpenRegister).WithIcon(icons.List))
+		buttons = append(buttons, widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, pages.OpenRegister).WithIcon(icons.List))
 	}
 	return buttons
 }

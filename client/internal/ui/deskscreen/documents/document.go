@@ -73,7 +73,7 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 		}
 		if len(signed) > 0 {
-			details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonBorderless, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed))
+			details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed))
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, details))
 		}
 		if p, ok := d.proposeName(item, doc); ok {
@@ -101,7 +101,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 		out = append(out, b)
 	}
 	if d.options.OnOpenDocument != nil {
-		add(i18n.T("chair.read"), widget.ButtonOutlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
+		add(i18n.T("chair.read"), widget.ButtonTinted, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
 	}
 	if d.meeting.View.CanAttachDocuments {
 		out = append(out, d.handlingButtons(doc)...)
@@ -109,7 +109,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttachDocuments && doc.AddedAfterClose) {
 		return out
 	}
-	add(i18n.T("desk.rename"), widget.ButtonOutlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
+	add(i18n.T("desk.rename"), widget.ButtonTinted, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
 	if d.meeting.View.CanEdit {
 		d.addDocumentEditButtons(i, doc, add)
 	}
@@ -126,7 +126,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 // addDocumentEditButtons adds the buttons that change a document's content or position.
 func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
 	h := d.host
-	add(i18n.T("desk.replace"), widget.ButtonOutlined, icons.Upload, true, func() {
+	add(i18n.T("desk.replace"), widget.ButtonTinted, icons.Upload, true, func() {
 		d.options.FilePicker.PickFiles(false, func(files []admin.File) {
 			if len(files) > 0 {
 				h.Back()
@@ -136,9 +136,9 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 	})
 	if admin.IsConvertible(doc.FileName) && h.Save != nil && !doc.Handling.IsConfidential() {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
-		add(i18n.T("desk.original", kind), widget.ButtonOutlined, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
+		add(i18n.T("desk.original", kind), widget.ButtonTinted, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
 	}
-	add(i18n.T("desk.turn"), widget.ButtonOutlined, icons.RotateCw, !doc.Handling.IsConfidential(), func() { d.openRotateForm(i.ID, doc) })
+	add(i18n.T("desk.turn"), widget.ButtonTinted, icons.RotateCw, !doc.Handling.IsConfidential(), func() { d.openRotateForm(i.ID, doc) })
 	for _, m := range []struct {
 		n    sortable.Direction
 		word string
@@ -146,7 +146,7 @@ func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRo
 	}{{sortable.Up, i18n.T("common.up"), icons.ArrowUp}, {sortable.Down, i18n.T("common.down"), icons.ArrowDown}} {
 		to, ok := sortable.TargetOneStepAway(documentListNodes(i.Documents), string(doc.ID), m.n, true)
 		if len(i.Documents) > 1 {
-			add(m.word, widget.ButtonOutlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
+			add(m.word, widget.ButtonTinted, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
 		}
 	}
 }

@@ -68,7 +68,7 @@ func (d *Section) previewSubmission(item meeting.ItemID, submission admin.Submis
 		default:
 			objects = append(objects, newPageImage(x.image))
 		}
-		footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.ButtonOutlined, func() { h.Back(); d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2),
+		footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { h.Back(); d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2),
 			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
 		return pane.FormLayout(submission.FileName, h.Back, footer, objects...)
 	})

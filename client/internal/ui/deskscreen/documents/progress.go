@@ -235,7 +235,7 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 			if x.Stage == admin.UploadDone {
 				label = i18n.T("common.close") // the document itself is kept
 			}
-			out = append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonOutlined, func() {
+			out = append(out, widget.NewWrappingRow(8, widget.NewButton(label, widget.ButtonTinted, func() {
 				u.cancel(x.ID)
 			}).WithIcon(icons.X)))
 		}

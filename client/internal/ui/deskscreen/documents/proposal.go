@@ -50,7 +50,7 @@ func (d *Section) nameProposals(item meeting.ItemID) (out []nameProposal) {
 }
 
 func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.CanvasObject {
-	accept := widget.NewButton(i18n.T("desk.proposed_accept"), widget.ButtonOutlined, func() { d.acceptProposal(item, p) }).WithIcon(icons.Check)
+	accept := widget.NewButton(i18n.T("desk.proposed_accept"), widget.ButtonTinted, func() { d.acceptProposal(item, p) }).WithIcon(icons.Check)
 	return widget.NewPanel(widget.Column(8,
 		widget.NewText(i18n.T("desk.proposed_name"), widget.StyleSecondary),
 		widget.NewText(p.proposed.title, widget.StyleStrong),

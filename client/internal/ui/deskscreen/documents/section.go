@@ -152,10 +152,10 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 		}
 		d.attachFiles(item, files)
 	}
-	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonOutlined, func() { d.options.FilePicker.PickFiles(true, attach) }).WithIcon(icons.Upload)
+	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonTinted, func() { d.options.FilePicker.PickFiles(true, attach) }).WithIcon(icons.Upload)
 	buttons := []fyne.CanvasObject{d.AddFilesButton}
 	if d.options.FilePicker.Chooser.CanPickFolder() && d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.ButtonOutlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.ButtonTinted, func() {
 			d.options.FilePicker.PickFolder(func(files []admin.File) {
 				d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
 					if d.meeting.FileDropMessage = problem; len(files) > 0 {
@@ -166,12 +166,12 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 		}).WithIcon(icons.FolderOpen))
 	}
 	if d.services.Library.HasShelves() {
-		buttons = append(buttons, widget.NewButton(i18n.T("library.attach"), widget.ButtonOutlined, func() { d.openLibraryPicker(i) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("library.attach"), widget.ButtonTinted, func() { d.openLibraryPicker(i) }).WithIcon(icons.BookOpen))
 	}
 	if d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonOutlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
+		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonTinted, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
 	}
-	buttons = append(buttons, widget.NewButton(i18n.T("handling.add"), widget.ButtonOutlined, func() { d.addConfidentialFiles(item) }).WithIcon(icons.Lock))
+	buttons = append(buttons, widget.NewButton(i18n.T("handling.add"), widget.ButtonTinted, func() { d.addConfidentialFiles(item) }).WithIcon(icons.Lock))
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)}
 	if !d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))

@@ -64,7 +64,7 @@ func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonOutlined, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})) }).WithIcon(icons.Bell)}
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
@@ -88,7 +88,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
 func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
-	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
+	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipWaiting)), widget.NewText(submission.FileName, widget.StyleStrong),
 		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, datefmt.Time(at)+" "+datefmt.Date(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
 	if submission.ReplacedDocumentTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
@@ -96,8 +96,8 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("approving.look"), widget.ButtonOutlined, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
-			widget.NewButton(i18n.T("approving.return"), widget.ButtonOutlined, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
+			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
+			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
 	}
 	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }

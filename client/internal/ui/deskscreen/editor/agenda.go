@@ -66,8 +66,8 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 	}
 	head := widget.Row(theme.Gap, 0, widget.NewText(i18n.T("agenda.title"), widget.StyleHeading))
 	if v.CanEdit {
-		head.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonOutlined, ed.openPastePage).WithIcon(icons.Copy))
-		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonOutlined, ed.openNewItem).WithIcon(icons.Plus))
+		head.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonTinted, ed.openPastePage).WithIcon(icons.Copy))
+		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.ButtonTinted, ed.openNewItem).WithIcon(icons.Plus))
 	}
 	objects := append([]fyne.CanvasObject{head}, ed.taskReview.button()...)
 	objects = append(objects, ed.buildOffers()...)
@@ -207,18 +207,18 @@ func (r agendaRow) buildStatusChips() []*widget.Chip {
 		add(i18n.T(r.StateTranslationKey), widget.ChipNeutral, "")
 	}
 	if r.Restricted {
-		add(i18n.T("state.restricted"), widget.ChipNotice, icons.Lock)
+		add(i18n.T("state.restricted"), widget.ChipNeutral, icons.Lock)
 	}
 	switch {
 	case r.FailedUploadCount > 0:
-		add(i18n.T("desk.failed_short", r.FailedUploadCount), widget.ChipNotice, icons.TriangleAlert)
+		add(i18n.T("desk.failed_short", r.FailedUploadCount), widget.ChipNegative, icons.TriangleAlert)
 	case r.UploadCount > 0:
 		add(i18n.T("desk.sending_short", r.UploadCount), widget.ChipAccent, icons.Upload)
 	}
 	if r.UserMayRead {
 		kind := widget.ChipNeutral
 		if r.DocumentCount == 0 {
-			kind = widget.ChipNotice
+			kind = widget.ChipWaiting
 		}
 		add(i18n.FormatNumber(r.DocumentCount), kind, icons.FileText)
 	}

@@ -191,7 +191,7 @@ func (ed *Editor) selectionBar() fyne.CanvasObject {
 	if count == 0 {
 		return nil
 	}
-	presenter := widget.NewButton(i18n.T("desk.item_presenter"), widget.ButtonOutlined, nil).WithIcon(icons.ChevronDown)
+	presenter := widget.NewButton(i18n.T("desk.item_presenter"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
 	presenter.OnTapped = func() {
 		people := newPresenterChoices(ed.Meeting.PresenterOrAudienceCandidates(false)).people
 		dropdown.Menu{Options: deskui.PersonOptions(people), OnPicked: func(i int) { ed.setPresenter(ed.agendaTable.Selection(), people[i].ID) }}.ShowBelow(presenter)

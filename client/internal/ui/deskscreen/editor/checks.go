@@ -88,7 +88,7 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 		ed.setPresenter([]string{string(id)}, who)
 	}
 	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
-	cancel := widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back)
+	cancel := widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, h.Back)
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
 }
 

@@ -155,7 +155,7 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 	if v.Exists {
 		kind := widget.ChipNeutral
 		if v.Phase == meeting.Draft {
-			kind = widget.ChipNotice
+			kind = widget.ChipWaiting
 		}
 		add := func(icon icons.Name, label string, on bool, do func()) {
 			if v.CanEdit && (ed.isWide() || on) { // on a phone, disabled buttons are omitted to save space

@@ -58,7 +58,7 @@ func (ed *Editor) buildItem() fyne.CanvasObject {
 		objects = append(objects, deskui.TextLineWithIcon(icons.User, by))
 	}
 	if i.Restricted {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("desk.only_for", len(i.Audience)), widget.ChipNotice).WithIcon(icons.Lock)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("desk.only_for", len(i.Audience)), widget.ChipNeutral).WithIcon(icons.Lock)))
 	}
 	if !i.CanReadDocuments {
 		objects = append(objects, widget.NewText(i18n.T("desk.not_for_you"), widget.StyleSecondary))

@@ -49,7 +49,7 @@ func (ed *Editor) buildSummary() fyne.CanvasObject {
 	}
 	header := widget.NewWrappingRow(0, widget.NewText(contents, widget.StyleSecondary))
 	if v.CanEdit {
-		header.Add(widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonBorderless, edit).WithIcon(icons.Pencil))
+		header.Add(widget.NewButton(i18n.T("desk.edit_details"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
 	people := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true, Compact: true}
 	if v.CanReschedule && !v.Form.Starts.IsZero() {

@@ -102,7 +102,7 @@ func (ed *Editor) openPastePage() {
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
 	p.text.OnChanged, p.text.OnCancelled, p.text.OnSubmitted = p.parse, ed.host.Back, func(string) { p.add() }
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, ed.host.Back), p.addButton)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton)
 	p.page = pane.WideLayout(i18n.T("desk.paste_agenda"), ed.host.Back, widget.Column(8, p.problems.Object(), buttons),
 		widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary), p.text, p.preview)
 	p.refreshPreview()

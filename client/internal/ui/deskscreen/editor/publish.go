@@ -50,7 +50,7 @@ func (ed *Editor) openPublishPage() {
 				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), ed.audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, ed.guestAccessCards()...)
-		return pane.WideLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, h.Back).WithHeight(widget.ButtonHeightLarge), send), ed.arrangeCards(objects...))
+		return pane.WideLayout(i18n.T("desk.publish"), h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, h.Back).WithHeight(widget.ButtonHeightLarge), send), ed.arrangeCards(objects...))
 	})
 }
 

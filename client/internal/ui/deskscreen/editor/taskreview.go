@@ -74,7 +74,7 @@ func (r *taskReviewControl) button() []fyne.CanvasObject {
 	if exists {
 		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
-	b := widget.NewButton(label, widget.ButtonOutlined, r.addToAgenda).WithIcon(icon)
+	b := widget.NewButton(label, widget.ButtonTinted, r.addToAgenda).WithIcon(icon)
 	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)
 	return []fyne.CanvasObject{widget.NewWrappingRow(8, b)}
 }

@@ -47,7 +47,7 @@ func (p *page) build() fyne.CanvasObject {
 		preview.FillMode = canvas.ImageFillContain
 		preview.SetMinSize(fyne.NewSquareSize(theme.Scaled(previewSize)))
 		objects = append(objects, preview)
-		buttons = append(buttons, widget.NewButton(i18n.T("emblem.remove"), widget.ButtonOutlined, func() { p.set(nil) }).WithIcon(icons.X))
+		buttons = append(buttons, widget.NewButton(i18n.T("emblem.remove"), widget.ButtonTinted, func() { p.set(nil) }).WithIcon(icons.X))
 	} else {
 		objects = append(objects, widget.EmptyState(icons.Tv, i18n.T("emblem.none"), "", nil))
 	}

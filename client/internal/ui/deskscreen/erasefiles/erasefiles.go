@@ -68,7 +68,7 @@ func (p *pages) buildList() fyne.CanvasObject {
 	for _, e := range p.all.Value.Erasures {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: fileName(e), Subtitle: p.requestedBy(e), ShowChevron: true, Chips: []*widget.Chip{stateChip(e)}}
 		if e.State != protocol.ErasureWaiting && len(e.Backups) > 0 {
-			card.Chips = append(card.Chips, widget.NewChip(i18n.T("erase.backups_count", len(e.Backups)), widget.ChipNotice))
+			card.Chips = append(card.Chips, widget.NewChip(i18n.T("erase.backups_count", len(e.Backups)), widget.ChipNeutral))
 		}
 		objects = append(objects, widget.NewCard(card, func() { p.openErasure(e.Hash) }))
 	}
@@ -76,7 +76,7 @@ func (p *pages) buildList() fyne.CanvasObject {
 	if p.me().IsSecretary() {
 		buttons = append(buttons, widget.NewButton(i18n.T("erase.choose"), widget.ButtonFilled, p.openFileChoice).WithIcon(icons.Trash2))
 	}
-	return p.layout(i18n.T("erase.title"), append(buttons, widget.NewButton(i18n.T("erase.reload"), widget.ButtonOutlined, p.all.Reload)), objects...)
+	return p.layout(i18n.T("erase.title"), append(buttons, widget.NewButton(i18n.T("erase.reload"), widget.ButtonTinted, p.all.Reload)), objects...)
 }
 
 func fileName(e protocol.Erasure) string { return cmp.Or(e.Name, i18n.T("erase.hidden_name")) }
@@ -90,7 +90,7 @@ func stateChip(e protocol.Erasure) *widget.Chip {
 	case protocol.ErasureWaiting:
 		return widget.NewChip(i18n.T("erase.waiting"), widget.ChipAccent)
 	case protocol.ErasureErasing:
-		return widget.NewChip(i18n.T("erase.running"), widget.ChipNotice)
+		return widget.NewChip(i18n.T("erase.running"), widget.ChipNeutral)
 	}
 	return widget.NewChip(i18n.T("erase.done"), widget.ChipNeutral).WithIcon(icons.Check)
 }
@@ -129,7 +129,7 @@ func (p *pages) reviewButtons(e protocol.Erasure) (buttons []fyne.CanvasObject) 
 			p.confirm(fileName(e), func() { p.all.Load(p.host, protocol.ApproveErasure.At(e.Hash), nil) })
 		}).WithIcon(icons.Trash2))
 	}
-	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonOutlined, func() { p.all.Load(p.host, protocol.WithdrawErasure.At(e.Hash), nil) }))
+	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonTinted, func() { p.all.Load(p.host, protocol.WithdrawErasure.At(e.Hash), nil) }))
 }
 
 func (p *pages) confirm(name string, onYes func()) {
@@ -169,7 +169,7 @@ func (p *pages) openFileChoice() {
 	search()
 	p.found.Push(func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{secondary(i18n.T("erase.choose_help")), field,
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("erase.search"), widget.ButtonOutlined, search).WithIcon(icons.Search))}
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
 		for _, f := range p.found.Value.Files {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: describeFile(f), ShowChevron: true}, func() { p.openForm(f) }))
 		}

@@ -26,7 +26,7 @@ func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[
 		if r.IsLoaded {
 			objects = append(objects, build(r)...)
 		}
-		again := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonOutlined, r.Reload).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonTinted, r.Reload).WithIcon(icons.RefreshCw)
 		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.NewWrappingRow(theme.Gap, again), objects...)
 	})
 }
@@ -59,10 +59,10 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 	if !d.Deleted.IsZero() {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).WithIcon(icons.Check))
 	} else if isRecalled {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
 	}
 	if d.Downloaded {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.downloaded"), widget.ChipNotice).WithIcon(icons.Download))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.downloaded"), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return widget.NewCard(data, nil)
 }
@@ -119,8 +119,8 @@ func (p Pages) OpenIndependentLAN() {
 			objects = append(objects, help("handling.lan_declared_by", status.By, datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone))))
 		}
 		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(label, widget.ButtonOutlined, func() {
+			widget.NewButton(label, widget.ButtonTinted, func() {
 				p.Host.Confirm(widget.Confirmation{Title: label + "?", HelpText: effect, YesLabel: i18n.T("handling.lan_yes"), NoLabel: i18n.T("common.cancel")}, declare)
-			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonOutlined, p.OpenRegister).WithIcon(icons.List)))
+			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List)))
 	})
 }

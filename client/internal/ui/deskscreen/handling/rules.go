@@ -86,7 +86,7 @@ func (p *rulesPage) build() fyne.CanvasObject {
 	if p.rules.IsConfidential() {
 		objects = slices.Concat(objects, p.buildLimits(), []fyne.CanvasObject{widget.Divider()}, p.buildGrade())
 	}
-	footer := []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, p.Host.Back),
+	footer := []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
 		widget.NewButton(saveLabel, widget.ButtonFilled, p.submit))}
 	if p.saveErr != nil {
 		footer = slices.Insert(footer, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)))

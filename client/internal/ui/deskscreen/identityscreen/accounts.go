@@ -82,11 +82,11 @@ func accountCard(a protocol.DirectoryAccount) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: a.Person != "" && !a.Disabled}, Title: a.Name, Subtitle: describe(a), ShowChevron: true}
 	switch {
 	case a.Disabled:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.disabled"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.disabled"), widget.ChipNeutral))
 	case a.Person != "":
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.linked"), widget.ChipNeutral))
 	case len(a.Candidates) > 0 || a.HasNamesake:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.has_candidate"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("identity.has_candidate"), widget.ChipWaiting))
 	}
 	return data
 }
@@ -112,7 +112,7 @@ func (p *pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("identity.namesake"), "", nil))
 		}
 		for _, c := range a.Candidates {
-			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.Position, c.Unit)), widget.StyleBody),
+			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.FullPosition())), widget.StyleBody),
 				row(button("identity.link", icons.Check, func() { p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID}) })))
 		}
 		objects = append(objects, widget.Divider(), secondary(i18n.T("identity.add_help")),

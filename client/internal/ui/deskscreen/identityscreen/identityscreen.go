@@ -106,5 +106,5 @@ func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, onTapped).WithIcon(icon)
+	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, onTapped).WithIcon(icon)
 }

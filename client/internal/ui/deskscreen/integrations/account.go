@@ -33,10 +33,10 @@ func (p *pages) accountCard(a protocol.ServiceAccount) widget.CardData {
 		data.Subtitle = lastUse(slices.MaxFunc(a.Keys, func(a, b protocol.APIKey) int { return a.LastUsed.Compare(b.LastUsed) }))
 	}
 	if !slices.ContainsFunc(a.Keys, func(k protocol.APIKey) bool { return k.Revoked.IsZero() }) {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.no_key"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.no_key"), widget.ChipWaiting))
 	}
 	if p.needsOwner(a) {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.needs_owner"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.needs_owner"), widget.ChipWaiting))
 	}
 	return data
 }

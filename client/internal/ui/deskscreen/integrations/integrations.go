@@ -104,7 +104,7 @@ func (p *pages) showSecret(title, secret string) {
 			copied = true
 			h.Refresh()
 		}).WithIcon(icons.Copy)
-		return pane.FormLayout(title, h.Back, row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonOutlined, h.Back)), objects...)
+		return pane.FormLayout(title, h.Back, row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)), objects...)
 	})
 }
 
@@ -177,5 +177,5 @@ func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonOutlined, onTapped).WithIcon(icon)
+	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, onTapped).WithIcon(icon)
 }

@@ -52,7 +52,7 @@ func webhookCard(w protocol.Webhook) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: hostOf(w), ShowChevron: true,
 		Subtitle: i18n.Join("\n", append([]string{lastAttempt(w)}, queueLines(w)...)...)}
 	if w.LastAttempt.Error != "" {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.failing"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.failing"), widget.ChipNegative))
 	}
 	return data
 }

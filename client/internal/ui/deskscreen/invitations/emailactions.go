@@ -75,12 +75,12 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		}
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!inv.status.IsPending())
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonOutlined, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
 		if inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
 		if inv.services.Agenda.Meetings().CanAdminister {
-			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("emails.contact"), widget.ButtonOutlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
 		if inv.status.Err != nil {

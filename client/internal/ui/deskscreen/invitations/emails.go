@@ -221,7 +221,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 // mainButtons returns the buttons below the list that copy the short text and send the e-mails that are due.
 func (inv *Pages) mainButtons() []fyne.CanvasObject {
 	status := inv.status.Value
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy"), widget.ButtonOutlined, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy"), widget.ButtonTinted, func() { inv.copyTextMessage("") }).WithIcon(icons.Copy)}
 	buttons = append(buttons, inv.retryAllButton()...)
 	if status.Due == 0 {
 		return buttons
@@ -230,7 +230,7 @@ func (inv *Pages) mainButtons() []fyne.CanvasObject {
 	if inv.isCancelled() {
 		label = i18n.N("emails.send_cancel", status.Due)
 	} else if status.Withdrawn { // avoid inviting people again by accident
-		kind = widget.ButtonOutlined
+		kind = widget.ButtonTinted
 	}
 	send := widget.NewButton(label, kind, func() { inv.sendInvitationEmails(protocol.SendInvitations{}) }).WithIcon(icons.Send)
 	send.SetEnabled(!inv.status.IsPending())
@@ -241,7 +241,7 @@ func (inv *Pages) mainButtons() []fyne.CanvasObject {
 func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	if inv.host.Save != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("emails.phones"), widget.ButtonOutlined, inv.downloadPhoneList).WithIcon(icons.Download))
+		buttons = append(buttons, widget.NewButton(i18n.T("emails.phones"), widget.ButtonTinted, inv.downloadPhoneList).WithIcon(icons.Download))
 	}
 	if !inv.status.Value.Withdrawn && !inv.isCancelled() && slices.ContainsFunc(inv.status.Value.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailWaiting

@@ -123,7 +123,7 @@ func (p *invitationTextPage) buttons() []fyne.CanvasObject {
 		return buttons
 	}
 	add := func(key string, icon icons.Name, onTapped func()) {
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, onTapped).WithIcon(icon))
 	}
 	add("reports.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
 	add("reports.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })

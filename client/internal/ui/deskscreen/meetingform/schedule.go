@@ -37,10 +37,10 @@ func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.Ca
 	}
 	var buttons []fyne.CanvasObject
 	if v.CanReschedule {
-		buttons = append(buttons, widget.NewButton(i18n.T("schedule.move"), widget.ButtonOutlined, func() { d.OpenRescheduleForm(onChanged) }).WithIcon(icons.Calendar))
+		buttons = append(buttons, widget.NewButton(i18n.T("schedule.move"), widget.ButtonTinted, func() { d.OpenRescheduleForm(onChanged) }).WithIcon(icons.Calendar))
 	}
 	if v.CanCancel {
-		buttons = append(buttons, widget.NewButton(i18n.T("schedule.cancel"), widget.ButtonOutlined, func() { d.openCancelForm(onChanged) }).WithIcon(icons.X))
+		buttons = append(buttons, widget.NewButton(i18n.T("schedule.cancel"), widget.ButtonTinted, func() { d.openCancelForm(onChanged) }).WithIcon(icons.X))
 	}
 	if len(buttons) > 0 {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
@@ -141,7 +141,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 		}
 		return nil
 	}
-	noDate := widget.NewButton(i18n.T("schedule.no_date"), widget.ButtonOutlined, func() {
+	noDate := widget.NewButton(i18n.T("schedule.no_date"), widget.ButtonTinted, func() {
 		for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 			in.Field.SetText("")
 		}

@@ -195,7 +195,7 @@ func (e *entry) Label() string { return e.title }
 
 // HeightFor implements widget.HeightForWidthProvider.
 func (e *entry) HeightFor(width float32) float32 {
-	return max(widget.HeightFor(e.content, width), theme.Scaled(theme.MinTouchTarget))
+	return max(widget.HeightFor(e.content, width), theme.ControlSize())
 }
 
 // CreateRenderer implements fyne.Widget.
@@ -210,6 +210,6 @@ func (e *entry) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(box, e.background, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 	}
-	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(theme.MinTouchTarget)) }
+	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.ControlSize()) }
 	return render.NewRenderer(e, layout, minSize, refresh, ring, box, e.content)
 }

@@ -69,9 +69,9 @@ func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasO
 	}
 	objects := []fyne.CanvasObject{
 		widget.NewWrappingRow(8, views,
-			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonOutlined, show(periodAround(p.first.AddDate(0, 0, -1), l.view).first)).WithIcon(icons.ChevronLeft),
-			widget.NewButton(i18n.T("schedule.today"), widget.ButtonOutlined, show(time.Time{})),
-			widget.NewButton(i18n.T("schedule.next"), widget.ButtonOutlined, show(p.end)).WithIcon(icons.ChevronRight),
+			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(periodAround(p.first.AddDate(0, 0, -1), l.view).first)).WithIcon(icons.ChevronLeft),
+			widget.NewButton(i18n.T("schedule.today"), widget.ButtonTinted, show(time.Time{})),
+			widget.NewButton(i18n.T("schedule.next"), widget.ButtonTinted, show(p.end)).WithIcon(icons.ChevronRight),
 			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle)),
 		newCalendar(p, today, meetings, l.onOpen),
 	}

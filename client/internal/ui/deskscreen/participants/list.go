@@ -113,7 +113,7 @@ func (l *listPage) rows() []table.Row {
 }
 
 func (pp *Pages) participantDetails(p admin.ParticipantRow) string {
-	out := i18n.JoinWithDots(p.Position, p.Unit)
+	out := p.FullPosition()
 	if principal, ok := pp.meeting.Participant(p.StandInFor); ok {
 		out = i18n.Join("\n", out, i18n.T("role.stand_in_for", p.Name, principal.Name))
 	}
@@ -141,17 +141,17 @@ func (l *listPage) buildActions() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if len(l.table.Selection()) > 0 {
-		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonOutlined, nil).WithIcon(icons.ChevronDown)
+		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
 		roles.OnTapped = func() {
 			dropdown.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(roles)
 		}
 		buttons = append(buttons, roles, widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() { l.confirmRemove(l.table.Selection()) }))
 	}
 	if l.services.RoomAdmin.People().CanEditLists {
-		buttons = append(buttons, widget.NewButton(i18n.T("groups.save"), widget.ButtonOutlined, l.saveSelectionAsGroup))
+		buttons = append(buttons, widget.NewButton(i18n.T("groups.save"), widget.ButtonTinted, l.saveSelectionAsGroup))
 	}
 	if len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("units.invited_count", len(l.meeting.View.InvitedUnits)), widget.ButtonOutlined, l.openInvitedUnits))
+		buttons = append(buttons, widget.NewButton(i18n.T("units.invited_count", len(l.meeting.View.InvitedUnits)), widget.ButtonTinted, l.openInvitedUnits))
 	}
 	if len(buttons) == 0 {
 		return nil

@@ -78,7 +78,7 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 				x.form.Close()
 			})
 	}).WithIcon(icons.Trash2)
-	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
+	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(p.FullPosition(), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
 		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), x.standIn.Field, widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, remove))...)
 }
@@ -90,7 +90,7 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
 	}
-	take := widget.NewButton(i18n.T("desk.take_name"), widget.ButtonOutlined, func() {
+	take := widget.NewButton(i18n.T("desk.take_name"), widget.ButtonTinted, func() {
 		f.Flush()
 		part, _ := pp.meeting.Participant(p.Person)
 		want := part.Participant
@@ -102,7 +102,7 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow
 			pp.meeting.ShowCommandResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, i18n.JoinWithDots(now.Position, now.Unit))), widget.StyleBody), widget.NewWrappingRow(theme.Gap, take)))}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, now.FullPosition())), widget.StyleBody), widget.NewWrappingRow(theme.Gap, take)))}
 }
 
 // setFormValues sets the fields from p.

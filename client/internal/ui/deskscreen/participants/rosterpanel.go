@@ -51,10 +51,10 @@ func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 // buildAddControls builds a button for each of the two most common roles, and one for the menu of all roles.
 func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	addAs := func(preset int) { r.addToMeeting(r.withPreset(r.table.Selection(), rolePresets[preset])) }
-	other := widget.NewButton(i18n.T("desk.other_role"), widget.ButtonOutlined, nil).WithIcon(icons.ChevronDown)
+	other := widget.NewButton(i18n.T("desk.other_role"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
 	other.OnTapped = func() { dropdown.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
 	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonFilled, func() { addAs(0) })
-	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonOutlined, func() { addAs(1) })
+	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonTinted, func() { addAs(1) })
 	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}
 	r.chairmanOffer = pane.NewComponent()
 	return widget.Column(0, widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)), r.chairmanOffer.Object())
@@ -74,7 +74,7 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 		if first.ID == "" || first.IsProjector {
 			return nil
 		}
-		return widget.NewButton(i18n.T("desk.members_with_chairman", first.Name), widget.ButtonBorderless, func() {
+		return widget.NewButton(i18n.T("desk.members_with_chairman", first.Name), widget.ButtonPlain, func() {
 			people := r.withPreset(r.table.Selection(), rolePresets[0])
 			if len(people) > 0 && people[0].Person == first.ID {
 				people[0].Chairman, people[0].Roles = true, []meeting.Role{meeting.Chair}
@@ -146,7 +146,7 @@ func (r *rosterPanel) rows() []table.Row {
 	}
 	rows := make([]table.Row, len(people))
 	for i, p := range people {
-		rows[i] = table.Row{ID: string(p.ID), Cells: []table.Cell{{Text: p.Name}, {Text: i18n.JoinWithDots(p.Position, p.Unit)}}}
+		rows[i] = table.Row{ID: string(p.ID), Cells: []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}}}
 	}
 	return rows
 }
@@ -154,12 +154,12 @@ func (r *rosterPanel) rows() []table.Row {
 func (r *rosterPanel) buildButtons() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	if len(r.services.RoomAdmin.Groups()) > 0 {
-		groups := widget.NewButton(i18n.T("groups.add"), widget.ButtonOutlined, nil).WithIcon(icons.Users)
+		groups := widget.NewButton(i18n.T("groups.add"), widget.ButtonTinted, nil).WithIcon(icons.Users)
 		groups.OnTapped = func() { r.showGroups(groups, r.addToMeeting) }
 		buttons = append(buttons, groups)
 	}
 	if r.OnImportPeople != nil && r.services.RoomAdmin.People().CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonOutlined, r.OnImportPeople).WithIcon(icons.Copy))
+		buttons = append(buttons, widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonTinted, r.OnImportPeople).WithIcon(icons.Copy))
 	}
 	if len(buttons) == 0 {
 		return nil

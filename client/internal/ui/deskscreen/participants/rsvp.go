@@ -71,7 +71,7 @@ func (pp *Pages) OpenInvitationReplies() {
 		var footer fyne.CanvasObject
 		if v.CanRecordResponses && v.UnansweredCount > 0 {
 			footer = widget.NewWrappingRow(theme.Gap,
-				widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonOutlined, func() {
+				widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonTinted, func() {
 					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 					done = i18n.T("desk.copied")
 					h.Refresh()
@@ -120,7 +120,7 @@ func replyDetailsText(row admin.InviteeResponseRow) string {
 	if row.RecordedByName != "" {
 		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))
 	}
-	return i18n.Join("\n", i18n.JoinWithDots(row.Position, row.Unit), said)
+	return i18n.Join("\n", row.FullPosition(), said)
 }
 
 func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
@@ -128,7 +128,7 @@ func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
 	if row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "" {
-		out = append(out, widget.NewChip(i18n.T("rsvp.no_account"), widget.ChipNotice))
+		out = append(out, widget.NewChip(i18n.T("rsvp.no_account"), widget.ChipWaiting))
 	}
 	return out
 }
@@ -178,9 +178,9 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
 		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("rsvp.note_down")), widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonOutlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonOutlined, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
+			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
+			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
 		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), deskui.PanelsSideBySide(objects, actions))
 	})
 }

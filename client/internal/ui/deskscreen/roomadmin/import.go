@@ -51,7 +51,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 				rp.importPeople(fit)
 			}).WithIcon(icons.Plus)
 			add.SetEnabled(len(fit) > 0)
-			return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, rp.host.Back), add)
+			return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), add)
 		}) || built
 		if built && page.Object != nil {
 			page.Object.Refresh()
@@ -105,7 +105,7 @@ func buildImportPreview(rows []importRow, choose func(row string, who roster.Per
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
 		}
 		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
-			{Text: i18n.JoinWithDots(r.person.Position, r.person.Unit)}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, withCandidates(note, r, choose)}})
+			{Text: r.person.FullPosition()}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, withCandidates(note, r, choose)}})
 	}
 	preview := table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
@@ -241,9 +241,9 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	}
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.addedPeople() {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinWithDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinWithDots(p.person.Position, p.person.Unit), Compact: true}, nil))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinWithDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: p.person.FullPosition(), Compact: true}, nil))
 	}
-	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonOutlined, func() {
+	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonTinted, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
 		x.pinsCopied = true
 		x.pages.host.Refresh()
@@ -265,7 +265,7 @@ func (x *rosterImport) slipButton() []fyne.CanvasObject {
 	if output == nil {
 		return nil
 	}
-	button := widget.NewButton(label, widget.ButtonOutlined, func() { x.outputSlips(output) }).WithIcon(icon)
+	button := widget.NewButton(label, widget.ButtonTinted, func() { x.outputSlips(output) }).WithIcon(icon)
 	button.SetEnabled(!x.isBusy() && len(x.addedPeople()) > 0)
 	return []fyne.CanvasObject{button}
 }

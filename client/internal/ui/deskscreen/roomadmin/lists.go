@@ -73,7 +73,7 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		if v.CanEditLists {
 			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus)}
 			if own {
-				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.ButtonOutlined, func() { rp.resetSuggestionList(list) }).WithIcon(icons.List))
+				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.ButtonTinted, func() { rp.resetSuggestionList(list) }).WithIcon(icons.List))
 			}
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 		}
@@ -217,9 +217,9 @@ func (rp *Pages) moveAndRemoveSuggestionButtons(list roster.ListName, f *form.Fo
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
 		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeFormOnSuccess(f))
 	}
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.ButtonOutlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
-		widget.NewButton(i18n.T("lists.down"), widget.ButtonOutlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
-		widget.NewButton(i18n.T("lists.first"), widget.ButtonOutlined, move(func(int, int) int { return 0 })),
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.ButtonTinted, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
+		widget.NewButton(i18n.T("lists.down"), widget.ButtonTinted, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
+		widget.NewButton(i18n.T("lists.first"), widget.ButtonTinted, move(func(int, int) int { return 0 })),
 		widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, remove).WithIcon(icons.Trash2))
 }
 

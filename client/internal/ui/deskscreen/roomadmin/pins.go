@@ -35,7 +35,7 @@ func (rp *Pages) openPINReset() {
 		}
 		give.SetEnabled(n > 0)
 	}
-	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonOutlined, p.SelectAll)
+	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonTinted, p.SelectAll)
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
@@ -55,7 +55,7 @@ func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, d
 	if rp.host.Print == nil {
 		return widget.NewWrappingRow(theme.Gap, save)
 	}
-	save.SetKind(widget.ButtonOutlined)
+	save.SetKind(widget.ButtonTinted)
 	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("pins.print"), widget.ButtonFilled, func() { send(rp.host.Print) }).WithIcon(icons.FileText).WithHeight(widget.ButtonHeightLarge), save)
 }
 

@@ -53,13 +53,13 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 				onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err)
 			})
 		}
-		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinWithDots(p.Position, p.Unit), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
+		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", p.FullPosition(), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.ButtonOutlined, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonOutlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonOutlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.admit"), widget.ButtonOutlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("lost.title"), widget.ButtonOutlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
+			widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonTinted, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonTinted, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.admit"), widget.ButtonTinted, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("lost.title"), widget.ButtonTinted, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
 			deskui.LockButton(rp.host, p.Name, locked, func() {
 				rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
 			}),

@@ -94,10 +94,10 @@ func (x *rosterPage) build(v admin.PeopleView) fyne.CanvasObject {
 		var trailing []fyne.CanvasObject
 		if v.CanEdit {
 			tools = append(tools, button("desk.add_person", widget.ButtonFilled, icons.Plus, x.addToRoster),
-				button("desk.paste_people", widget.ButtonOutlined, icons.Copy, x.OpenPeopleImportPage),
-				button("pins.title", widget.ButtonOutlined, icons.KeyRound, x.openPINReset))
-			rare := append(x.history.buttons(), button("desk.name_room", widget.ButtonBorderless, icons.Pencil, x.editRoomName),
-				button("sign_ins.title", widget.ButtonBorderless, icons.LogIn, func() { signinlog.Open(x.host, x.services.RoomAdmin) }))
+				button("desk.paste_people", widget.ButtonTinted, icons.Copy, x.OpenPeopleImportPage),
+				button("pins.title", widget.ButtonTinted, icons.KeyRound, x.openPINReset))
+			rare := append(x.history.buttons(), button("desk.name_room", widget.ButtonPlain, icons.Pencil, x.editRoomName),
+				button("sign_ins.title", widget.ButtonPlain, icons.LogIn, func() { signinlog.Open(x.host, x.services.RoomAdmin) }))
 			if wide { // in the top bar, they leave more height for the rows
 				trailing = rare
 			} else {
@@ -275,9 +275,9 @@ func (x *rosterPage) sendNextEdit() {
 func (x *rosterPage) buildFooter(link agenda.Status) fyne.CanvasObject {
 	objects := deskui.ConnectionBanners(link)
 	if ids := x.table.Selection(); len(ids) > 0 {
-		unit := widget.NewButton(i18n.T("roster.set_unit"), widget.ButtonOutlined, nil).WithIcon(icons.ChevronDown)
+		unit := widget.NewButton(i18n.T("roster.set_unit"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
 		unit.OnTapped = func() { x.chooseUnit(unit, ids) }
-		pins := widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonOutlined, nil).WithIcon(icons.KeyRound)
+		pins := widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonTinted, nil).WithIcon(icons.KeyRound)
 		others := slices.DeleteFunc(personIDs(ids), func(id meeting.PersonID) bool { return id == x.services.Agenda.Meetings().Me.ID })
 		pins.OnTapped = func() { x.confirmPINReset(others, func() { x.table.SetSelection(); x.refresh() }) }
 		pins.SetEnabled(len(others) > 0) // users change their own PIN in the settings

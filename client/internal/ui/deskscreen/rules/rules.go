@@ -133,7 +133,7 @@ func (rp *Pages) openRule(id roster.RuleID) {
 			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
 		}
 		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.ButtonOutlined, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
 				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), HelpText: i18n.T("rules.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 					func() { rp.service.RemoveRule(id, onResult) })

@@ -86,7 +86,7 @@ func (p *page) profileSection() []fyne.CanvasObject {
 		name, help := profileTexts(profile)
 		var action fyne.CanvasObject = widget.NewBanner(widget.BannerSuccess, i18n.T("security.current"), "", nil)
 		if profile != p.settings.Value.Profile {
-			action = row(widget.NewButton(i18n.T("security.choose", name), widget.ButtonOutlined, func() { p.confirmProfile(profile) }))
+			action = row(widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) }))
 		}
 		objects = append(objects, widget.NewPanel(widget.Column(8, heading(name), widget.NewText(help, widget.StyleSecondary), action)))
 	}
@@ -154,9 +154,9 @@ func (p *page) deviceSection(title, help string, devices []protocol.DeviceApprov
 		label := display.JoinWithDots(d.Code, names[d.Person])
 		remove := func() { p.send(protocol.RejectDevice.At(d.ID)) }
 		buttons := row(widget.NewButton(i18n.T("security.approve"), widget.ButtonFilled, func() { p.send(protocol.ApproveDevice.At(d.ID)) }),
-			widget.NewButton(i18n.T("security.reject"), widget.ButtonOutlined, remove))
+			widget.NewButton(i18n.T("security.reject"), widget.ButtonTinted, remove))
 		if d.Approved {
-			buttons = row(widget.NewButton(i18n.T("security.withdraw"), widget.ButtonOutlined, func() {
+			buttons = row(widget.NewButton(i18n.T("security.withdraw"), widget.ButtonTinted, func() {
 				p.confirm(label, i18n.T("security.withdraw_help"), i18n.T("security.withdraw"), remove)
 			}))
 		}
@@ -179,5 +179,5 @@ func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func button(label string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(label, widget.ButtonOutlined, onTapped).WithIcon(icon)
+	return widget.NewButton(label, widget.ButtonTinted, onTapped).WithIcon(icon)
 }

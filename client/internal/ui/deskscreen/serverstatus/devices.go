@@ -99,7 +99,7 @@ func (p *devicesPage) refresh() bool {
 			rest = append(rest, widget.NewText(i18n.T("server_status.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonTinted, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
 		} else if more := s.devices.Value.More; more > 0 {
 			rest = append(rest, widget.NewText(i18n.T("server_status.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 		}
@@ -146,10 +146,10 @@ func deviceName(d protocol.DeviceState) string {
 func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), ShowChevron: true}
 	if d.Online {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.online"), widget.ChipInSession))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.online"), widget.ChipPositive))
 	}
 	for _, key := range deviceProblems(s.devices.Value.Program, d) {
-		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNegative))
 	}
 	return data
 }
@@ -239,7 +239,7 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	h, title := s.host, deviceName(d)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
-		out = append(out, widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonOutlined, func() {
+		out = append(out, widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("server_status.sign_out_ask", title), HelpText: i18n.T("server_status.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
 		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))

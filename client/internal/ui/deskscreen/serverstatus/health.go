@@ -43,7 +43,7 @@ func (s *Screen) buildHealthCheckCards() []fyne.CanvasObject {
 	}
 	out = append(out, s.buildPassedCheckCards(by[protocol.HealthCheckGood], by[protocol.HealthCheckUnknown])...)
 	if hasTechnicalDetails {
-		out = append(out, widget.NewWrappingRow(0, widget.NewButton(i18n.T("server_status.technical"), widget.ButtonBorderless, func() {
+		out = append(out, widget.NewWrappingRow(0, widget.NewButton(i18n.T("server_status.technical"), widget.ButtonPlain, func() {
 			s.showTechnicalDetails = true
 			s.host.Refresh()
 		})))

@@ -40,7 +40,7 @@ func (s *Screen) openServerLogPage() {
 			if copied {
 				notices = append(notices, widget.NewBanner(widget.BannerSuccess, i18n.T("server_status.copied"), "", nil))
 			}
-			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.copy"), widget.ButtonOutlined, func() {
+			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.copy"), widget.ButtonTinted, func() {
 				input.CopyText(s.logText())
 				copied = true
 				h.Refresh()
@@ -69,7 +69,7 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: i18n.Join("\n", formatDateTime(l.At), l.Details)}
 	if l.Error {
 		data.Badge.Icon = icons.TriangleAlert
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.error"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.error"), widget.ChipNegative))
 	}
 	if l.Count > 1 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.times", i18n.FormatNumber(l.Count)), widget.ChipNeutral))

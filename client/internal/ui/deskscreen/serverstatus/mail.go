@@ -59,7 +59,7 @@ func (p *mailPage) build() fyne.CanvasObject {
 		if now.Fixed {
 			objects = append(objects, widget.NewText(i18n.T("mail.fixed"), widget.StyleSecondary))
 		} else {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.edit"), widget.ButtonOutlined, p.openSettingsForm).WithIcon(icons.Pencil),
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.edit"), widget.ButtonTinted, p.openSettingsForm).WithIcon(icons.Pencil),
 				widget.NewButton(i18n.T("mail.turn_off"), widget.ButtonDestructive, p.confirmTurningOff)))
 		}
 	}
@@ -88,7 +88,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	if trusting := p.settings.Value; result.Certificate != "" && !trusting.Fixed {
 		trusting.Certificate = result.Certificate
 		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonOutlined, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
 	}
 	return append(out, widget.Divider())
 }

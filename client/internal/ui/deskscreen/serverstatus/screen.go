@@ -111,9 +111,9 @@ func (s *Screen) build() fyne.CanvasObject {
 	if s.devices.IsLoaded {
 		objects = append(objects, widget.NewText(i18n.T("server_status.version", parseProgramVersion(s.devices.Value.Program)), widget.StyleSecondary))
 	}
-	check := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonOutlined, again).WithIcon(icons.RefreshCw)
+	check := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonTinted, again).WithIcon(icons.RefreshCw)
 	if s.healthReport.IsPending() {
-		check = widget.NewButton(i18n.T("server_status.checking"), widget.ButtonOutlined, func() {}).WithIcon(icons.RefreshCw)
+		check = widget.NewButton(i18n.T("server_status.checking"), widget.ButtonTinted, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
 	return pane.FormLayout(i18n.T("server_status.title"), s.onLeave, widget.NewWrappingRow(theme.Gap, check), objects...)
@@ -150,7 +150,7 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("server_status.devices"), ShowChevron: true,
 		Subtitle: i18n.T("server_status.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))}
 	if needAttention > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.to_see", i18n.FormatNumber(needAttention)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.to_see", i18n.FormatNumber(needAttention)), widget.ChipWaiting))
 	}
 	return []fyne.CanvasObject{widget.NewCard(data, s.openDeviceListPage)}
 }

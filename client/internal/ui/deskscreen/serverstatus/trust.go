@@ -48,7 +48,7 @@ func (p *trustPage) build() fyne.CanvasObject {
 	objects = slices.Concat(p.buildResultBanner(), objects,
 		p.buildSection(protocol.TrustCertificate, i18n.T("trust.certificates"), i18n.T("trust.no_certificates")),
 		p.buildSection(protocol.TrustRevocationList, i18n.T("trust.lists"), i18n.T("trust.no_lists")))
-	add := widget.NewButton(i18n.T("trust.add"), widget.ButtonOutlined, func() { p.screen.PickTrustFiles(p.addFiles) }).WithIcon(icons.Upload)
+	add := widget.NewButton(i18n.T("trust.add"), widget.ButtonTinted, func() { p.screen.PickTrustFiles(p.addFiles) }).WithIcon(icons.Upload)
 	if p.isSaving {
 		add.Disable()
 	}
@@ -104,7 +104,7 @@ func (p *trustPage) entryCard(e protocol.TrustEntry) widget.CardData {
 		data.Badge.Icon, overdueKey = icons.FileText, "trust.outdated"
 	}
 	if !e.ValidUntil.IsZero() && e.ValidUntil.Before(p.screen.host.Now()) {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T(overdueKey), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T(overdueKey), widget.ChipNegative))
 	}
 	return data
 }

@@ -93,7 +93,7 @@ func (l *signInLogPage) refresh() bool {
 		}
 		var footer fyne.CanvasObject
 		if l.host.Save != nil {
-			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonOutlined, l.export).WithIcon(icons.Download))
+			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonTinted, l.export).WithIcon(icons.Download))
 		}
 		return pane.FormLayout(i18n.T("sign_ins.title"), l.host.Back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, ShowChevron: true}, l.pickPerson), l.periodOptions.Object(i18n.T("sign_ins.days")), l.refusedOnlyOption.Object(""), l.recordList, l.footer.Object())
@@ -113,7 +113,7 @@ func (l *signInLogPage) pickPerson() {
 		h.Back()
 		l.reload()
 	}
-	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.ButtonOutlined, func() { p.OnPick("") })
+	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.ButtonTinted, func() { p.OnPick("") })
 	h.Stack.Push(p.Page(i18n.T("sign_ins.whose"), h.Back, all, i18n.T("desk.roster_empty")))
 }
 
@@ -129,7 +129,7 @@ func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	case len(l.records) == 0:
 		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
 	case l.log.Value.Next > 0:
-		return widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonOutlined, l.fetchNextPage)
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonTinted, l.fetchNextPage)
 	}
 	return nil
 }
@@ -155,7 +155,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 		if r.Times > 1 {
 			chip = i18n.T("sign_ins.refused_times", i18n.FormatNumber(r.Times))
 		}
-		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNegative))
 		where = i18n.JoinWithDots(i18n.T("sign_ins.code."+r.Code), where)
 	case protocol.SignedIn:
 	case protocol.SignedOut:
@@ -172,7 +172,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 		where = i18n.JoinWithDots(i18n.T("sign_ins.did."+r.What), where)
 	}
 	if r.Times > 1 && r.What != protocol.SignInRefused {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNeutral))
 	}
 	if r.What == protocol.PINGuessingDetected && r.Name == "" {
 		data.Title, where = i18n.T("sign_ins.did.guessing"), ""

@@ -179,7 +179,7 @@ func (t topic) draw(f *protocol.Statistics, limit int, onMore func()) (out []fyn
 		out = append(out, widget.Divider(), t.drawRow(r, longest))
 	}
 	if rest := len(rows) - limit; rest > 0 {
-		out = append(out, widget.NewButton(i18n.T("stats.more", i18n.FormatNumber(rest)), widget.ButtonOutlined, onMore))
+		out = append(out, widget.NewButton(i18n.T("stats.more", i18n.FormatNumber(rest)), widget.ButtonTinted, onMore))
 	}
 	return out
 }

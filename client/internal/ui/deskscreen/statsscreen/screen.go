@@ -132,7 +132,7 @@ func (s *Screen) topicRow() fyne.CanvasObject {
 		return choice
 	}
 	var export *widget.Button
-	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonOutlined, func() {
+	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonTinted, func() {
 		dropdown.Menu{Options: dropdown.Labels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
 			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) }}.ShowBelow(export)
 	}).WithIcon(icons.Download)

@@ -137,7 +137,7 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 			data.Title, data.Subtitle = m.Title, i18n.Join("\n", i18n.JoinWithDots(i18n.FormatTimeRange(m.Starts, m.Ends), data.Title), data.Subtitle)
 		}
 		if len(named) == 0 {
-			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("units.not_named"), widget.ChipNotice)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("units.not_named"), widget.ChipWaiting)}
 		}
 		var choose func()
 		if data.ShowChevron = m.Phase != meeting.Closed; data.ShowChevron {

@@ -99,7 +99,7 @@ func (p *page) layout(title string, onBack func(), footer fyne.CanvasObject, obj
 }
 
 func button(key string, icon icons.Name, onTapped func()) *widget.Button {
-	return widget.NewButton(i18n.T(key), widget.ButtonOutlined, onTapped).WithIcon(icon)
+	return widget.NewButton(i18n.T(key), widget.ButtonTinted, onTapped).WithIcon(icon)
 }
 
 func nameCell(name string, dissolved bool) table.Cell {

@@ -63,7 +63,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			})
 		}
 		start.SetEnabled(changing > 0 && (!busy || applied || p.errorCode != ""))
-		return p.layout(i18n.T("units.import"), up.host.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonOutlined, up.host.Back), start),
+		return p.layout(i18n.T("units.import"), up.host.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, up.host.Back), start),
 			widget.NewText(summary, widget.StyleStrong), widget.NewText(help, widget.StyleSecondary), t)
 	})
 }
@@ -80,7 +80,7 @@ func previewRows(preview protocol.ImportPreview) (rows []table.Row, invalidCount
 			note, group = table.Cell{Text: i18n.T("units.unchanged"), Color: theme.SecondaryTextColor}, &unchanged
 		}
 		number := strconv.Itoa(r.Number)
-		*group = append(*group, table.Row{ID: number, Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: i18n.JoinWithDots(r.Person.Position, r.Person.Unit)}, note}})
+		*group = append(*group, table.Row{ID: number, Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: r.Person.FullPosition()}, note}})
 	}
 	return slices.Concat(invalid, changing, unchanged), len(invalid), len(changing)
 }

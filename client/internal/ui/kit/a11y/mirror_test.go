@@ -36,7 +36,7 @@ func show(t *testing.T, build func() fyne.CanvasObject) (r *uitest.ScreenReader,
 }
 
 func button(label string, onTapped func()) *widget.Button {
-	return widget.NewButton(label, widget.ButtonOutlined, onTapped)
+	return widget.NewButton(label, widget.ButtonTinted, onTapped)
 }
 
 func assertFocus(t *testing.T, r *uitest.ScreenReader, want string) {

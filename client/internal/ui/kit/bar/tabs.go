@@ -39,7 +39,7 @@ type Tabs struct {
 
 // NewTabs creates a row of at least one tab. onClose closes the current tab, and onMore lists all of them.
 func NewTabs(tabs []Tab, onClose, onMore func()) *Tabs {
-	t := &Tabs{tabs: tabs, closeButton: widget.NewIconButton(icons.X, "", onClose), moreButton: widget.NewButton("", widget.ButtonBorderless, onMore)}
+	t := &Tabs{tabs: tabs, closeButton: widget.NewIconButton(icons.X, "", onClose), moreButton: widget.NewButton("", widget.ButtonPlain, onMore)}
 	for i, tab := range tabs {
 		title := NewTitle(tab.Title, tab.Title)
 		title.isTab, title.icon, title.selected = true, tab.Icon, t.countRankedAbove(i) == 0

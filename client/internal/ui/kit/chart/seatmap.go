@@ -168,7 +168,7 @@ func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
 		c.hideNames = c.hideNames || c.seatHeight < m.headerHeight()+widget.NewText("A", m.nameStyle()).HeightFor(c.seatWidth)
 		c.top = max(size.Height-c.seatHeight*m.rows, 0) / 2
 	} else if !c.hideNames {
-		c.seatHeight = theme.Scaled(theme.MinTouchTarget)
+		c.seatHeight = theme.ControlSize()
 		for _, s := range m.seats {
 			c.seatHeight = max(c.seatHeight, m.headerHeight()+m.nameText(s, c).HeightFor(c.seatWidth-m.namePadding())+theme.Scaled(10))
 		}
@@ -226,7 +226,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 // HeightFor implements widget.HeightForWidthProvider.
 func (m *SeatMap) HeightFor(width float32) float32 {
 	if m.fitHeight {
-		return theme.Scaled(theme.MinTouchTarget)
+		return theme.ControlSize()
 	}
 	return m.computeCellLayout(fyne.NewSize(width, 0)).seatHeight * m.rows
 }

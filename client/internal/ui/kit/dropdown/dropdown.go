@@ -102,7 +102,7 @@ func (d *DropDown) HeightFor(width float32) float32 {
 		height = theme.MinTouchTarget
 	}
 	value := widget.NewText(d.Text(), widget.StyleBody).HeightFor(width - theme.Scaled(textLeft+textRight))
-	return d.labelHeight(width) + max(theme.Scaled(height), value+theme.Scaled(12))
+	return d.labelHeight(width) + max(theme.ScaledControl(height), value+theme.Scaled(12))
 }
 
 // CreateRenderer implements fyne.Widget.

@@ -313,7 +313,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
 	f.ShowSaveError(nil)
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonOutlined, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
 	if f.isAutosaveEnabled() {
 		buttons = widget.NewWrappingRow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}

@@ -38,7 +38,7 @@ func (s *Suggestion) NaturalWidth() float32 { return s.Chip.NaturalWidth() }
 
 // HeightFor implements widget.HeightForWidthProvider.
 func (s *Suggestion) HeightFor(width float32) float32 {
-	return max(theme.Scaled(theme.MinTouchTarget), s.Chip.HeightFor(width))
+	return max(theme.ControlSize(), s.Chip.HeightFor(width))
 }
 
 // CreateRenderer implements fyne.Widget.

@@ -91,7 +91,7 @@ func (c *Choice) NaturalWidth() float32 {
 // HeightFor implements widget.HeightForWidthProvider.
 func (c *Choice) HeightFor(width float32) float32 {
 	if c.segmentWidths(width) != nil {
-		return theme.Scaled(theme.MinTouchTarget)
+		return theme.ControlSize()
 	}
 	height := float32(0)
 	for _, p := range c.segments {
@@ -157,7 +157,7 @@ func (p *choiceSegment) NaturalWidth() float32 {
 }
 
 func (p *choiceSegment) HeightFor(width float32) float32 {
-	return max(theme.Scaled(theme.MinTouchTarget), widget.NewText(p.label, p.style()).HeightFor(width)+theme.Scaled(12))
+	return max(theme.ControlSize(), widget.NewText(p.label, p.style()).HeightFor(width)+theme.Scaled(12))
 }
 
 func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
@@ -179,7 +179,7 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 		word.SetStyle(p.style())
 	}
 	minSize := func() fyne.Size {
-		return fyne.NewSize(min(p.NaturalWidth(), widget.MinWrapWidth), theme.Scaled(theme.MinTouchTarget))
+		return fyne.NewSize(min(p.NaturalWidth(), widget.MinWrapWidth), theme.ControlSize())
 	}
 	return render.NewRenderer(p, layout, minSize, refresh, ring, background, word)
 }

@@ -253,7 +253,7 @@ func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelInterceptor
 func (f *TextField) Focusable() fyne.Focusable { return f.entry }
 
 func (f *TextField) fieldHeight(width float32) float32 {
-	height := max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
+	height := max(theme.ScaledControl(theme.FieldHeight), f.entry.MinSize().Height)
 	if f.grows {
 		height += f.extraLinesHeight(width)
 	}

@@ -33,7 +33,7 @@ func (f *TextField) pickerWidth() float32 {
 	if f.picker == nil {
 		return 0
 	}
-	return theme.Scaled(theme.MinTouchTarget)
+	return theme.ControlSize()
 }
 
 // Tapped implements fyne.Tappable.
@@ -49,6 +49,6 @@ func (b *PickerButton) CreateRenderer() fyne.WidgetRenderer {
 		side := theme.Scaled(theme.IconSize)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
-	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(theme.MinTouchTarget)) }
+	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.ControlSize()) }
 	return render.NewRenderer(b, layout, minSize, func() { icon.Set(b.icon, theme.AccentColor) }, icon.Raster)
 }

@@ -49,7 +49,7 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 	for _, d := range "123456789" {
 		p.keyButtons = append(p.keyButtons, p.newKeyButton(string(d)))
 	}
-	del := widget.NewButton("", widget.ButtonOutlined, p.backspace).WithIcon(icons.Delete).WithHeight(widget.ButtonHeightExtraLarge)
+	del := widget.NewButton("", widget.ButtonTinted, p.backspace).WithIcon(icons.Delete).WithHeight(widget.ButtonHeightExtraLarge)
 	p.submitButton = widget.NewButton(i18n.T("pin.enter"), widget.ButtonFilled, p.submit).WithHeight(widget.ButtonHeightExtraLarge)
 	p.keyButtons = append(p.keyButtons, del, p.newKeyButton("0"), p.submitButton)
 	p.ExtendBaseWidget(p)
@@ -58,7 +58,7 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 }
 
 func (p *PINPad) newKeyButton(digit string) *widget.Button {
-	return widget.NewButton(digit, widget.ButtonOutlined, func() { p.addDigit(digit) }).WithHeight(widget.ButtonHeightExtraLarge)
+	return widget.NewButton(digit, widget.ButtonTinted, func() { p.addDigit(digit) }).WithHeight(widget.ButtonHeightExtraLarge)
 }
 
 func (p *PINPad) addDigit(digit string) {

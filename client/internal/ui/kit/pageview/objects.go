@@ -19,7 +19,7 @@ func (v *PageView) buildObjects() {
 	p.background, p.preview, p.fullResolutionImage = render.NewRect(), &canvas.Image{}, &canvas.Image{}
 	p.preview.ScaleMode = previewScaleMode()
 	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
-	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonOutlined, v.Retry).WithIcon(icons.RefreshCw)
+	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.Retry).WithIcon(icons.RefreshCw)
 	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
 	p.highlights = container.NewWithoutLayout()
 	p.adjacentViews = newAdjacentViewLayer()

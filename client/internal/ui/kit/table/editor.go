@@ -82,7 +82,7 @@ func (t *Table) placeEditor(g *geometry) []fyne.CanvasObject {
 	}
 	row := t.indexByID[e.rowID]
 	c := t.displayedCell(row, e.column)
-	y := max(g.rowTops[row]+c.y+(c.height-theme.Scaled(theme.FieldHeight))/2, 0)
+	y := max(g.rowTops[row]+c.y+(c.height-theme.ScaledControl(theme.FieldHeight))/2, 0)
 	render.StyleRect(e.background, theme.CardBackground, "", 0, theme.SmallCornerRadius)
 	render.Place(e.background, c.x, y, c.width, e.field.HeightFor(c.width))
 	render.Place(e.field, c.x, y, c.width, e.field.HeightFor(c.width))

@@ -75,7 +75,7 @@ func (c Cell) textBounds(width float32) (x, w float32) {
 // minRowHeight is compact for a mouse, and a full touch target on a phone or tablet.
 func minRowHeight() float32 {
 	if fyne.CurrentDevice().IsMobile() {
-		return theme.Scaled(theme.MinTouchTarget)
+		return theme.ControlSize()
 	}
 	return theme.Scaled(compactRowHeight)
 }

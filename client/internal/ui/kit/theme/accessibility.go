@@ -9,6 +9,7 @@ import (
 // too. Layouts and animations can therefore read the options from the current Fyne theme.
 const (
 	leftHandSizeName     = fyne.ThemeSizeName("left hand")
+	highContrastSizeName = fyne.ThemeSizeName("high contrast")
 	reduceMotionSizeName = fyne.ThemeSizeName("still")
 )
 
@@ -21,6 +22,8 @@ func (t *Theme) accessibilityFlag(name fyne.ThemeSizeName) (value float32, ok bo
 		on = t.options.LeftHanded
 	case reduceMotionSizeName:
 		on = t.options.ReduceMotion
+	case highContrastSizeName:
+		on = t.options.HighContrast
 	default:
 		return 0, false
 	}
@@ -35,3 +38,6 @@ func LeftHanded() bool { return fynetheme.Size(leftHandSizeName) == 1 }
 
 // ReduceMotion reports whether animations and inertial scrolling are disabled.
 func ReduceMotion() bool { return fynetheme.Size(reduceMotionSizeName) == 1 }
+
+// HighContrast reports whether a control needs a border because its tint is not enough.
+func HighContrast() bool { return fynetheme.Size(highContrastSizeName) == 1 }

@@ -13,21 +13,21 @@ import (
 const (
 	Background                 = fynetheme.ColorNameBackground   // background of every screen
 	Foreground                 = fynetheme.ColorNameForeground   // normal text
-	CardBackground             = fyne.ThemeColorName("card")     // background of cards, fields and outlined buttons
+	CardBackground             = fyne.ThemeColorName("card")     // background of cards, fields and dialogs
 	SecondaryTextColor         = fyne.ThemeColorName("second")   // secondary text
 	SeparatorColor             = fynetheme.ColorNameSeparator    // thin dividing line
-	BorderColor                = fynetheme.ColorNameInputBorder  // border of buttons and fields, 3:1
+	BorderColor                = fynetheme.ColorNameInputBorder  // border of fields, 3:1
 	AccentColor                = fynetheme.ColorNamePrimary      // primary button, selection, links
 	TextOnAccent               = fyne.ThemeColorName("onAccent") // text on a filled background, such as Accent, Positive or Negative
 	AccentBackground           = fyne.ThemeColorName("soft")     // tinted background for Accent
 	DisabledBackground         = fyne.ThemeColorName("quiet")    // background of disabled controls
 	PositiveColor              = fyne.ThemeColorName("yes")      // vote for (tán thành), live, done
 	PositiveBackground         = fyne.ThemeColorName("yesSoft")
-	NegativeColor              = fyne.ThemeColorName("no") // vote against (không tán thành), failed
+	NegativeColor              = fyne.ThemeColorName("no") // vote against (không tán thành), late, failed
 	NegativeBackground         = fyne.ThemeColorName("noSoft")
 	AbstainColor               = fyne.ThemeColorName("abstain") // abstention (không biểu quyết), offline
 	GreyBackground             = fyne.ThemeColorName("greySoft")
-	NoticeColor                = fyne.ThemeColorName("notice")  // restricted, secret, missing
+	NoticeColor                = fyne.ThemeColorName("notice")  // waits for the user
 	NoticeBackground           = fyne.ThemeColorName("amber")   // tinted background for NoticeColor
 	SharedAnnotationColor      = fyne.ThemeColorName("shared")  // the shared annotation layer
 	SharedAnnotationBackground = fyne.ThemeColorName("peach")   // tinted background for SharedAnnotationColor
@@ -49,11 +49,11 @@ func translucentColor(rgb uint32, a uint8) color.NRGBA {
 }
 
 var lightPalette = palette{
-	Background: opaqueColor(0xF7F5F0), Foreground: opaqueColor(0x1E2328), CardBackground: opaqueColor(0xFFFFFF), SecondaryTextColor: opaqueColor(0x474D56),
-	SeparatorColor: opaqueColor(0xD9D5CC), BorderColor: opaqueColor(0x8A8577), DisabledBackground: opaqueColor(0xEDEAE3),
-	AccentColor: opaqueColor(0x084A77), TextOnAccent: opaqueColor(0xFFFFFF), AccentBackground: opaqueColor(0xE3EEF5),
-	PositiveColor: opaqueColor(0x17591C), PositiveBackground: opaqueColor(0xE5F1E6), NegativeColor: opaqueColor(0x8E1812), NegativeBackground: opaqueColor(0xF9E7E5),
-	AbstainColor: opaqueColor(0x454B56), GreyBackground: opaqueColor(0xECECEF), NoticeColor: opaqueColor(0x6A4100), NoticeBackground: opaqueColor(0xFBF1DF),
+	Background: opaqueColor(0xF6F5F1), Foreground: opaqueColor(0x1E2328), CardBackground: opaqueColor(0xFFFFFF), SecondaryTextColor: opaqueColor(0x474D56),
+	SeparatorColor: opaqueColor(0xDDDAD2), BorderColor: opaqueColor(0x8A8577), DisabledBackground: opaqueColor(0xEDEAE3),
+	AccentColor: opaqueColor(0x084C7A), TextOnAccent: opaqueColor(0xFFFFFF), AccentBackground: opaqueColor(0xE3EEF5),
+	PositiveColor: opaqueColor(0x17591C), PositiveBackground: opaqueColor(0xE5F1E6), NegativeColor: opaqueColor(0x8E1B14), NegativeBackground: opaqueColor(0xF9E7E5),
+	AbstainColor: opaqueColor(0x454B56), GreyBackground: opaqueColor(0xECEAE4), NoticeColor: opaqueColor(0x6B4100), NoticeBackground: opaqueColor(0xFBF1DF),
 	SharedAnnotationColor: opaqueColor(0x7F3500), SharedAnnotationBackground: opaqueColor(0xFCE8DA), DialogBackdrop: translucentColor(0x1E2328, 0x80), PageBackground: opaqueColor(0xFFFFFF), TextOnPage: opaqueColor(0x474D56),
 }
 

@@ -1,25 +1,28 @@
 package theme
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	fynetheme "fyne.io/fyne/v2/theme"
 )
 
-// Font sizes in canvas units at 100 % scale. No text is smaller than Small.
+// Font sizes in canvas units at 100 % scale and touch density. No text is smaller than Small.
 const (
-	Title               = fynetheme.SizeNameHeadingText    // 28: screen title
+	Title               = fynetheme.SizeNameHeadingText    // 26: screen title
 	HeadingTextSize     = fynetheme.SizeNameSubHeadingText // 22: section heading, dialog question
 	CardTitleTextSize   = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
 	BodyTextSize        = fynetheme.SizeNameText           // 17: body text, labels, buttons
-	SecondaryTextSize   = fyne.ThemeSizeName("subText")    // 16: secondary text
+	SecondaryTextSize   = fyne.ThemeSizeName("subText")    // 15: secondary text
 	SmallTextSize       = fynetheme.SizeNameCaptionText    // 14: label under an icon
 	LargeNumberTextSize = fyne.ThemeSizeName("figure")     // 44: number read from a distance
+	controlSizeName     = fyne.ThemeSizeName("control")
 	scaleSizeName       = fyne.ThemeSizeName("scale")
 )
 
 // Lengths in canvas units at 100 % scale. Pass them through Scaled before use.
 const (
-	MinTouchTarget    = 48 // minimum side of anything pressable
+	MinTouchTarget    = 48 // see ControlSize
 	FieldHeight       = 56 // height of a text field
 	CornerRadius      = 12 // corners of cards and buttons
 	SmallCornerRadius = 8  // corners of small elements inside them
@@ -28,7 +31,8 @@ const (
 )
 
 var scaledSizes = map[fyne.ThemeSizeName]float32{
-	Title: 28, HeadingTextSize: 22, CardTitleTextSize: 19, BodyTextSize: 17, SecondaryTextSize: 16, SmallTextSize: 14, LargeNumberTextSize: 44,
+	Title: 26, HeadingTextSize: 22, CardTitleTextSize: 19, BodyTextSize: 17, SecondaryTextSize: 15, SmallTextSize: 14, LargeNumberTextSize: 44,
+	controlSizeName:                        MinTouchTarget,
 	fynetheme.SizeNameInlineIcon:           24,
 	fynetheme.SizeNameInnerPadding:         14,
 	fynetheme.SizeNamePadding:              6,
@@ -37,6 +41,14 @@ var scaledSizes = map[fyne.ThemeSizeName]float32{
 	fynetheme.SizeNameScrollBarSmall:       6,
 	fynetheme.SizeNameWindowButtonHeight:   MinTouchTarget,
 	fynetheme.SizeNameWindowTitleBarHeight: MinTouchTarget,
+}
+
+// Mouse density shrinks lengths as much as the body text, from 17 to 14. Controls shrink more, and small text less.
+const mouseFactor = 14.0 / 17
+
+var mouseSizes = map[fyne.ThemeSizeName]float32{
+	Title: 22, HeadingTextSize: 18, CardTitleTextSize: 16, BodyTextSize: 14, SecondaryTextSize: 13, SmallTextSize: 12,
+	controlSizeName: 32, fynetheme.SizeNameInnerPadding: 8,
 }
 
 var fixedSizes = map[fyne.ThemeSizeName]float32{
@@ -53,7 +65,8 @@ func Size(name fyne.ThemeSizeName) float32 {
 	return fynetheme.Size(name)
 }
 
-// Scale returns the current theme's scale, normally 1 to 2. It returns 1 if the theme is not from this package.
+// Scale returns the current theme's scale: 1 to 2 at touch density, and 14/17 of that at mouse density. It
+// returns 1 if the theme is not from this package.
 func Scale() float32 {
 	if s := fynetheme.Size(scaleSizeName); s > 0 {
 		return s
@@ -63,3 +76,9 @@ func Scale() float32 {
 
 // Scaled converts a length at 100 % scale to the current scale.
 func Scaled(v float32) float32 { return v * Scale() }
+
+// ControlSize returns the scaled minimum side of anything pressable: at 100 %, 48 for touch and 32 for a mouse.
+func ControlSize() float32 { return cmp.Or(Size(controlSizeName), MinTouchTarget) }
+
+// ScaledControl is like Scaled for the height of a control, which depends more on the density than other lengths do.
+func ScaledControl(v float32) float32 { return v * ControlSize() / MinTouchTarget }

@@ -30,12 +30,17 @@ const (
 // maxProjectorScale limits the scale of the projector view. An 8K screen needs twice the scale of a 4K one.
 const maxProjectorScale = 8
 
+// projectorSecondaryTextSize is the smallest text that can be read from the back of a room.
+const projectorSecondaryTextSize = 16
+
 // Options holds the user's appearance settings.
 type Options struct {
 	Mode Mode
 	// Scale enlarges text, touch targets and spacing together. It is clamped to MinScale..MaxScale, so zero means
 	// MinScale.
 	Scale float32
+	// Mouse selects the density for a mouse instead of that for a finger or pen.
+	Mouse bool
 	// LeftHanded mirrors palettes, sidebars and page buttons. ReduceMotion disables animations.
 	LeftHanded, ReduceMotion bool
 	// HighContrast makes text black or white, and lines as strong as text.
@@ -116,8 +121,15 @@ func (t *Theme) Font(style fyne.TextStyle) fyne.Resource {
 
 // Size implements fyne.Theme. Lengths grow with the scale; lines and borders do not.
 func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
+	scale := t.options.Scale
+	if t.options.Mouse {
+		if v, ok := mouseSizes[name]; ok {
+			return v * scale
+		}
+		scale *= mouseFactor
+	}
 	if name == scaleSizeName {
-		return t.options.Scale
+		return scale
 	}
 	if v, ok := t.accessibilityFlag(name); ok {
 		return v
@@ -125,10 +137,13 @@ func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
 	if v, ok := fixedSizes[name]; ok {
 		return v
 	}
-	if v, ok := scaledSizes[name]; ok {
-		return v * t.options.Scale
+	if name == SecondaryTextSize && t.options.ForProjector {
+		return projectorSecondaryTextSize * scale
 	}
-	return fynetheme.DefaultTheme().Size(name) * t.options.Scale
+	if v, ok := scaledSizes[name]; ok {
+		return v * scale
+	}
+	return fynetheme.DefaultTheme().Size(name) * scale
 }
 
 // Color returns the colour that the current theme defines for name, in the current light or dark variant.

@@ -144,7 +144,7 @@ func TestIconsAreColouredAndDrawn(t *testing.T) {
 	app := test.NewTempApp(t)
 	Apply(app, Options{Mode: Light})
 	before := Icon(icons.Hand, AccentColor)
-	if !bytes.Contains(before.Content(), []byte("#084a77")) || bytes.Contains(before.Content(), []byte("currentColor")) {
+	if !bytes.Contains(before.Content(), []byte("#084c7a")) || bytes.Contains(before.Content(), []byte("currentColor")) {
 		t.Errorf("not coloured: %s", before.Content())
 	}
 	name := before.Name()

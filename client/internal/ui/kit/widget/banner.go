@@ -34,7 +34,7 @@ type Banner struct {
 func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Banner {
 	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
 	if actionLabel != "" {
-		b.action = NewButton(actionLabel, ButtonOutlined, onAction)
+		b.action = NewButton(actionLabel, ButtonTinted, onAction)
 		if kind == BannerReturnToPresenter {
 			b.action.SetKind(ButtonFilled)
 			b.action.SetIcon(icons.CornerUpLeft)

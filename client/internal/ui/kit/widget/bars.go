@@ -47,7 +47,7 @@ func (*titleButton) CreateRenderer() fyne.WidgetRenderer {
 func ShowWholeText(o fyne.CanvasObject, text string) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(o); c != nil {
 		d := NewDialog(NewScroll(NewText(text, StyleCardTitle)), 640)
-		d.footer = NewButton(i18n.T("common.close"), ButtonOutlined, d.Hide)
+		d.footer = DialogButtons(NewButton(i18n.T("common.close"), ButtonTinted, d.Hide))
 		d.ShowOn(c)
 	}
 }

@@ -17,10 +17,10 @@ type ButtonKind int
 
 // Button kinds.
 const (
-	ButtonOutlined    ButtonKind = iota // a secondary action
-	ButtonFilled                        // the primary action
-	ButtonBorderless                    // no border, for example to dismiss a dialog
-	ButtonDestructive                   // red outline, for destructive actions
+	ButtonTinted      ButtonKind = iota // a secondary action
+	ButtonFilled                        // the next step
+	ButtonPlain                         // only the label, for a minor action
+	ButtonDestructive                   // tinted red
 )
 
 // Button heights at 100 % scale: normal for rows and bars, large for the primary action, extra large for the chair's
@@ -30,6 +30,8 @@ const (
 	ButtonHeightLarge      = 64
 	ButtonHeightExtraLarge = 72
 )
+
+const buttonRadius = 10
 
 // DoubleTapGuardDelay is how long a guarded button ignores presses after its label changes. This stops the second tap
 // of a double tap from triggering the button's new action.
@@ -50,7 +52,7 @@ type Button struct {
 	labelText          *Text
 }
 
-// NewButton creates a button that is 48 units high.
+// NewButton creates a button that is theme.ControlSize high.
 func NewButton(label string, kind ButtonKind, onTapped func()) *Button {
 	b := &Button{label: label, kind: kind, height: ButtonHeightNormal, OnTapped: onTapped}
 	b.OnPress = b.tapped
@@ -124,7 +126,7 @@ func (b *Button) tapped() {
 }
 
 func (b *Button) style() Style {
-	s := Style{Bold: true, Align: fyne.TextAlignCenter}
+	s := Style{Bold: b.kind != ButtonPlain, Align: fyne.TextAlignCenter}
 	if b.height >= ButtonHeightLarge {
 		s.Size = theme.CardTitleTextSize
 	}
@@ -134,22 +136,23 @@ func (b *Button) style() Style {
 
 // colors returns the background, border and text colours.
 func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
+	fill, foreground = theme.AccentBackground, theme.AccentColor
 	switch {
 	case b.disabled:
 		return theme.DisabledBackground, "", theme.SecondaryTextColor
 	case b.kind == ButtonFilled:
 		return theme.AccentColor, "", theme.TextOnAccent
+	case b.kind == ButtonPlain && b.hovered:
+		return fill, "", foreground
+	case b.kind == ButtonPlain:
+		return "", "", foreground
 	case b.kind == ButtonDestructive:
-		return theme.CardBackground, theme.NegativeColor, theme.NegativeColor
-	case b.kind == ButtonBorderless && b.hovered:
-		return theme.DisabledBackground, "", theme.AccentColor
-	case b.kind == ButtonBorderless:
-		return "", "", theme.AccentColor
-	case b.hovered:
-		return theme.AccentBackground, theme.BorderColor, theme.Foreground
-	default:
-		return theme.CardBackground, theme.BorderColor, theme.Foreground
+		fill, foreground = theme.NegativeBackground, theme.NegativeColor
 	}
+	if b.hovered || theme.HighContrast() {
+		border = foreground
+	}
+	return fill, border, foreground
 }
 
 func (b *Button) padding() float32 { return theme.Scaled(20) }
@@ -182,15 +185,17 @@ func (b *Button) iconWidth() float32 {
 func (b *Button) NaturalWidth() float32 {
 	w := b.iconWidth() + 2*b.padding()
 	if b.label != "" {
-		w += NewText(b.label, b.style()).NaturalWidth() + 1
+		style := b.style()
+		style.Bold = true // so that a change of kind moves nothing
+		w += NewText(b.label, style).NaturalWidth() + 1
 	}
-	return max(w, theme.Scaled(theme.MinTouchTarget))
+	return max(w, theme.ControlSize())
 }
 
 // HeightFor implements Wrapping.
 func (b *Button) HeightFor(width float32) float32 {
 	text := NewText(b.label, b.style()).HeightFor(width - b.iconWidthForButtonWidth(width) - 2*b.paddingForButtonWidth(width))
-	return max(theme.Scaled(b.height), text+theme.Scaled(16))
+	return max(theme.ScaledControl(b.height), text+theme.ScaledControl(16))
 }
 
 // CreateRenderer implements fyne.Widget.
@@ -215,8 +220,8 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		fill, border, ink := b.colors()
-		render.StyleRect(background, fill, border, 1.5, theme.CornerRadius)
-		b.PaintFocusRing(ring, theme.CornerRadius+3)
+		render.StyleRect(background, fill, border, 1.5, buttonRadius)
+		b.PaintFocusRing(ring, buttonRadius+3)
 		icon.Set(b.icon, ink)
 		icon.Hidden = b.iconWidthForButtonWidth(b.Size().Width) == 0
 		b.labelText.SetStyle(b.style())

@@ -1,6 +1,9 @@
 package widget
 
 import (
+	"math"
+	"unicode/utf8"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -23,13 +26,13 @@ type CardData struct {
 	Title       string
 	Subtitle    string
 	Chips       []*Chip
-	Selected    bool // thicker border in the accent colour
-	ShowChevron bool // pressing the card navigates to another screen
+	Selected    bool // tinted
+	ShowChevron bool // pressing the card navigates to another screen, so a long title is clamped
 	Compact     bool // no border, for rows in a sidebar
 }
 
-// Card is a list row, such as an agenda item, room, meeting, document or person. The title wraps and is never
-// truncated; chips follow it, or move below it in a narrow row. The minimum height is 72, or 60 when compact.
+// Card is a list row, such as an agenda item, room, meeting, document or person. Cards that follow each other in a Column
+// form one list with a line between the rows. Chips follow the title, or move below it in a narrow row.
 type Card struct {
 	Pressable
 	// OnTapped is called on a press. If nil, the card cannot be pressed.
@@ -37,6 +40,7 @@ type Card struct {
 	// OnShortcut receives shortcuts while the card has focus and reports whether it handled them. It may be nil.
 	OnShortcut func(fyne.Shortcut) bool
 
+	background      *canvas.Rectangle
 	data            CardData
 	title, subtitle *Text
 	metricsCache    [2]cachedCardMetrics // latest results; layouts ask for the same widths repeatedly
@@ -50,8 +54,8 @@ type cachedCardMetrics struct {
 
 // NewCard creates a card.
 func NewCard(data CardData, onTapped func()) *Card {
-	c := &Card{data: data, OnTapped: onTapped}
-	c.title, c.subtitle = NewText("", StyleCardTitle), NewText("", StyleSecondary)
+	c := &Card{data: data, OnTapped: onTapped, background: render.NewRect()}
+	c.title, c.subtitle = NewText("", StyleBody), NewText("", StyleSecondary)
 	c.OnPress = func() {
 		if c.OnTapped != nil {
 			c.OnTapped()
@@ -82,11 +86,38 @@ func (c *Card) TypedShortcut(s fyne.Shortcut) {
 // Data returns the card's content.
 func (c *Card) Data() CardData { return c.data }
 
-func (c *Card) applyData() {
-	title := StyleCardTitle
-	if c.data.Compact {
-		title = StyleStrong
+// maxWholeTitle is the length in runes up to which a title is never clamped. It is longer than a person's name.
+const maxWholeTitle = 60
+
+// titleStyle clamps a long title to two lines, or to more if the text is enlarged.
+func (d CardData) titleStyle() Style {
+	if d.ShowChevron && utf8.RuneCountInString(d.Title) > maxWholeTitle {
+		return Style{MaxLines: int(math.Ceil(2 * float64(theme.Scale())))}
 	}
+	return StyleBody
+}
+
+// areListRows reports whether two neighbours in a Column are rows of one list. Either may be nil.
+func areListRows(a, b fyne.CanvasObject) bool {
+	above, _ := a.(*Card)
+	below, _ := b.(*Card)
+	return above != nil && below != nil && !above.data.Compact && !below.data.Compact
+}
+
+// setNeighbours squares the corners at which the card touches another row.
+func (c *Card) setNeighbours(above, below fyne.CanvasObject) {
+	radius := func(isJoined bool) float32 {
+		if isJoined {
+			return 0.01 // Fyne takes 0 to mean the rectangle's CornerRadius
+		}
+		return 0
+	}
+	r, top, bottom := c.background, radius(areListRows(above, c)), radius(areListRows(c, below))
+	r.TopLeftCornerRadius, r.TopRightCornerRadius, r.BottomLeftCornerRadius, r.BottomRightCornerRadius = top, top, bottom, bottom
+}
+
+func (c *Card) applyData() {
+	title := c.data.titleStyle()
 	if c.disabled {
 		title = title.Colored(theme.SecondaryTextColor)
 	}
@@ -98,10 +129,7 @@ func (c *Card) applyData() {
 
 // HeightFor returns the height of a card with this content at the given width.
 func (d CardData) HeightFor(width float32) float32 {
-	c := &Card{data: d, title: &Text{text: d.Title, style: StyleCardTitle}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
-	if d.Compact {
-		c.title.style = StyleStrong
-	}
+	c := &Card{data: d, title: &Text{text: d.Title, style: d.titleStyle()}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
 	return c.measure(width).height
 }
 
@@ -144,8 +172,8 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	}
 	p.textX = p.padding
 	if c.data.Badge != (Badge{}) {
-		p.badgeSize = theme.Scaled(36)
-		p.textX += p.badgeSize + theme.Scaled(14)
+		p.badgeSize = theme.Scaled(32)
+		p.textX += p.badgeSize + theme.Scaled(theme.Gap)
 	}
 	if c.data.ShowChevron {
 		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
@@ -177,17 +205,12 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
 	}
-	p.height = max(c.minHeight(), p.headerHeight+content+theme.Scaled(24), p.heightOfChipsBesideText()+theme.Scaled(24))
+	p.height = max(c.minHeight(), p.headerHeight+content+theme.ScaledControl(22), p.heightOfChipsBesideText()+theme.ScaledControl(16))
 	return p
 }
 
 // minHeight returns the height of a one-line card.
-func (c *Card) minHeight() float32 {
-	if c.data.Compact {
-		return theme.Scaled(60)
-	}
-	return theme.Scaled(72)
-}
+func (c *Card) minHeight() float32 { return theme.ScaledControl(51) }
 
 func (p cardMetrics) heightOfChipsBesideText() float32 {
 	if p.chipsAreBelowText {
@@ -209,20 +232,20 @@ func (c *Card) HeightFor(width float32) float32 { return c.measure(width).height
 
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
-	background, ring := render.NewRect(), render.NewRect()
+	background, ring := c.background, render.NewRect()
 	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, render.NewIconRaster(), render.NewIconRaster()
 	d := &render.Renderer{Size: c.Size}
 	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceFocusRing(ring, size)
+		render.Place(ring, 0, 0, size.Width, size.Height-1) // inside, or the next row would cover it
 		middle := size.Height / 2
 		if p.headerHeight > 0 {
 			middle = theme.Scaled(12) + (p.headerHeight-theme.Scaled(8))/2
 		}
 		render.Place(circle, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
 		render.Place(number, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
-		side := theme.Scaled(20)
+		side := theme.Scaled(22)
 		render.Place(icon, p.padding+(p.badgeSize-side)/2, middle-side/2, side, side)
 		c.placeText(p, size)
 		arrow := theme.Scaled(theme.IconSize)
@@ -233,7 +256,7 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
 		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
-		d.Children = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+		d.Children = append([]fyne.CanvasObject{background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
 	d.OnMinSize = func() fyne.Size {
 		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width
@@ -261,43 +284,36 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 }
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
-	fill, border, stroke := theme.CardBackground, theme.SeparatorColor, float32(1)
-	if c.hovered && c.canBePressed() && c.OnTapped != nil {
-		border = theme.BorderColor
-	}
+	fill, border := theme.CardBackground, theme.SeparatorColor
 	if c.data.Compact {
 		fill, border = "", ""
-		if c.hovered && c.OnTapped != nil {
-			fill = theme.DisabledBackground
-		}
 	}
+	stroke := float32(1)
 	switch {
-	case c.data.Selected && c.data.Compact:
-		fill = theme.AccentBackground
+	case c.data.Selected && theme.HighContrast():
+		fill, border, stroke = theme.AccentBackground, theme.AccentColor, 3
 	case c.data.Selected:
-		border, stroke = theme.AccentColor, 2.5
+		fill = theme.AccentBackground
+	case c.hovered && !c.Disabled():
+		fill = theme.DisabledBackground
 	}
 	render.StyleRect(background, fill, border, stroke, theme.CornerRadius)
-	c.PaintFocusRing(ring, theme.CornerRadius+3)
+	c.PaintFocusRing(ring, theme.CornerRadius)
 }
 
 func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
-	fill, border, ink := theme.CardBackground, theme.BorderColor, theme.Foreground
-	name := badge.Icon
+	fill, ink, name := theme.GreyBackground, theme.Foreground, badge.Icon
+	circle.Hidden = badge == (Badge{})
 	switch {
 	case badge.ShowsCheckMark:
-		fill, border, ink, name = theme.PositiveBackground, "", theme.PositiveColor, icons.Check
+		fill, ink, name = theme.PositiveBackground, theme.PositiveColor, icons.Check
 	case badge.IsCurrent:
-		fill, border, ink = theme.AccentColor, "", theme.TextOnAccent
+		fill, ink = theme.AccentColor, theme.TextOnAccent
 	case badge.Icon != "":
-		fill, border, ink = theme.AccentBackground, "", theme.AccentColor
+		circle.Hidden, ink = true, theme.AccentColor
 	}
-	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
-	if border != "" {
-		circle.StrokeColor, circle.StrokeWidth = theme.Color(border), 1
-	}
-	circle.Hidden = badge == (Badge{})
+	circle.FillColor = theme.Color(fill)
 	icon.Set(name, ink)
-	SetCanvasText(number, badge.Text, Style{Size: theme.SecondaryTextSize, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	SetCanvasText(number, badge.Text, Style{Size: theme.SmallTextSize, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
 	number.Hidden = name != "" || badge.Text == ""
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
@@ -15,17 +14,21 @@ import (
 // ChipKind is the state that a chip indicates.
 type ChipKind int
 
-// Chip kinds. Each has its own colour; those that indicate a state also have a dot or an icon.
+// Chip kinds. Each colour has one meaning.
 const (
-	ChipNeutral          ChipKind = iota
-	ChipInSession                 // in session: green with a dot
-	ChipAccent                    // the current item
-	ChipNotice                    // restricted, secret or missing
-	ChipOffline                   // no connection: grey, with a cloud icon
-	ChipSharedAnnotation          // visible to everyone
+	ChipNeutral          ChipKind = iota // grey: any other fact, such as "restricted"
+	ChipPositive                         // green: in session, done or good
+	ChipAccent                           // blue: current or new
+	ChipWaiting                          // amber: waits for the user
+	ChipNegative                         // red: late, against or failed
+	ChipOffline                          // no connection: grey, with a cloud icon
+	ChipSharedAnnotation                 // visible to everyone
 )
 
-// Chip is a small rounded status label, 34 units high. It cannot be pressed.
+// Sizes of a chip at 100 % scale.
+const chipHeight, chipPadding, chipIconSize = 28, 11, 17
+
+// Chip is a small rounded status label. It cannot be pressed.
 type Chip struct {
 	fynewidget.BaseWidget
 	text, name string // name is the text that IconOnly removed
@@ -33,7 +36,7 @@ type Chip struct {
 	icon       icons.Name
 }
 
-// NewChip creates a chip. ChipInSession adds a dot and ChipOffline a cloud icon.
+// NewChip creates a chip. ChipOffline adds a cloud icon.
 func NewChip(text string, kind ChipKind) *Chip {
 	c := &Chip{text: text, kind: kind}
 	c.ExtendBaseWidget(c)
@@ -73,26 +76,26 @@ func (c *Chip) HasSameAppearance(o *Chip) bool {
 	return c.text == o.text && c.kind == o.kind && c.icon == o.icon
 }
 
-func (c *Chip) colors() (fill, border, foreground fyne.ThemeColorName) {
+func (c *Chip) colors() (fill, foreground fyne.ThemeColorName) {
 	switch c.kind {
-	case ChipInSession:
-		return theme.PositiveBackground, "", theme.PositiveColor
+	case ChipPositive:
+		return theme.PositiveBackground, theme.PositiveColor
 	case ChipAccent:
-		return theme.AccentBackground, "", theme.AccentColor
-	case ChipNotice:
-		return theme.NoticeBackground, "", theme.NoticeColor
-	case ChipOffline:
-		return theme.GreyBackground, "", theme.AbstainColor
+		return theme.AccentBackground, theme.AccentColor
+	case ChipWaiting:
+		return theme.NoticeBackground, theme.NoticeColor
+	case ChipNegative:
+		return theme.NegativeBackground, theme.NegativeColor
 	case ChipSharedAnnotation:
-		return theme.SharedAnnotationBackground, "", theme.SharedAnnotationColor
+		return theme.SharedAnnotationBackground, theme.SharedAnnotationColor
 	default:
-		return theme.CardBackground, theme.SeparatorColor, theme.Foreground
+		return theme.GreyBackground, theme.SecondaryTextColor
 	}
 }
 
 func (c *Chip) style() Style {
-	_, _, ink := c.colors()
-	return Style{Size: theme.SecondaryTextSize, Bold: c.kind != ChipNeutral, Color: ink}
+	_, ink := c.colors()
+	return Style{Size: theme.SecondaryTextSize, Color: ink}
 }
 
 func (c *Chip) iconName() icons.Name {
@@ -102,15 +105,13 @@ func (c *Chip) iconName() icons.Name {
 	return c.icon
 }
 
-// leadingIconWidth returns the width of the icon or dot before the text.
+// leadingIconWidth returns the width of the icon before the text.
 func (c *Chip) leadingIconWidth() float32 {
 	switch {
 	case c.text == "":
-		return theme.Scaled(20)
+		return theme.Scaled(chipIconSize)
 	case c.iconName() != "":
-		return theme.Scaled(20 + 8)
-	case c.kind == ChipInSession:
-		return theme.Scaled(10 + 8)
+		return theme.Scaled(chipIconSize + 6)
 	default:
 		return 0
 	}
@@ -118,36 +119,32 @@ func (c *Chip) leadingIconWidth() float32 {
 
 // NaturalWidth returns the width at which the text fits on one line.
 func (c *Chip) NaturalWidth() float32 {
-	return c.style().Measure(c.text).Width + 1 + c.leadingIconWidth() + theme.Scaled(28)
+	return c.style().Measure(c.text).Width + 1 + c.leadingIconWidth() + theme.Scaled(2*chipPadding)
 }
 
 // HeightFor implements Wrapping.
 func (c *Chip) HeightFor(width float32) float32 {
-	words := NewText(c.text, c.style()).HeightFor(width - c.leadingIconWidth() - theme.Scaled(28))
-	return max(theme.Scaled(34), words+theme.Scaled(10))
+	words := NewText(c.text, c.style()).HeightFor(width - c.leadingIconWidth() - theme.Scaled(2*chipPadding))
+	return max(theme.Scaled(chipHeight), words+theme.Scaled(6))
 }
 
 // CreateRenderer implements fyne.Widget.
 func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 	background, icon := render.NewRect(), render.NewIconRaster()
-	dot := canvas.NewCircle(nil)
 	words := NewText(c.text, c.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		pad := theme.Scaled(14)
-		side, small := theme.Scaled(20), theme.Scaled(10)
+		pad := theme.Scaled(chipPadding)
+		side := theme.Scaled(chipIconSize)
 		render.Place(icon, pad, (size.Height-side)/2, side, side)
-		render.Place(dot, pad, (size.Height-small)/2, small, small)
 		w := size.Width - 2*pad - c.leadingIconWidth()
 		h := words.HeightFor(w)
 		render.Place(words, pad+c.leadingIconWidth(), (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
-		fill, border, ink := c.colors()
-		render.StyleRect(background, fill, border, 1, 17)
+		fill, ink := c.colors()
+		render.StyleRect(background, fill, "", 0, chipHeight/2)
 		icon.Set(c.iconName(), ink)
-		dot.FillColor = theme.Color(ink)
-		dot.Hidden = c.kind != ChipInSession || c.iconName() != ""
 		words.SetStyle(c.style())
 		words.SetText(c.text)
 	}
@@ -155,5 +152,5 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 		w := c.NaturalWidth()
 		return fyne.NewSize(min(w, MinWrapWidth), c.HeightFor(max(c.Size().Width, min(w, MinWrapWidth))))
 	}
-	return render.NewRenderer(c, layout, minSize, refresh, background, icon.Raster, dot, words)
+	return render.NewRenderer(c, layout, minSize, refresh, background, icon.Raster, words)
 }

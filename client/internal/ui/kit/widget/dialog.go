@@ -24,7 +24,7 @@ type Dialog struct {
 	content fyne.CanvasObject
 	// footer holds the confirmation buttons, which stay visible while the text scrolls. It is nil in other dialogs.
 	footer     fyne.CanvasObject
-	buttons    []*Button // in the footer
+	isSheet    bool // see ShowMenu
 	width      float32
 	canvas     fyne.Canvas
 	inputField fyne.Focusable // receives keyboard input
@@ -67,15 +67,14 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 		if onYes != nil {
 			onYes()
 		}
-	}).WithHeight(ButtonHeightLarge).WithDoubleTapGuard()
+	}).WithDoubleTapGuard()
 	yes.SetLabel(q.YesLabel)
-	no := NewButton(q.NoLabel, ButtonOutlined, s.dismiss).WithHeight(ButtonHeightLarge)
+	no := NewButton(q.NoLabel, ButtonTinted, s.dismiss)
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
 	if q.HelpText != "" {
 		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.SecondaryTextColor)))
 	}
-	s.buttons = []*Button{no, yes}
-	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), NewWrappingRow(theme.Gap, no, yes)
+	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), DialogButtons(no, yes)
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -85,28 +84,10 @@ const dialogGap = 18
 
 // padding returns the panel's padding, reduced when large text leaves little space.
 func (s *Dialog) padding(size fyne.Size) float32 {
-	if size.Width < theme.Scaled(280) {
+	if s.isSheet || size.Width < theme.Scaled(280) {
 		return theme.Scaled(14)
 	}
 	return theme.Scaled(28)
-}
-
-// shortCanvasHeight is the canvas height (at 100 % scale) below which the buttons use the normal height, to leave
-// space for the text.
-const shortCanvasHeight = 400
-
-// Resize implements fyne.CanvasObject.
-func (s *Dialog) Resize(size fyne.Size) {
-	height := float32(ButtonHeightLarge)
-	if size.Height < theme.Scaled(shortCanvasHeight) {
-		height = ButtonHeightNormal
-	}
-	for _, b := range s.buttons {
-		if b.height != height {
-			b.WithHeight(height)
-		}
-	}
-	s.BaseWidget.Resize(size)
 }
 
 // contentHeights returns the full, unscrolled height of the content and the height of the footer with its gap.
@@ -219,8 +200,14 @@ func (s *Dialog) Tapped(e *fyne.PointEvent) {
 func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 	pad := s.padding(size)
 	w = min(theme.Scaled(s.width), size.Width-theme.Scaled(24))
+	isAtBottom := s.isSheet && w < theme.Scaled(s.width)
+	if isAtBottom {
+		w = size.Width
+	}
 	content, foot := s.contentHeights(w - 2*pad)
-	h = min(content+foot+2*pad, size.Height-theme.Scaled(24))
+	if h = min(content+foot+2*pad, size.Height-theme.Scaled(24)); isAtBottom {
+		return 0, size.Height - h, w, h
+	}
 	return (size.Width - w) / 2, (size.Height - h) / 2, w, h
 }
 
@@ -241,7 +228,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.DialogBackdrop)
-		render.StyleRect(panel, theme.Background, theme.SeparatorColor, 1, theme.CornerRadius)
+		render.StyleRect(panel, theme.CardBackground, theme.SeparatorColor, 1, theme.CornerRadius)
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }

@@ -1,6 +1,8 @@
 package widget
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
@@ -58,30 +60,41 @@ type columnLayout struct {
 	width float32
 }
 
-func (l *columnLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	total, n := float32(0), 0
+// gapBetween returns the gap between two neighbours. above is nil for the first object. List rows share their border.
+func (l *columnLayout) gapBetween(above, below fyne.CanvasObject) float32 {
+	switch {
+	case above == nil:
+		return 0
+	case areListRows(above, below):
+		return -1
+	}
+	return theme.Scaled(l.gap)
+}
+
+func (l *columnLayout) sum(objects []fyne.CanvasObject, heightOf func(fyne.CanvasObject) float32) (total float32) {
+	var above fyne.CanvasObject
 	for _, o := range objects {
 		if o.Visible() {
-			total += HeightFor(o, width)
-			n++
+			total, above = total+l.gapBetween(above, o)+heightOf(o), o
 		}
 	}
-	return total + theme.Scaled(l.gap)*float32(max(n-1, 0))
+	return total
+}
+
+func (l *columnLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	return l.sum(objects, func(o fyne.CanvasObject) float32 { return HeightFor(o, width) })
 }
 
 func (l *columnLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
-	width, height, n := float32(0), float32(0), 0
-	for _, o := range objects {
-		if !o.Visible() {
-			continue
-		}
+	var width float32
+	height := l.sum(objects, func(o fyne.CanvasObject) float32 {
 		m := o.MinSize()
-		width, height, n = max(width, m.Width), height+m.Height, n+1
-	}
-	if l.width > 0 {
-		return fyne.NewSize(width, l.heightFor(objects, l.width))
-	}
-	return fyne.NewSize(width, height+theme.Scaled(l.gap)*float32(max(n-1, 0)))
+		if width = max(width, m.Width); l.width > 0 {
+			return HeightFor(o, l.width)
+		}
+		return m.Height
+	})
+	return fyne.NewSize(width, height)
 }
 
 func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
@@ -89,14 +102,22 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		return
 	}
 	l.width = size.Width
-	y := float32(0)
-	for _, o := range objects {
+	var y float32
+	var above fyne.CanvasObject
+	for i, o := range objects {
 		if !o.Visible() {
 			continue
 		}
-		h := HeightFor(o, size.Width)
-		render.Place(o, 0, y, size.Width, h)
-		y += h + theme.Scaled(l.gap)
+		if card, ok := o.(*Card); ok {
+			var below fyne.CanvasObject
+			if at := slices.IndexFunc(objects[i+1:], fyne.CanvasObject.Visible); at >= 0 {
+				below = objects[i+1+at]
+			}
+			card.setNeighbours(above, below)
+		}
+		top, h := y+l.gapBetween(above, o), HeightFor(o, size.Width)
+		render.Place(o, 0, top, size.Width, h)
+		y, above = top+h, o
 	}
 }
 
@@ -106,9 +127,15 @@ func NewWrappingRow(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(&flowLayout{gap: gap}, objects...)
 }
 
+// DialogButtons is like NewWrappingRow, but ends at the right edge. The filled button comes last.
+func DialogButtons(buttons ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&flowLayout{gap: theme.Gap, isRightAligned: true}, buttons...)
+}
+
 type flowLayout struct {
-	gap   float32
-	width float32
+	isRightAligned bool
+	gap            float32
+	width          float32
 }
 
 // arrange calls place for each visible object and returns the height used.
@@ -122,13 +149,13 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place f
 		}
 		w := min(naturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
-			y += placeFlowLine(line, y, place) + gap
+			y += l.placeLine(line, y, width, place) + gap
 			x, line = 0, line[:0]
 		}
 		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
 		x += w + gap
 	}
-	return y + placeFlowLine(line, y, place)
+	return y + l.placeLine(line, y, width, place)
 }
 
 type flowItem struct {
@@ -136,14 +163,16 @@ type flowItem struct {
 	x, w, h float32
 }
 
-// placeFlowLine centres a line's objects vertically and returns the line's height.
-func placeFlowLine(line []flowItem, y float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
-	height := float32(0)
+// placeLine centres a line's objects vertically and returns the line's height.
+func (l *flowLayout) placeLine(line []flowItem, y, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+	var height, indent float32
 	for _, f := range line {
-		height = max(height, f.h)
+		if height = max(height, f.h); l.isRightAligned {
+			indent = max(width-f.x-f.w, 0)
+		}
 	}
 	for _, f := range line {
-		place(f.object, f.x, y+(height-f.h)/2, f.w, f.h)
+		place(f.object, indent+f.x, y+(height-f.h)/2, f.w, f.h)
 	}
 	return height
 }

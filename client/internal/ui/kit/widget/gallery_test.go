@@ -19,7 +19,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// The gallery shows every widget in each state. The golden images in testdata were reviewed by a person.
+// The gallery shows every widget in each state. `make gallery` saves its pages as images.
 func TestGallery(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, g := range []struct {
@@ -35,6 +35,11 @@ func TestGallery(t *testing.T) {
 		{"controls-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1100, 900), controlsGallery},
 		{"controls-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(1100, 900), controlsGallery},
 		{"controls-200", i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, fyne.NewSize(1280, 1900), controlsGallery},
+		{"rows-mouse", i18n.Vietnamese, theme.Options{Mode: theme.Light, Mouse: true}, fyne.NewSize(1100, 760), rowsGallery},
+		{"controls-mouse", i18n.Vietnamese, theme.Options{Mode: theme.Light, Mouse: true}, fyne.NewSize(1100, 900), controlsGallery},
+		{"states", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 860), statesGallery},
+		{"states-mouse-dark", i18n.Vietnamese, theme.Options{Mode: theme.Dark, Mouse: true}, fyne.NewSize(800, 680), statesGallery},
+		{"states-high-contrast", i18n.Vietnamese, theme.Options{Mode: theme.Light, HighContrast: true}, fyne.NewSize(800, 860), statesGallery},
 		{"reader-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1180, 760), readerGallery},
 		{"reader-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(800, 600), readerGallery},
 	} {
@@ -74,7 +79,7 @@ func rowsGallery() fyne.CanvasObject {
 	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
-			widget.NewChip(i18n.T("meetings.open"), widget.ChipInSession),
+			widget.NewChip(i18n.T("meetings.open"), widget.ChipPositive),
 			widget.NewChip(i18n.N("state.loaded", 16), widget.ChipNeutral).WithIcon(icons.Check)),
 		widget.WithPadding(galleryGap, galleryGap, widget.Column(10,
 			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
@@ -84,7 +89,7 @@ func rowsGallery() fyne.CanvasObject {
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)}}, tap),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", ShowChevron: true,
-				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
+				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: "Phòng họp B", Subtitle: i18n.T("join.silent"),
 				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)}}, nil),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Đề án chuyển đổi số", Subtitle: "18/30 phút", Compact: true, Selected: true}, tap),
@@ -94,6 +99,52 @@ func rowsGallery() fyne.CanvasObject {
 }
 
 const galleryGap = 16
+
+// statesGallery shows the tabs, each kind of chip, and the buttons and rows in each state.
+func statesGallery() fyne.CanvasObject {
+	chips, rows := widget.NewWrappingRow(8), widget.Column(0)
+	for kind, text := range []string{"Hạn chế", "Đã xác nhận", "Mới", "Hạn 30/12", "Quá hạn 1 ngày", "Mất kết nối", "Chung"} {
+		chips.Add(widget.NewChip(text, widget.ChipKind(kind)))
+	}
+	out := widget.Column(galleryGap, widget.NewTabs([]string{"Chương trình", "Thành phần", "Ghi chú của tôi", "Văn bản"}, 0, func(int) {}), chips)
+	for _, state := range []struct {
+		name  string
+		enter func(*widget.Pressable)
+	}{
+		{"Normal", func(*widget.Pressable) {}}, {"Hovered", func(p *widget.Pressable) { p.MouseIn(nil) }},
+		{"Focused", (*widget.Pressable).FocusGained}, {"Disabled", (*widget.Pressable).Disable},
+	} {
+		buttons := widget.NewWrappingRow(galleryGap)
+		for _, kind := range []widget.ButtonKind{widget.ButtonFilled, widget.ButtonTinted, widget.ButtonPlain, widget.ButtonDestructive} {
+			b := widget.NewButton(state.name, kind, func() {})
+			state.enter(&b.Pressable)
+			buttons.Add(b)
+		}
+		row := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: state.name, ShowChevron: true}, func() {})
+		state.enter(&row.Pressable)
+		out.Add(buttons)
+		rows.Add(row)
+	}
+	out.Add(rows)
+	out.Add(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
+	out.Add(widget.NewBanner(widget.BannerError, i18n.Refusal("pdf_encrypted"), i18n.T("common.retry"), func() {}))
+	return widget.NewScroll(widget.WithPadding(galleryGap, galleryGap, out))
+}
+
+func TestGalleryMenu(t *testing.T) {
+	theme.Apply(test.NewTempApp(t), theme.Options{Mode: theme.Light})
+	for name, width := range map[string]float32{"phone": 360, "tablet": 800} {
+		w, ranAfterClosing := test.NewTempWindow(t, rowsGallery()), false
+		w.SetPadded(false)
+		w.Resize(fyne.NewSize(width, 600))
+		widget.ShowMenu(w.Canvas(), widget.MenuItem{Icon: icons.Bookmark, Label: "Đánh dấu trang"},
+			widget.MenuItem{Icon: icons.Download, Label: "Lưu bản có ghi chú", Run: func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil }})
+		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas(), nil)
+		if uitest.TapText(w.Canvas(), "Lưu bản có ghi chú"); !ranAfterClosing {
+			t.Errorf("%s: the action did not run, or the menu was still open", name)
+		}
+	}
+}
 
 func controlsGallery() fyne.CanvasObject {
 	tap := func() {}
@@ -118,10 +169,10 @@ func controlsGallery() fyne.CanvasObject {
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
 		widget.NewWrappingRow(12,
 			widget.NewButton(i18n.T("agenda.enter_presented"), widget.ButtonFilled, tap).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.ButtonOutlined, tap).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
+			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.ButtonTinted, tap).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
 			disabled,
 			widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, tap).WithIcon(icons.Trash2),
-			widget.NewButton(i18n.T("signin.not_me"), widget.ButtonBorderless, tap)),
+			widget.NewButton(i18n.T("signin.not_me"), widget.ButtonPlain, tap)),
 		widget.NewWrappingRow(4, selected,
 			widget.NewIconButton(icons.List, i18n.T("agenda.title"), tap), off,
 			widget.NewIconButton(icons.Search, i18n.T("common.search"), tap),
@@ -134,7 +185,7 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
 				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleCardTitle.Colored(theme.SecondaryTextColor))),
 				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.PositiveColor)))))),
-		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.ButtonOutlined, tap)),
+		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.ButtonTinted, tap)),
 	)))
 }
 
@@ -179,7 +230,7 @@ func (s blockingSource) Tile(ctx context.Context, page, width, _, _ int) (*image
 }
 
 // The golden image shows the dark backdrop, the panel and the red button of a destructive confirmation.
-func TestConfirmDialogGolden(t *testing.T) {
+func TestGalleryDialog(t *testing.T) {
 	app := test.NewTempApp(t)
 	theme.Apply(app, theme.Options{Mode: theme.Light})
 	w := test.NewTempWindow(t, rowsGallery())

@@ -87,7 +87,7 @@ func (b *IconButton) Icon() icons.Name { return b.icon }
 func (b *IconButton) style() Style {
 	s := Style{Size: theme.SmallTextSize, Bold: b.selected, Align: fyne.TextAlignCenter}
 	if b.labelBesideIcon {
-		s = Style{Bold: true}
+		s = StyleBody
 	}
 	return s.Colored(b.foreground())
 }
@@ -115,7 +115,7 @@ func (b *IconButton) background() fyne.ThemeColorName {
 }
 
 func (b *IconButton) size() fyne.Size {
-	side, icon := theme.Scaled(theme.MinTouchTarget), theme.Scaled(theme.IconSize)
+	side, icon := theme.ControlSize(), theme.Scaled(theme.IconSize)
 	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}

@@ -79,7 +79,7 @@ type ProgressRow struct {
 
 // NewProgressRow creates a row with zero progress.
 func NewProgressRow(icon icons.Name, title string) *ProgressRow {
-	r := &ProgressRow{icon: icon, title: NewText(title, StyleStrong), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
+	r := &ProgressRow{icon: icon, title: NewText(title, StyleBody), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
 	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
 	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)

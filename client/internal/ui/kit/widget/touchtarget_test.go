@@ -19,7 +19,7 @@ func TestMinimumTouchTargets(t *testing.T) {
 	for _, scale := range []float32{1, 1.5, 2} {
 		theme.Apply(app, theme.Options{Scale: scale})
 		for name, o := range map[string]fyne.CanvasObject{
-			"button": widget.NewButton("A", widget.ButtonOutlined, nil), "icon": widget.NewIconButton("x", "", nil), "icon with word": widget.NewIconButton("x", "Xóa", nil),
+			"button": widget.NewButton("A", widget.ButtonTinted, nil), "icon": widget.NewIconButton("x", "", nil), "icon with word": widget.NewIconButton("x", "Xóa", nil),
 			"card": widget.NewCard(widget.CardData{Title: "A"}, nil), "compact card": widget.NewCard(widget.CardData{Title: "A", Compact: true}, nil),
 			"choice": input.NewChoice([]string{"A", "B"}, 0, nil), "field": input.NewTextField("", ""),
 		} {
@@ -41,5 +41,13 @@ func TestButtonIgnoresPressThatBeganUnderItsOldLabel(t *testing.T) {
 	press.Start = time.Now()
 	if test.Tap(b); taps != 1 {
 		t.Error("the next tap was lost")
+	}
+}
+
+func TestMouseDensity(t *testing.T) {
+	theme.Apply(test.NewTempApp(t), theme.Options{Mouse: true})
+	button, row := widget.NewButton("Lưu", widget.ButtonTinted, nil), widget.NewCard(widget.CardData{Title: "Báo cáo"}, nil)
+	if got := [3]float32{button.HeightFor(300), row.HeightFor(300), theme.Size(theme.BodyTextSize)}; got != [3]float32{32, 34, 14} {
+		t.Errorf("button, row and text have the heights %v", got)
 	}
 }

@@ -132,7 +132,7 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 		}
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), widget.StyleStrong)}
 		if o.ConsequenceTranslationKey != "" {
-			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceTranslationKey), widget.ChipNotice))
+			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceTranslationKey), widget.ChipNegative))
 		}
 		objects := []fyne.CanvasObject{widget.NewWrappingRow(12, head...), chart.NewResultBar(44, segments...)}
 		if !onProjector {

@@ -1,0 +1,32 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+// MenuItem is one action of a menu.
+type MenuItem struct {
+	Icon  icons.Name
+	Label string
+	// Run is called after the menu has closed.
+	Run func()
+}
+
+// ShowMenu shows actions as a list in a sheet, which is at the bottom edge of a phone and in the middle of a wider canvas.
+func ShowMenu(c fyne.Canvas, items ...MenuItem) {
+	rows := Column(0)
+	sheet := NewDialog(NewScroll(rows), 460)
+	for _, item := range items {
+		rows.Add(NewCard(CardData{Badge: Badge{Icon: item.Icon}, Title: item.Label, Compact: true}, func() {
+			sheet.Hide()
+			item.Run()
+		}))
+		rows.Add(Divider())
+	}
+	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide))
+	sheet.isSheet = true
+	sheet.ShowOn(c)
+}

@@ -1,0 +1,76 @@
+package votescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// buildMinimizedBanner builds the minimised banner for a pending vote or a result.
+func (b *Ballot) buildMinimizedBanner() *overlayPage {
+	v := b.view
+	open := func() { b.minimized = false; b.Refresh() }
+	text, action, icon, color := b.bannerContent()
+	limit := 160
+	if b.isNarrowerThan(420) {
+		limit = 60
+	}
+	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
+		text = i18n.T("vote.pending_banner")
+	}
+	if r := []rune(text); len(r) > limit {
+		text = string(r[:limit-1]) + "…"
+	}
+	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonFilled, open)}
+	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
+		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
+		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
+	}
+	if v.MayVote && v.IsWrittenOpinion {
+		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonTinted, b.snooze))
+	}
+	if !v.MayVote && !b.isUnsent() {
+		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss))
+	}
+	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleStrong), fyne.TextAlignLeading))
+	return &overlayPage{widget.Column(8, line, widget.NewWrappingRow(10, buttons...)), nil, widePageWidth}
+}
+
+// bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.
+func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fyne.ThemeColorName) {
+	v := b.view
+	icon, color = icons.Vote, theme.AccentColor
+	switch {
+	case v.State == meeting.Announced:
+		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
+	case v.State.IsVoid():
+		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
+	case b.isUnsent():
+		text, action, icon, color = i18n.T("vote.unsent_notice"), i18n.T("common.open"), icons.CloudOff, theme.NoticeColor
+	case v.MayVote && v.IsWrittenOpinion:
+		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
+	case v.MayVote:
+		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
+	default:
+		text, action = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question), i18n.T("common.open")
+	}
+	return text, action, icon, color
+}
+
+// ballotOutcome returns the server's answer to the user's ballot, or "" if there is none.
+func ballotOutcome(s votes.BallotState) string {
+	switch s {
+	case votes.BallotCounted:
+		return i18n.T("vote.counted")
+	case votes.BallotLate:
+		return i18n.T("vote.late")
+	case votes.BallotRefused:
+		return i18n.T("vote.refused")
+	}
+	return ""
+}
