@@ -65,7 +65,7 @@ func openCommune(t *testing.T, dir string, now time.Time) *servertest.Room {
 func startOffice(t *testing.T, now time.Time, open openRoom) *office {
 	if os.Getenv(envDataDir) != "" {
 		runServer(t, open)
-		t.SkipNow()
+		t.SkipNow() // ends only the server process; the parent runs the test
 	}
 	o := &office{t: t, testName: t.Name(), dir: t.TempDir(), now: now}
 	t.Cleanup(o.kill)

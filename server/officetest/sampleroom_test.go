@@ -155,7 +155,7 @@ func (d document) file(reader meeting.PersonID) (out []byte) {
 	return out
 }
 
-// text returns the text of the latest file as Poppler lays it out. If PHONGHOP_PAPERS names a folder, the file is kept there.
+// text returns the text of the latest file on one line, in drawing order. If PHONGHOP_PAPERS names a folder, the file is kept there.
 func (d document) text() string {
 	d.t.Helper()
 	name := strings.Join([]string{d.meetingID, string(d.ref.Type), string(d.ref.Item) + d.ref.Key}, "-") + ".pdf"
