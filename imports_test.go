@@ -319,6 +319,24 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 	}
 }
 
+// Importing these packages adds more than 1 MB to the browser client; see package httpmsg. The test checks only our
+// own imports, because the unpatched Fyne has them too.
+func TestWebClientImportsNoTLS(t *testing.T) {
+	var linked []string
+	forEachPackage(t, func(_ *testing.T, system string, p listedPackage) {
+		if system == "js/wasm" && p.ImportPath == module+"client" {
+			linked = append(slices.Clone(p.Deps), p.ImportPath)
+		}
+	}, "client")
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
+		for _, i := range p.Imports {
+			if system == "js/wasm" && slices.Contains(linked, p.ImportPath) && isUnderAny(i, "net/http", "crypto/tls", "crypto/x509") {
+				t.Errorf("%s imports %s in the browser", p.ImportPath, i)
+			}
+		}
+	}, "client", "shared")
+}
+
 // Client tests may start a whole server, but must not import its internals.
 func TestClientTestsImportOnlyServertest(t *testing.T) {
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {

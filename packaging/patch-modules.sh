@@ -54,6 +54,9 @@ cp $patches/fyne/lang/lang.go "$work/fyne/lang/lang_wasm.go"
 copy github.com/fyne-io/oksvg oksvg .
 apply oksvg charsets
 
+copy github.com/fyne-io/glfw-js glfw-js .
+apply glfw-js http
+
 copy github.com/go-gl/glfw/v3.3/glfw glfw .
 apply glfw input-method
 # Go's build cache does not see changes to C files in subfolders.

@@ -10,12 +10,14 @@ package ballot
 import (
 	"crypto/rsa"
 	"crypto/sha3"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
+	"math/big"
 
 	"github.com/cloudflare/circl/blindsign/blindrsa"
+	"golang.org/x/crypto/cryptobyte"
+	"golang.org/x/crypto/cryptobyte/asn1"
 
 	"phonghop/shared/domain/poll"
 )
@@ -48,15 +50,26 @@ func signedMessage(voteName string, token Token) []byte {
 // ParsePublicKey parses a vote's public key: a DER SubjectPublicKeyInfo with an RSA key of 2048 to 4096 bits and
 // exponent 65537.
 func ParsePublicKey(der []byte) (*rsa.PublicKey, error) {
-	k, err := x509.ParsePKIXPublicKey(der)
-	if err != nil {
-		return nil, fmt.Errorf("cannot parse vote key: %w", err)
-	}
-	pub, ok := k.(*rsa.PublicKey)
+	pub, ok := parseRSAPublicKey(der)
 	if !ok || pub.N.BitLen() < minKeyBits || pub.N.BitLen() > maxKeyBits || pub.E != 65537 {
 		return nil, errors.New("vote key is not an RSA key of 2048 to 4096 bits")
 	}
 	return pub, nil
+}
+
+// rsaEncryption is the content of an RSA key's AlgorithmIdentifier: 1.2.840.113549.1.1.1 and NULL (RFC 3279, 2.3.1).
+const rsaEncryption = "\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x01\x01\x05\x00"
+
+// parseRSAPublicKey is x509.ParsePKIXPublicKey for RSA only. That function would add all elliptic curves to the browser client.
+func parseRSAPublicKey(der cryptobyte.String) (pub *rsa.PublicKey, ok bool) {
+	var info, algorithm, bits, key cryptobyte.String
+	pub = &rsa.PublicKey{N: new(big.Int)}
+	ok = der.ReadASN1(&info, asn1.SEQUENCE) && der.Empty() &&
+		info.ReadASN1(&algorithm, asn1.SEQUENCE) && string(algorithm) == rsaEncryption &&
+		info.ReadASN1BitStringAsBytes((*[]byte)(&bits)) && info.Empty() &&
+		bits.ReadASN1(&key, asn1.SEQUENCE) && bits.Empty() &&
+		key.ReadASN1Integer(pub.N) && key.ReadASN1Integer(&pub.E) && key.Empty()
+	return pub, ok && pub.N.Sign() > 0
 }
 
 // BlindSignatureRequest is a blinded token that awaits the server's signature.

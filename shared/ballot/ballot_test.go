@@ -177,3 +177,19 @@ func BenchmarkKeySizes(b *testing.B) {
 		}
 	}
 }
+
+func TestParsePublicKeyAcceptsOnlyWhatX509Accepts(t *testing.T) {
+	valid := publicKeyDER(t, &generateKey(2048).PublicKey)
+	inputs := [][]byte{valid, append(bytes.Clone(valid), 0)}
+	for bit := range 8 * len(valid) {
+		changed := bytes.Clone(valid)
+		changed[bit/8] ^= 1 << (bit % 8)
+		inputs = append(inputs, changed, valid[:bit/8])
+	}
+	for i, der := range inputs {
+		got, err := ballot.ParsePublicKey(der)
+		if want, _ := x509.ParsePKIXPublicKey(der); err == nil && !got.Equal(want) || err != nil && i == 0 {
+			t.Errorf("%x: got %v, %v, want %v", der, got, err, want)
+		}
+	}
+}

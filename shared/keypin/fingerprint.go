@@ -9,7 +9,6 @@ package keypin
 import (
 	"crypto/sha256"
 	"crypto/subtle"
-	"crypto/x509"
 	"encoding/base64"
 	"errors"
 	"strings"
@@ -23,11 +22,6 @@ type Fingerprint [FingerprintSize]byte
 
 // ErrInvalidFingerprint means that a string is not in the format of Fingerprint.String.
 var ErrInvalidFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
-
-// FingerprintOf returns the fingerprint of the certificate's public key.
-func FingerprintOf(cert *x509.Certificate) Fingerprint {
-	return sha256.Sum256(cert.RawSubjectPublicKeyInfo)
-}
 
 // Parse parses the output of String: 43 characters of canonical, unpadded base64url. It rejects the all-zero
 // fingerprint. The error is ErrInvalidFingerprint.

@@ -1,12 +1,14 @@
+//go:build !js
+
 package keypin
 
 import (
+	"bytes"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"fmt"
 	"slices"
-	"sync"
 	"time"
 )
 
@@ -19,30 +21,10 @@ const RoomCAOrganizationalUnit = "phonghop room authority"
 // browsers get the institution's certificate.
 const ALPNProtocol = "phonghop"
 
-// ErrNoCertificate means that the server presented no certificate.
-var ErrNoCertificate = errors.New("the server presented no certificate")
-
-// KeyChangedError means that the server's key does not match the pinned key. The server is another room, a reinstalled
-// room, or a man in the middle. No data was sent to that server.
-type KeyChangedError struct {
-	Want Fingerprint // the pinned fingerprint
-	Got  Fingerprint // the server's fingerprint, as returned by FingerprintOfChain
+// FingerprintOf returns the fingerprint of the certificate's public key.
+func FingerprintOf(cert *x509.Certificate) Fingerprint {
+	return sha256.Sum256(cert.RawSubjectPublicKeyInfo)
 }
-
-func (e *KeyChangedError) Error() string {
-	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.ShortCode(), e.Got.ShortCode())
-}
-
-// ChainError means that the server presented the pinned CA certificate, but no valid server certificate issued by that
-// CA.
-type ChainError struct{ Err error }
-
-func (e *ChainError) Error() string {
-	return "the server's certificate is not in order: " + e.Err.Error()
-}
-
-// Unwrap returns the certificate verification error.
-func (e *ChainError) Unwrap() error { return e.Err }
 
 // IsRoomCA reports whether the certificate is a room's own CA: self-signed, marked with RoomCAOrganizationalUnit, and
 // unable to sign further CAs.
@@ -132,24 +114,6 @@ func laterTime(a, b time.Time) time.Time {
 	return b
 }
 
-// Pin holds the pinned key of one room. An empty Pin trusts the first server it sees, and then only that one (trust on
-// first use). It is safe for concurrent use.
-type Pin struct {
-	mu            sync.Mutex
-	fingerprint   Fingerprint
-	acceptedChain []*x509.Certificate // last accepted chain, cached to skip signature checks
-}
-
-// New returns a Pin that expects the given fingerprint or, if it is zero, learns one on first use.
-func New(known Fingerprint) *Pin { return &Pin{fingerprint: known} }
-
-// Fingerprint returns the expected fingerprint, or zero if none has been learnt yet.
-func (p *Pin) Fingerprint() Fingerprint {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.fingerprint
-}
-
 // VerifyConnection is a callback for tls.Config.VerifyConnection. It returns the same errors as the package-level
 // VerifyConnection.
 func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
@@ -157,17 +121,23 @@ func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	defer p.mu.Unlock()
 	var err error
 	switch chain := cs.PeerCertificates; {
-	case p.acceptedChain != nil && slices.EqualFunc(p.acceptedChain, chain, (*x509.Certificate).Equal):
+	case p.acceptedChain != nil && slices.EqualFunc(p.acceptedChain, chain, isEncodingOf):
+		return nil
 	case p.fingerprint.IsZero():
 		p.fingerprint, err = FingerprintOfChain(chain)
 	default:
 		err = VerifyChain(p.fingerprint, chain)
 	}
 	if err == nil {
-		p.acceptedChain = cs.PeerCertificates
+		p.acceptedChain = nil
+		for _, cert := range cs.PeerCertificates {
+			p.acceptedChain = append(p.acceptedChain, cert.Raw)
+		}
 	}
 	return err
 }
+
+func isEncodingOf(der []byte, cert *x509.Certificate) bool { return bytes.Equal(der, cert.Raw) }
 
 // ClientConfig returns a TLS client configuration that trusts only what the pin accepts. Each call returns a new one,
 // which the caller may modify.

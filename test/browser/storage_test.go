@@ -33,7 +33,7 @@ func TestCacheInBrowser(t *testing.T) {
 
 func TestFetchInBrowser(t *testing.T) {
 	t.Parallel()
-	runPackageTestsInBrowser(t, "phonghop/client/internal/core/session", fetchTestHandler(), 5, "-test.run=^TestBrowserFetch")
+	runPackageTestsInBrowser(t, "phonghop/client/internal/platform/httpmsg", fetchTestHandler(), 5, "-test.run=^TestBrowserFetch")
 }
 
 // Long computations must yield, so that the browser can handle input and draw.

@@ -1,8 +1,7 @@
 package session
 
 import (
-	"net/http"
-
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/shared/protocol"
 )
 
@@ -11,11 +10,11 @@ import (
 const codeWrongUser = protocol.CodeSignInRequired
 
 // requestSessionCookie asks for an HttpOnly cookie, so that the user stays signed in after a page reload.
-func requestSessionCookie(r *http.Request) { r.Header.Set("X-Phonghop-Cookie", "1") }
+func requestSessionCookie(r *httpmsg.Request) { r.Header.Set("X-Phonghop-Cookie", "1") }
 
 // setPersonHeader adds a header with the ID of the user that this tab expects to be signed in. The server then rejects
 // the request if the cookie, which all tabs share, now belongs to a different user.
-func setPersonHeader(r *http.Request, person string) {
+func setPersonHeader(r *httpmsg.Request, person string) {
 	if person != "" {
 		r.Header.Set("X-Phonghop-Person", person)
 	}

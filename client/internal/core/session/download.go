@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"io"
-	"net/http"
 	"runtime"
 	"syscall"
 
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/shared/protocol"
 )
 
@@ -62,7 +62,7 @@ func (s *Server) Download(ctx context.Context, request protocol.Request[protocol
 		return wrapTransportError(ctx, err)
 	}
 	defer func() { _ = resp.Body.Close() }() // read-only
-	if resp.StatusCode != http.StatusOK {
+	if resp.StatusCode != httpmsg.StatusOK {
 		return errorFromResponse(resp)
 	}
 	n, err := io.Copy(fileWriter{w}, resp.Body)

@@ -8,13 +8,13 @@ import (
 	"fmt"
 	"io"
 	"mime"
-	"net/http"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -84,7 +84,7 @@ func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error 
 	}
 }
 
-func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*http.Request, error) {
+func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*httpmsg.Request, error) {
 	if call.Body == nil {
 		return s.newRequest(ctx, call, nil)
 	}
@@ -105,11 +105,11 @@ func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*h
 }
 
 // newRequest returns the request for a call, with body in place of call.Body.
-func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Reader) (*http.Request, error) {
+func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Reader) (*httpmsg.Request, error) {
 	if call.IsInvalid {
 		return nil, &Error{Code: protocol.CodeInvalid, Detail: call.Template.Pattern()}
 	}
-	r, err := http.NewRequestWithContext(ctx, call.Template.Method(), s.BaseURL()+call.Path, body)
+	r, err := httpmsg.NewRequestWithContext(ctx, call.Template.Method(), s.BaseURL()+call.Path, body)
 	if err != nil {
 		return nil, &Error{Code: CodeOther, Err: err}
 	}
@@ -127,7 +127,7 @@ func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Rea
 }
 
 // decodeResponse stores a response in reply, as Send describes, and closes its body.
-func decodeResponse(ctx context.Context, resp *http.Response, reply any) error {
+func decodeResponse(ctx context.Context, resp *httpmsg.Response, reply any) error {
 	defer resp.Body.Close()
 	if file, ok := reply.(*protocol.File); ok {
 		data, err := readResponseBody(ctx, resp, maxFileBytes)
@@ -173,7 +173,7 @@ func (s *Server) fetchRange(ctx context.Context, call protocol.Call, byteRange s
 }
 
 // readResponseBody returns the body, of at most maxBytes, of a successful response.
-func readResponseBody(ctx context.Context, resp *http.Response, maxBytes int64) ([]byte, error) {
+func readResponseBody(ctx context.Context, resp *httpmsg.Response, maxBytes int64) ([]byte, error) {
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return nil, errorFromResponse(resp)
 	}
@@ -190,15 +190,15 @@ func readResponseBody(ctx context.Context, resp *http.Response, maxBytes int64) 
 // errorCodeByHTTPStatus maps HTTP statuses to error codes for responses without an error body, such as those from a
 // proxy.
 var errorCodeByHTTPStatus = map[int]string{
-	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignInRequired,
-	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
-	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeTooManyAttempts,
-	http.StatusBadGateway: protocol.CodeUnavailable, http.StatusServiceUnavailable: protocol.CodeUnavailable,
-	http.StatusGatewayTimeout: protocol.CodeUnavailable, http.StatusInsufficientStorage: protocol.CodeStorageFull,
+	httpmsg.StatusBadRequest: protocol.CodeInvalid, httpmsg.StatusUnauthorized: protocol.CodeSignInRequired,
+	httpmsg.StatusForbidden: protocol.CodeNotAllowed, httpmsg.StatusNotFound: protocol.CodeNotFound,
+	httpmsg.StatusRequestEntityTooLarge: protocol.CodeTooLarge, httpmsg.StatusTooManyRequests: protocol.CodeTooManyAttempts,
+	httpmsg.StatusBadGateway: protocol.CodeUnavailable, httpmsg.StatusServiceUnavailable: protocol.CodeUnavailable,
+	httpmsg.StatusGatewayTimeout: protocol.CodeUnavailable, httpmsg.StatusInsufficientStorage: protocol.CodeStorageFull,
 }
 
 // errorFromResponse converts an error response to an *Error.
-func errorFromResponse(resp *http.Response) error {
+func errorFromResponse(resp *httpmsg.Response) error {
 	data, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
 	var body protocol.Problem
 	if err != nil || json.Unmarshal(data, &body) != nil || body.Code == "" {

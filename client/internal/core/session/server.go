@@ -2,11 +2,11 @@ package session
 
 import (
 	"context"
-	"net/http"
 	"strconv"
 	"sync"
 	"time"
 
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
@@ -39,7 +39,7 @@ type Server struct {
 
 // httpDoer sends HTTP requests without following redirects. Response bodies may be closed early.
 type httpDoer interface {
-	Do(r *http.Request) (*http.Response, error)
+	Do(r *httpmsg.Request) (*httpmsg.Response, error)
 	CloseIdleConnections()
 }
 

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"net/http"
 
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -33,7 +33,7 @@ func (s *Server) CastSecretBallot(ctx context.Context, b protocol.SecretBallot) 
 	}
 	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	r, err := http.NewRequestWithContext(reqCtx, http.MethodPost, s.BaseURL()+protocol.CastSecretBallot.At().Path, bytes.NewReader(data))
+	r, err := httpmsg.NewRequestWithContext(reqCtx, httpmsg.MethodPost, s.BaseURL()+protocol.CastSecretBallot.At().Path, bytes.NewReader(data))
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}
 	}

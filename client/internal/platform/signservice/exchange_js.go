@@ -5,6 +5,9 @@ import (
 	"syscall/js"
 )
 
+// certPool is empty, because the browser verifies certificates.
+type certPool struct{}
+
 // exchange sends one message and returns the reply.
 func (Client) exchange(ctx context.Context, url string, request []byte) (reply []byte, err error) {
 	defer func() {

@@ -5,11 +5,14 @@ package signservice
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"fmt"
 	"time"
 
 	"github.com/gorilla/websocket"
 )
+
+type certPool = x509.CertPool
 
 const handshakeTimeout = 10 * time.Second
 

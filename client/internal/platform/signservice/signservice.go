@@ -8,7 +8,6 @@ package signservice
 import (
 	"cmp"
 	"context"
-	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -30,7 +29,7 @@ func (e *Error) Error() string { return "signservice: not signed: " + e.Message 
 // program's installer adds its certificate.
 type Client struct {
 	Origin  string
-	RootCAs *x509.CertPool // ignored in a browser
+	RootCAs *certPool // ignored in a browser
 }
 
 // Request is a request to sign. Seal selects the clerk's function, which also draws Number and Date.

@@ -2,12 +2,12 @@ package pane
 
 import (
 	"cmp"
-	"net/http"
 	"reflect"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/platform/httpmsg"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -67,7 +67,7 @@ func (r *Remote[T]) IsPending() bool {
 	return slices.ContainsFunc(r.pending, func(c *protocol.Call) bool { return c == r.newest || !isRead(c) })
 }
 
-func isRead(call *protocol.Call) bool { return call.Template.Method() == http.MethodGet }
+func isRead(call *protocol.Call) bool { return call.Template.Method() == httpmsg.MethodGet }
 
 // Load sends a request, and refreshes the screen when the response has arrived. It ignores a change that is already in
 // progress, so that a double tap takes effect once.

@@ -1,4 +1,4 @@
-package session
+package httpmsg
 
 import (
 	"bytes"
@@ -15,22 +15,22 @@ import (
 
 // The tests in this file run in a browser page and send their requests to a test server.
 
-func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Reader, modifyRequest func(*http.Request)) (*http.Response, error) {
+func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Reader, modifyRequest func(*Request)) (*Response, error) {
 	t.Helper()
-	r, err := http.NewRequestWithContext(ctx, method, js.Global().Get("location").Get("origin").String()+path, body)
+	r, err := NewRequestWithContext(ctx, method, js.Global().Get("location").Get("origin").String()+path, body)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if modifyRequest != nil {
 		modifyRequest(r)
 	}
-	return newHTTPClient(nil, 0).Do(r)
+	return BrowserFetch{}.Do(r)
 }
 
 // echoedRequest is the request as the server received it.
 type echoedRequest struct{ Method, Header, Cookie, Body string }
 
-func postEcho(t *testing.T, body string, modifyRequest func(*http.Request)) (out echoedRequest) {
+func postEcho(t *testing.T, body string, modifyRequest func(*Request)) (out echoedRequest) {
 	t.Helper()
 	resp, err := doFetch(t, t.Context(), http.MethodPost, "/heard", strings.NewReader(body), modifyRequest)
 	if err != nil {
@@ -45,17 +45,17 @@ func postEcho(t *testing.T, body string, modifyRequest func(*http.Request)) (out
 
 func TestBrowserFetchSendsRequest(t *testing.T) {
 	js.Global().Get("document").Set("cookie", "who=me")
-	with := func(r *http.Request) { r.Header.Set("X-Header", "quận 1") }
+	with := func(r *Request) { r.Header.Set("X-Header", "quận 1") }
 	want := echoedRequest{http.MethodPost, "", "me", strings.Repeat("Phượng", 50_000)}
 	if got := postEcho(t, want.Body, nil); got != want {
 		t.Errorf("the server received %.200v", got)
 	}
-	if got := postEcho(t, "", makeAnonymous); got.Cookie != "" {
+	if got := postEcho(t, "", func(r *Request) { r.OmitCredentials = true }); got.Cookie != "" {
 		t.Errorf("an anonymous request carried the cookie of %q", got.Cookie)
 	}
 	r, err := doFetch(t, t.Context(), http.MethodPost, "/heard", nil, with)
 	if err == nil {
-		t.Errorf("an invalid header was accepted: %v", r.Status)
+		t.Errorf("an invalid header was accepted: %v", r.StatusCode)
 	}
 }
 

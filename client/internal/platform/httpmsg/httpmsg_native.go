@@ -1,0 +1,20 @@
+//go:build !js
+
+package httpmsg
+
+import (
+	"context"
+	"io"
+	"net/http"
+)
+
+// The types of net/http.
+type (
+	Request  = http.Request
+	Response = http.Response
+)
+
+// NewRequestWithContext returns a request that ends with ctx. body may be nil.
+func NewRequestWithContext(ctx context.Context, method, address string, body io.Reader) (*Request, error) {
+	return http.NewRequestWithContext(ctx, method, address, body)
+}
