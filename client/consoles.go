@@ -24,10 +24,12 @@ func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shel
 	consoles.Chair = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 		services := chairscreen.Services{Commands: ctrl.Device, Chair: ctrl.Chair, Reader: ctrl.Reader,
 			Announcements: ctrl.Requests, Scripts: ctrl.Chair, Drafts: ctrl.Drafts}
-		return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
+		screen := chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 			OnOpenAttendance: func() { nav.OpenAttendance(id) },
 			OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
 			Votes:            newVotePanel(ctrl, files, id), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, ctrl.Device, id)})
+		nav.Stack.SetBase(screen.Object)
+		return screen
 	}
 	return consoles
 }

@@ -39,12 +39,12 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	return shell.ConsoleConstructors{
 		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			if id, ok := strings.CutPrefix(id, consultations.ConsolePrefix); ok {
-				screen := consultation.New(consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
+				screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
 					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
 				screen.OpenDocument = nav.OpenDocument
 				return screen
 			}
-			desk := deskscreen.New(deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
+			desk := deskscreen.New(nav.Stack, deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
 				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
 				OpenErasures: erasefiles.Opener(ctrl.RoomAdmin)})
 			target := &fileDropTarget{Screen: desk}
@@ -52,13 +52,13 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			return target
 		},
 		AuditLog: func(nav shell.NavigationCallbacks) shell.Console {
-			return auditscreen.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
+			return auditscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
-			return statsscreen.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
+			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			screen := serverstatus.New(ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
+			screen := serverstatus.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
 			return screen
 		},

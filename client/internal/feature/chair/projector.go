@@ -210,3 +210,9 @@ func (svc *Service) ProjectorInk() annotations.InkView {
 	v := svc.Projector()
 	return svc.annotations.SharedInk(v.Meeting, v.Position)
 }
+
+// Office returns the room's name, and its emblem as a PNG image or nil.
+func (svc *Service) Office() (name string, emblem []byte) {
+	room := svc.device.SessionView().Roster
+	return cmp.Or(room.Name, svc.device.JoinInfo().RoomName), room.Emblem
+}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,27 +12,29 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
-// An address names a meeting, or a page in it:
+// An address names a place, a meeting, or a page in it:
 //
+//	/PLACE
 //	/meeting/MEETING
 //	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
 //
 // The client itself requests these, when it has loaded the program that includes the desk:
 //
-//	/console/desk[/meeting/MEETING]
+//	/console/desk/meeting/MEETING
 //	/console/reports/meeting/MEETING
-//	/console/server
-//	/console/statistics
-//	/console/audit
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
 // Address implements shell.Router.
 func (a *App) Address() (address string) {
+	if place := a.Shell.CurrentPlace(); place != shell.PlaceHome {
+		address = "/" + string(place)
+	}
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
 		case *agendascreen.Page:
@@ -76,12 +79,20 @@ func (a *App) openRequestedAddress() {
 	if _, home := a.Shell.Views()[0].(*homescreen.Page); !home || a.Shell.Options.History == nil {
 		return
 	}
-	console, meetingID, at := parseAddress(a.Shell.Options.History.TakeRequest())
-	if console == "" && meetingID == "" {
+	address := cmp.Or(a.Shell.Options.History.TakeRequest(), a.pendingAddress)
+	if a.pendingAddress = ""; address == "" {
 		return
 	}
-	for len(a.Shell.Views()) > 1 {
-		a.Shell.Pop()
+	console, meetingID, at := parseAddress(address)
+	place := shell.PlaceHome
+	if meetingID == "" {
+		place = shell.PlaceID(strings.Trim(address, "/"))
+	}
+	if !a.Shell.OpenPlace(place) {
+		if v := a.agenda.Meetings(); !v.Loaded && len(a.Shell.Views()) == 1 { // the user's roles are not known yet
+			a.pendingAddress = address
+		}
+		return
 	}
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
 	if id, isConsultation := strings.CutPrefix(meetingID, consultations.ConsolePrefix); isConsultation {
@@ -96,12 +107,6 @@ func (a *App) openRequestedAddress() {
 		a.Home.OpenSecretaryConsole(meetingID)
 	case console == "reports" && meetingID != "":
 		a.Reports.Open(meetingID)
-	case console == "server" && consoles.ServerStatus != nil:
-		a.Settings.OpenServerConsole()
-	case console == "statistics" && consoles.Statistics != nil:
-		a.Home.OpenStatistics()
-	case console == "audit" && consoles.AuditLog != nil:
-		a.Home.OpenAuditLog()
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	}

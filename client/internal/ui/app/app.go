@@ -51,6 +51,8 @@ type App struct {
 	Library           libraryscreen.Area
 	Consultations     consultationscreen.Area
 
+	openServerConsole, openStatistics func() // nil if the program lacks them
+
 	device DeviceService
 	agenda AgendaService
 	reader ReaderService
@@ -60,6 +62,7 @@ type App struct {
 	skipAutoOpen        bool                       // an address has opened a meeting, so going back must stop at the meeting list
 	pendingSearchHit    *selectedSearchHit         // search hit or address waiting for its data, or nil
 	routeToRestore      *shell.SavedScreenLocation // route saved by the previous run, until it has been restored
+	pendingAddress      string                     // address of a place that waits for the user's roles
 	routeLoaded         bool
 	isAgendaRestored    bool // restoreRoute has already opened the agenda
 	savedRoute          shell.SavedScreenLocation

@@ -1,8 +1,6 @@
 package app
 
 import (
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -15,11 +13,11 @@ import (
 // unavailable console stays nil, which hides its button.
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.NavigationCallbacks{Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
+	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	if consoles.Chair != nil {
 		open := func(id string) {
 			if !isChairConsole(a.Shell.TopView()) {
-				a.Shell.Push(&consoleView{console: consoles.Chair(id, window, links), titleTranslationKey: chairTitleTranslationKey})
+				a.Shell.PushConsole(chairTitleTranslationKey, func() shell.Console { return consoles.Chair(id, window, links) })
 			}
 		}
 		a.Agenda.OpenChairConsole = open
@@ -33,27 +31,26 @@ func (a *App) connectConsoleCallbacks() {
 	}
 	if consoles.Secretary != nil {
 		open := func(id string) {
-			a.Shell.Push(&consoleView{console: consoles.Secretary(id, window, links), titleTranslationKey: "role.secretary"})
+			a.Shell.PushConsole("role.secretary", func() shell.Console { return consoles.Secretary(id, window, links) })
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
 	}
 	if consoles.Statistics != nil {
-		a.Home.OpenStatistics = func() {
-			a.Shell.Push(&consoleView{console: consoles.Statistics(links), titleTranslationKey: "stats.title"})
+		a.openStatistics = func() {
+			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
 		}
 	}
 	if consoles.AuditLog != nil {
 		a.Home.OpenAuditLog = func() {
-			a.Shell.Push(&consoleView{console: consoles.AuditLog(links), titleTranslationKey: "audit.title"})
+			a.Shell.PushConsole("audit.title", func() shell.Console { return consoles.AuditLog(links) })
 		}
-		a.Settings.OpenAuditLog = a.Home.OpenAuditLog
 	}
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
 	}
 	if consoles.ServerStatus != nil {
-		a.Settings.OpenServerConsole = func() {
-			a.Shell.Push(&consoleView{console: consoles.ServerStatus(window, links), titleTranslationKey: "server_status.title"})
+		a.openServerConsole = func() {
+			a.Shell.PushConsole("server_status.title", func() shell.Console { return consoles.ServerStatus(window, links) })
 		}
 	}
 }
@@ -68,14 +65,15 @@ func (a *App) connectDeskLoader(load func(address string)) {
 		load(address)
 	}
 	a.Home.OpenSecretaryConsole = func(id string) {
-		if id != "" {
-			id = "/meeting/" + id
+		if id == "" {
+			open("/desk")
+		} else {
+			open("/console/desk/meeting/" + id)
 		}
-		open("/console/desk" + id)
 	}
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
-	a.Settings.OpenServerConsole = func() { open("/console/server") }
-	a.Home.OpenStatistics = func() { open("/console/statistics") }
+	a.openServerConsole = func() { open("/server") }
+	a.openStatistics = func() { open("/statistics") }
 	a.Reports.LoadDesk = func(id string) {
 		if a.Consultations.IsConsultation(id) { // its page lists its documents
 			open("/meeting/" + consultations.ConsolePrefix + id)
@@ -83,8 +81,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			open("/console/reports/meeting/" + id)
 		}
 	}
-	a.Home.OpenAuditLog = func() { open("/console/audit") }
-	a.Settings.OpenAuditLog = a.Home.OpenAuditLog
+	a.Home.OpenAuditLog = func() { open("/audit") }
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.
@@ -123,48 +120,7 @@ func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc
 // chairTitleTranslationKey is the translation key of the title of the chair's console.
 const chairTitleTranslationKey = "role.chair"
 
-// consoleView wraps a Console (a control screen) so that the shell can show it as a view. The console redraws itself.
-// The view therefore returns a constant model, and the shell does not redraw it for data changes.
-type consoleView struct {
-	shell.BaseView
-	console             shell.Console
-	titleTranslationKey string // translation key
-	content             fyne.CanvasObject
-}
-
-func (v *consoleView) Model() any {
-	v.console.Refresh()
-	return v.titleTranslationKey
-}
-
-func (v *consoleView) Draw() fyne.CanvasObject {
-	if v.content == nil {
-		v.content = v.console.Object()
-	}
-	return v.content
-}
-
-func (v *consoleView) Title() string { return i18n.T(v.titleTranslationKey) }
-
-func (v *consoleView) Back() bool { return v.console.Back() }
-
-func (v *consoleView) Close() { v.console.Close() }
-
 func isChairConsole(v shell.View) bool {
-	c, ok := v.(*consoleView)
-	return ok && c.titleTranslationKey == chairTitleTranslationKey
-}
-
-// Undo implements shell.UndoRedoHandler for consoles that support it.
-func (v *consoleView) Undo() {
-	if u, ok := v.console.(shell.UndoRedoHandler); ok {
-		u.Undo()
-	}
-}
-
-// Redo implements shell.UndoRedoHandler for consoles that support it.
-func (v *consoleView) Redo() {
-	if u, ok := v.console.(shell.UndoRedoHandler); ok {
-		u.Redo()
-	}
+	c, ok := v.(*shell.ConsoleView)
+	return ok && c.TitleKey == chairTitleTranslationKey
 }

@@ -21,7 +21,7 @@ import (
 
 // sideBySidePage shows two documents of a meeting with their annotations. Each has its own page, zoom and bars.
 type sideBySidePage struct {
-	shell.BaseView
+	shell.FullWindowView
 	*Area
 	meetingID string
 	items     []agenda.ItemRow

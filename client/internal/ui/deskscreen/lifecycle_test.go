@@ -99,7 +99,7 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		if !b.ShowsText(i18n.N("emails.old_count", 1)) || !b.ShowsText(i18n.T("emails.changed", "thời gian, chương trình")) {
 			t.Error("the holder of an old invitation is not shown")
 		}
-		b.UI.Back()
+		b.Host.Stack.HandleEscape()
 		b.PressButton(i18n.T("emails.update")) // the editor keeps warning
 	})
 }

@@ -90,10 +90,10 @@ type Screen struct {
 
 // New creates the screen for one meeting or, if meetingID is "", for the list of meetings that the user prepares. The
 // caller must call Close.
-func New(services Services, meetingID string, files filepicker.FileChooser, callbacks Callbacks) *Screen {
+func New(stack *pane.Stack, services Services, meetingID string, files filepicker.FileChooser, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
 	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
-	s.host.Save, s.host.Print = callbacks.SaveFile, callbacks.PrintFile
+	s.host.Stack, s.host.Save, s.host.Print = stack, callbacks.SaveFile, callbacks.PrintFile
 	s.filePicker, s.roomAdminPages, s.rulesPages = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
 	s.meetingForms = meetingform.New(s.host, services.MeetingForms, func(id string, lastErr error) {
 		s.openEditor(id)
@@ -103,11 +103,11 @@ func New(services Services, meetingID string, files filepicker.FileChooser, call
 		PickWorkbook: func(onChosen func([]admin.File)) { s.filePicker.PickFiles(false, onChosen) }})
 	if meetingID == "" {
 		s.home = newHomePage(s)
-		s.host.Stack = pane.NewStack(s.home.object())
+		stack.SetBase(s.home.object)
 	} else {
 		s.rootEditor = s.newEditor(meetingID, 0, s.leave)
 		s.topEditor = s.rootEditor
-		s.host.Stack = pane.NewStack(s.topEditor.Object())
+		stack.SetBase(s.topEditor.Object)
 	}
 	if callbacks.Votes != nil {
 		callbacks.Votes.Attach(s.host.Stack)
@@ -119,9 +119,6 @@ func New(services Services, meetingID string, files filepicker.FileChooser, call
 	return s
 }
 
-// Object returns the root object to put in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
-
 // Close saves the valid input of any open autosaving form. Server responses that arrive after Close are ignored. File
 // uploads continue in the background.
 func (s *Screen) Close() {
@@ -130,10 +127,6 @@ func (s *Screen) Close() {
 		s.callbacks.Votes.Close()
 	}
 }
-
-// Back closes the top page and reports whether there was one. It handles the Escape key and the device's back button.
-// A form with unsaved input asks first.
-func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Refresh shows the current state of the services. Call it after every change of models, language or theme. It
 // rebuilds only what changed, and never a form that is being filled in.

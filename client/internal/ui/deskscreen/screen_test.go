@@ -45,7 +45,7 @@ func TestCopyThisMeeting(t *testing.T) {
 		b.TapCard(i18n.T("desk.copy_this"))
 		b.PressButton(i18n.T("desk.create"))
 		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true false}", "open new")
-		b.UI.Back()
+		b.Host.Stack.HandleEscape()
 		if b.UI.topEditor != b.UI.rootEditor {
 			t.Error("the source editor is not active after going back")
 		}
@@ -80,7 +80,7 @@ func TestOpenEditorOnTopOfAnotherEditor(t *testing.T) {
 		if b.UI.Undo(); undone != 0 {
 			t.Fatal("the shortcut reached a covered editor")
 		}
-		b.UI.Back()
+		b.Host.Stack.HandleEscape()
 		if b.UI.Undo(); undone != 1 {
 			t.Error("the shortcut was ignored")
 		}
@@ -173,7 +173,7 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 			t.Error("a meeting is listed that this person does not prepare")
 		}
 		b.TapCard("Phiên họp chuyên đề về đầu tư công")
-		if !b.UI.Back() {
+		if !b.Host.Stack.HandleEscape() {
 			t.Error("no way back to the list")
 		}
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/1.pdf")}) // no meeting is open any more
@@ -190,7 +190,7 @@ func TestCalendarOpensMeetings(t *testing.T) {
 			t.Error("October shows a meeting of late November")
 		}
 		uitest.TapText(b.Canvas, october)
-		b.UI.Back()
+		b.Host.Stack.HandleEscape()
 		uitest.TapText(b.Canvas, i18n.T("schedule.week"))
 		b.PressButton(i18n.T("schedule.today"))
 		uitest.TapText(b.Canvas, november)
@@ -239,7 +239,7 @@ func TestHomeOpensRoomPages(t *testing.T) {
 	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		for button, text := range map[string]string{"desk.roster": "desk.by_name", "lists.title": "lists.help", "rules.title": "rules.help"} {
 			b.PressButton(i18n.T(button))
-			if !b.ShowsText(i18n.T(text)) || !b.UI.Back() {
+			if !b.ShowsText(i18n.T(text)) || !b.Host.Stack.HandleEscape() {
 				t.Errorf("%s does not open its page", button)
 			}
 		}
@@ -254,7 +254,7 @@ func TestShortcutsAndDroppedFilesReachEditor(t *testing.T) {
 		b.PressButton(i18n.T("desk.add_item"))
 		b.UI.Undo()
 		b.AssertCalls(meeting.MoveItem{ID: "i1", Before: "i3"})
-		b.UI.Back()
+		b.Host.Stack.HandleEscape()
 		b.UI.Undo()
 		b.UI.Redo()
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/a.pdf")})

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 type harness = desktest.Harness[*Screen]
@@ -17,7 +18,7 @@ var homeSuite, meetingSuite = newSuite(""), newSuite("m")
 
 func newSuite(meetingID string) desktest.Suite[*Screen] {
 	return func(f *desktest.Fake) (*Screen, *pane.Host) {
-		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f, Units: f,
+		s := New(pane.NewStack(widget.Column(0)), Services{Agenda: f, Device: f, Drafts: f, Rules: f, Units: f,
 			MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
 			Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
 			Editor: editor.Services{Agenda: f, Commands: f, MeetingAdmin: f, RoomAdmin: f,

@@ -17,7 +17,7 @@ import (
 // searchScreen searches all documents of a meeting.
 type searchScreen struct {
 	*Area
-	shell.BaseView
+	shell.FullWindowView
 	finder    *docsearch.SearchPanel
 	scroll    *widget.Scroll
 	meetingID string

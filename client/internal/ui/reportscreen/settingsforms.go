@@ -17,38 +17,16 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 )
 
-// formView shows a form.Form as a screen of the shell.
-type formView struct {
-	shell.BaseView
-	title string
-	host  *pane.Host
-}
-
-func (v *formView) Title() string           { return v.title }
-func (v *formView) Model() any              { return nil }
-func (v *formView) Draw() fyne.CanvasObject { return v.host.Stack.Object() }
-func (v *formView) Back() bool              { return v.host.Stack.HandleEscape() }
-func (v *formView) Close()                  { v.host.Close() }
-
 // openForm shows the form whose fields and Save function build sets up.
 func (a *Area) openForm(title, saveLabel string, build func(*form.Form) []fyne.CanvasObject) {
-	v := &formView{title: title, host: pane.NewHost(nil, nil, a.Shell.Update)}
-	v.host.Stack = pane.NewStack(widget.Column(0))
-	f := form.New(v.host)
-	f.OnClosed = a.Shell.Pop
-	a.Shell.Push(v)
+	f := form.New(a.Shell.ScreenHost())
 	f.Open(title, saveLabel, build(f)...)
-	if c := a.Shell.Window.Canvas(); c.Focused() == nil && !fyne.CurrentDevice().IsMobile() {
-		c.FocusNext() // the form cannot find its canvas before the first frame
-	}
 }
 
 func (v *officialPage) openIssuingForm() {

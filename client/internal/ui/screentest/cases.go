@@ -37,7 +37,7 @@ func AssertScreenshots(t *testing.T, cases []Case) {
 }
 
 // AssertNotClipped checks that everything in each case is readable and tappable for every window size, language and
-// text scale, and that a screen reader finds every control.
+// text scale, that a screen reader finds every control, and that a message moves and covers none.
 func AssertNotClipped(t *testing.T, cases []Case) {
 	uitest.RequireScreenshots(t)
 	for _, c := range cases {
@@ -51,6 +51,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 			s := startCase(t, c)
 			uitest.Device{Sizes: []fyne.Size{{Width: 1024, Height: 768}}}.CheckLayout(t, s.Window.Canvas(), s.Update)
 		})
+		t.Run(c.Name+" message", func(t *testing.T) { assertMessageDisturbsNothing(t, c) })
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
 				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]
@@ -70,5 +71,20 @@ func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup fu
 				t.Errorf("at %.0f %%: %s", 100*scale, problem)
 			}
 		})
+	}
+}
+
+func assertMessageDisturbsNothing(t *testing.T, c Case) {
+	c.Options.Preferences.Scale = 1
+	s := startCase(t, c)
+	for _, size := range uitest.ReferenceSizes {
+		s.Window.Resize(size)
+		s.Update()
+		show := func() {
+			s.ShowSuccessWithAction("Đã lưu tệp vào thư mục Tải xuống.", "Mở tệp", func() {})
+		}
+		for _, problem := range uitest.MessageProblems(s.Window.Canvas(), show) {
+			t.Errorf("%v: %s", size, problem)
+		}
 	}
 }

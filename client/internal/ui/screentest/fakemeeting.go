@@ -71,3 +71,7 @@ func (f *Fake) DismissAnnouncement(_ string, n secretariat.AnnouncementID) {
 	f.record("away %s", n)
 	f.AnnouncementRows = slices.DeleteFunc(f.AnnouncementRows, func(x requests.Announcement) bool { return x.ID == n })
 }
+
+func (f *Fake) Office() (name string, emblem []byte) {
+	return f.Projector().RoomName, f.Projector().Emblem
+}

@@ -93,13 +93,7 @@ func (s *Harness) AssertScreenshot(name string) {
 func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.TopView()) }
 
 // LastDrawnObject returns the object that the top view drew last.
-func (s *Harness) LastDrawnObject() fyne.CanvasObject {
-	o := s.Window.Content()
-	for range 5 { // the toast layout, the layers, the ballot layout, the content with the footer, the content
-		o = o.(*fyne.Container).Objects[0]
-	}
-	return o
-}
+func (s *Harness) LastDrawnObject() fyne.CanvasObject { return s.Host.Stack.Base() }
 
 // PressShortcut sends a key combination to the window.
 func (s *Harness) PressShortcut(key fyne.KeyName, modifier fyne.KeyModifier) {

@@ -33,10 +33,9 @@ func (o *FakeBallotOverlay) Open(vote agenda.VoteRef) {
 
 func (*FakeBallotOverlay) Refresh() {}
 
-func (*FakeBallotOverlay) BannerHeight() float32 { return 0 }
+func (*FakeBallotOverlay) IsShown() bool { return false }
 
-// OnBannerResized implements shell.BallotOverlay.
-func (*FakeBallotOverlay) OnBannerResized(func()) {}
+func (*FakeBallotOverlay) PlaceBanner(fyne.CanvasObject) {}
 
 func (*FakeBallotOverlay) IsModal() bool { return false }
 
@@ -53,11 +52,7 @@ func (o *FakeBallotOverlay) Factory(fyne.Window, func(votes.BallotView)) shell.B
 // FakeConsole is a Console without behaviour.
 type FakeConsole struct{ fyne.CanvasObject }
 
-func (c FakeConsole) Object() fyne.CanvasObject { return c.CanvasObject }
-
 func (FakeConsole) Refresh() {}
-
-func (FakeConsole) Back() bool { return false }
 
 func (FakeConsole) Close() {}
 

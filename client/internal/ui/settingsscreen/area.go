@@ -17,10 +17,8 @@ type Area struct {
 	Services
 
 	// These callbacks open screens that other packages implement. Package app sets the callbacks.
-	OpenServerConsole func() // nil if that console is not available
-	OpenAuditLog      func() // nil if that screen is not available
-	OpenBindings      func()
-	OpenExports       func() // nil if the device cannot save files
+	OpenBindings func()
+	OpenExports  func() // nil if the device cannot save files
 }
 
 // Open shows the settings.

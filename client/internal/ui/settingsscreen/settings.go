@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/roster"
 )
 
 // settingsPage shows the signed-in user and the display settings.
@@ -52,12 +51,6 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	if v.currentUser.ID != "" {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
 			widget.NewText(display.JoinWithDots(v.currentUser.FullPosition(), v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-		if v.currentUser.IsAdmin && v.OpenServerConsole != nil {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.title"), widget.ButtonTinted, v.OpenServerConsole).WithIcon(icons.Monitor)))
-		}
-		if v.currentUser.Has(roster.Auditor) && v.OpenAuditLog != nil {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonTinted, v.OpenAuditLog).WithIcon(icons.Eye)))
-		}
 	}
 	objects = append(objects,
 		pane.WithLabelAbove("language.label", v.languageChoice()),
@@ -71,20 +64,8 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	if v.Shell.Options.ToggleFullScreen != nil {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonTinted, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
-	help := widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info)
-	if v.currentUser.ID == "" {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, help))
-	} else {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, help,
-			widget.NewButton(i18n.T("signin.change_pin"), widget.ButtonTinted, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
-		if !v.currentUser.IsProjector {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("bindings.title"), widget.ButtonTinted, v.OpenBindings).WithIcon(icons.ShieldCheck)))
-		}
-		if v.OpenExports != nil && !v.currentUser.IsProjector {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("export.all"), widget.ButtonTinted, v.OpenExports).WithIcon(icons.Download)))
-		}
-		out := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonDestructive, v.confirmSignOut).WithIcon(icons.LogOut)
-		objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), widget.NewWrappingRow(theme.Gap, out))
+	if v.currentUser.ID == "" { // there is no account menu yet
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info)))
 	}
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
@@ -142,16 +123,34 @@ func (v *settingsPage) themeChoice() fyne.CanvasObject {
 	})
 }
 
-func (v *settingsPage) confirmSignOut() {
+// OpenAccountMenu shows the actions that concern the signed-in user.
+func (a *Area) OpenAccountMenu() {
+	var items []widget.MenuItem
+	add := func(icon icons.Name, key string, run func()) {
+		if run != nil {
+			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
+		}
+	}
+	add(icons.Settings, "common.settings", a.Open)
+	add(icons.Info, "help.inside", a.OpenHelp)
+	add(icons.KeyRound, "signin.change_pin", func() { a.Shell.Push(newChangePINPage(a)) })
+	add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
+	add(icons.Download, "export.all", a.OpenExports)
+	add(icons.MapPin, "join.other_room", a.Shell.LeaveRoomAction())
+	add(icons.LogOut, "signin.sign_out", a.confirmSignOut)
+	widget.ShowMenu(a.Shell.Window.Canvas(), items...)
+}
+
+func (a *Area) confirmSignOut() {
 	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
 		YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}
-	if lines := v.unsentDataWarnings(); len(lines) > 0 {
+	if lines := a.unsentDataWarnings(); len(lines) > 0 {
 		q.Title, q.HelpText = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
 		q.YesLabel, q.NoLabel = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
 	}
-	v.Shell.Confirm(q, func() {
-		v.Device.SignOut()
-		v.Shell.Update()
+	a.Shell.Confirm(q, func() {
+		a.Device.SignOut()
+		a.Shell.Update()
 	})
 }
 

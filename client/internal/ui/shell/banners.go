@@ -6,11 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -63,7 +61,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.services.Agenda.DismissRestoreReport))
 	}
 	if status.CacheFailing {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.unkept"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("state.unkept"), "", nil))
 	}
 	return out
 }
@@ -85,7 +83,7 @@ func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
 	if pendingCount > 0 {
 		text = i18n.T("state.offline_waits", pendingCount)
 	}
-	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.SecondaryTextColor, 20), widget.NewText(text, widget.StyleSecondary))
+	return widget.NewWrappingRow(0, widget.NewChip(text, widget.ChipOffline))
 }
 
 // buildSessionEndedBanner returns a banner that explains why the session has ended. If the server's key has changed,

@@ -21,7 +21,7 @@ type TimerReporter interface {
 func (s *Shell) mayShowTimer() bool {
 	view, ok := s.TopView().(TimerReporter)
 	ballot := s.ballotOverlay
-	return !ok || view.ShowsTimer() || ballot != nil && (ballot.IsModal() || ballot.BannerHeight() > 0)
+	return !ok || view.ShowsTimer() || ballot != nil && ballot.IsShown()
 }
 
 // UpdateClocksUntilClosed triggers periodic updates until the Shell is closed, to keep clocks current. Run it in its

@@ -6,7 +6,7 @@ import (
 	"phonghop/client/internal/core/device"
 )
 
-// FooterProvider is a Router that shows a row below the top view.
+// FooterProvider is a Router that shows a notice over the top view.
 type FooterProvider interface {
 	// Footer returns the row's model and the function that builds the row, which may return nil. It is called while a
 	// user is signed in.
@@ -18,7 +18,5 @@ func (s *Shell) refreshFooter() {
 	if p, ok := s.router.(FooterProvider); ok && s.signInStage == device.StageSignedIn {
 		model, build = p.Footer()
 	}
-	if s.footer.RebuildIfChanged(model, build) {
-		s.contentWithFooter.Layout.Layout(s.contentWithFooter.Objects, s.contentWithFooter.Size())
-	}
+	s.footer.RebuildIfChanged(model, build)
 }

@@ -40,7 +40,7 @@ func (s *Shell) bindKeyboardHandlers() {
 		case !s.acceptsKeyboardInput():
 		case e.Name == fyne.KeyF1:
 			s.router.OpenHelp()
-		default:
+		case s.Host.Stack.Depth() == 0:
 			s.TopView().TypedKey(e)
 		}
 	})
@@ -49,7 +49,7 @@ func (s *Shell) bindKeyboardHandlers() {
 		case !s.acceptsKeyboardInput():
 		case r == '?':
 			s.router.OpenHelp()
-		default:
+		case s.Host.Stack.Depth() == 0:
 			s.TopView().TypedRune(r)
 		}
 	})
@@ -61,7 +61,7 @@ func (s *Shell) bindKeyboardHandlers() {
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, SearchShortcutHandler.StartSearch)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryNavigator) { v.GoBackOrForward(true) })
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
-		if v, ok := s.TopView().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
+		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return
 		}
 		if c.Overlays().Top() == nil {
@@ -74,7 +74,7 @@ func (s *Shell) bindKeyboardHandlers() {
 // function do is called with that view.
 func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 	s.Window.Canvas().AddShortcut(shortcut, func(fyne.Shortcut) {
-		if v, ok := s.TopView().(V); ok && s.acceptsKeyboardInput() {
+		if v, ok := s.keyReceiver().(V); ok && s.acceptsKeyboardInput() {
 			do(v)
 		}
 	})
@@ -83,4 +83,15 @@ func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 // acceptsKeyboardInput reports whether a view is shown and no ballot or dialog covers it.
 func (s *Shell) acceptsKeyboardInput() bool {
 	return len(s.viewStack) > 0 && !s.isBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
+}
+
+// keyReceiver returns the console or the view that gets shortcuts, or nil if a page covers the view.
+func (s *Shell) keyReceiver() any {
+	if v, ok := s.TopView().(*ConsoleView); ok {
+		return v.Console
+	}
+	if s.Host.Stack.Depth() > 0 {
+		return nil
+	}
+	return s.TopView()
 }

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -56,20 +57,19 @@ type QRCodeTarget struct {
 	OpenEvenIfEnded bool
 }
 
-// Console is a control screen for the people who run or prepare a meeting. It manages its own pages.
+// Console is a control screen for the people who run or prepare a meeting. Its constructor sets the base page
+// of NavigationCallbacks.Stack.
 type Console interface {
-	// Object returns the content to show. It is called once.
-	Object() fyne.CanvasObject
 	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
-	// Back goes one step back within the console and reports whether there was a step.
-	Back() bool
 	// Close stops the background work of the console.
 	Close()
 }
 
 // NavigationCallbacks holds the callbacks with which a console opens other screens.
 type NavigationCallbacks struct {
+	// Stack is the window's page stack.
+	Stack *pane.Stack
 	// Leave returns to the screen that opened the console.
 	Leave func()
 	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's

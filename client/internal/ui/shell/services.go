@@ -2,7 +2,6 @@ package shell
 
 import (
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/pane"
 )
 
@@ -31,5 +30,5 @@ type AgendaService interface {
 
 // ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	Projector() chair.ProjectorView
+	Office() (name string, emblem []byte)
 }

@@ -10,6 +10,7 @@ package shell
 import (
 	"context"
 	"sync/atomic"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -17,6 +18,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -35,6 +37,10 @@ type Router interface {
 	Address() string
 	// OpenHelp handles the help keys.
 	OpenHelp()
+	// Places returns the places of the signed-in user in the order of the navigation. The first one is the first view.
+	Places() []Place
+	// OpenAccountMenu handles the user's own entry of the navigation.
+	OpenAccountMenu()
 }
 
 // Shell owns a window. It shows the screen for the current sign-in stage and manages the navigation stack.
@@ -42,24 +48,28 @@ type Shell struct {
 	Window  fyne.Window
 	Options Options
 	Drafts  pane.DraftStore
-	// Host sends the requests of the views. It has no Stack.
+	// Host sends the requests of the views. Its Stack is the window's only page stack.
 	Host *pane.Host
 
 	services       Services
 	router         Router
 	prefs          Preferences
 	signInStage    device.SignInStage
-	viewStack      []View
-	lastDrawnModel any // model of the top view when it was last drawn; nil forces a redraw
+	viewStack      []View             // the view of each screen of Host.Stack
+	screenHosts    map[int]*pane.Host // by index in viewStack
+	openedPlace    PlaceID            // of the second view, if OpenPlace opened it
+	lastDrawnModel any                // model of the top view when it was last drawn; nil forces a redraw
 
-	content            *fyne.Container
+	frame              *frame
 	footer             *pane.Component
-	contentWithFooter  *fyne.Container
-	toast              *toast
-	prompts            []floatingPrompt
-	unencryptedWarning *widget.Banner   // nil if the connection is encrypted
-	ballotOverlay      BallotOverlay    // nil in projector mode
-	ballotLayout       *ballotBarLayout // lays out the screens and the ballot overlay
+	pagesWithPrompts   *fyne.Container
+	toast              *widget.Toast
+	toastTimer         *time.Timer
+	layers             *fyne.Container // the frame and the ballot overlay
+	promptColumn       *fyne.Container // the footer and the prompts
+	prompts            []func()        // each updates one prompt
+	unencryptedWarning *widget.Banner  // nil if the connection is encrypted
+	ballotOverlay      BallotOverlay   // nil in projector mode
 
 	ctx                 context.Context
 	cancel              context.CancelFunc
@@ -73,11 +83,17 @@ type Shell struct {
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
-		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdateCallback: make(chan func(), 1), timerShown: make(chan struct{}, 1)}
+		screenHosts: map[int]*pane.Host{}, afterUpdateCallback: make(chan func(), 1), timerShown: make(chan struct{}, 1)}
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
+	s.Host.Stack = pane.NewStack(widget.Column(0))
+	s.Host.Stack.OnTopChanged = s.onTopPageChanged
 	s.footer = pane.NewComponent()
-	s.contentWithFooter = widget.WithNotices(s.content, s.footer.Object())
+	s.promptColumn = widget.Column(4, s.footer.Object())
+	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)
+	s.frame = newFrame(s.pagesWithPrompts, s.ScheduleUpdate)
+	s.layers = container.New(pane.FillLayout{}, s.frame.box)
+	s.toast = widget.NewToast(s.layers)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)
 	s.ApplyTheme(0)
@@ -89,20 +105,14 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	s.router, s.ballotOverlay = router, ballot
 	s.Window.SetPadded(false)
-	s.ballotLayout = &ballotBarLayout{shell: s}
-	s.ballotLayout.box = container.New(s.ballotLayout, s.contentWithFooter, s.ballotLayer())
 	if ballot != nil {
-		ballot.OnBannerResized(s.ballotLayout.relayout)
+		s.layers.Add(ballot.Object())
 	}
-	layers := []fyne.CanvasObject{s.ballotLayout.box}
-	for _, p := range s.prompts {
-		layers = append(layers, p.layer)
-	}
-	s.Window.SetContent(s.withUnencryptedWarning(s.toast.below(container.New(pane.FillLayout{}, layers...))))
+	s.Window.SetContent(s.withUnencryptedWarning(s.toast.Object()))
 	s.unsubscribeLanguage = i18n.OnLanguageChange(func() {
 		s.translateFyneStrings()
 		s.translateUnencryptedWarning()
-		s.updatePrompts(true)
+		s.updatePrompts()
 		s.Redraw()
 	})
 	s.bindKeyboardHandlers()
@@ -114,8 +124,13 @@ func (s *Shell) Close() {
 	s.cancel()
 	s.Host.Close()
 	s.unsubscribeLanguage()
-	s.toast.stopTimer()
-	s.closeAllViews()
+	if s.toastTimer != nil {
+		s.toastTimer.Stop()
+	}
+	for _, v := range s.viewStack { // without drawing, because the window may be gone
+		v.Close()
+	}
+	s.viewStack = nil
 }
 
 // IsClosed reports whether Close has been called. It is safe to call from any goroutine.
@@ -145,7 +160,7 @@ func (s *Shell) Update() {
 	}
 	s.Refresh()
 	s.refreshBallot()
-	s.updatePrompts(false)
+	s.updatePrompts()
 	if s.mayShowTimer() {
 		s.keepClocksFast()
 	}
@@ -153,7 +168,7 @@ func (s *Shell) Update() {
 		s.router.AfterDraw()
 	}
 	if s.Options.History != nil {
-		s.Options.History.Show(len(s.viewStack), s.router.Address())
+		s.Options.History.Show(s.Host.Stack.Len(), s.router.Address())
 	}
 	select {
 	case f := <-s.afterUpdateCallback:
@@ -166,7 +181,16 @@ func (s *Shell) Update() {
 func (s *Shell) Stage() device.SignInStage { return s.signInStage }
 
 // RoomName returns the name of the current room.
-func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
+func (s *Shell) RoomName() string {
+	name, _ := s.services.Chair.Office()
+	return name
+}
+
+// Mark returns the office's emblem, or the program's icon.
+func (s *Shell) Mark() fyne.CanvasObject {
+	_, emblem := s.services.Chair.Office()
+	return navigation.NewMark(emblem)
+}
 
 // Download calls pane.Host.Download, and shows an error as a toast. Options.SaveFile must not be nil.
 func (s *Shell) Download(request protocol.Request[protocol.File], name string) {

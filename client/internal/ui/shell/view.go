@@ -11,6 +11,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/navigation"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -81,9 +83,8 @@ func (s *Shell) resetStack() {
 	s.lastDrawnModel = nil
 	if s.ballotOverlay != nil {
 		s.ballotOverlay.Close()
-		s.ballotLayout.relayout()
 	}
-	s.viewStack = []View{s.router.FirstView(s.signInStage)}
+	s.openScreen(s.router.FirstView(s.signInStage))
 	s.Window.Canvas().Unfocus()
 }
 
@@ -109,13 +110,43 @@ func (s *Shell) AccessibleScreen() a11y.Screen {
 	if len(s.viewStack) == 0 {
 		return a11y.Screen{}
 	}
-	return a11y.Screen{ID: fmt.Sprintf("%d %T", len(s.viewStack), s.TopView()), Title: s.TopView().Title()}
+	return a11y.Screen{ID: fmt.Sprintf("%d %T", s.Host.Stack.Len(), s.TopView()), Title: s.TopView().Title()}
 }
 
 // Push shows a view on top of the stack.
 func (s *Shell) Push(v View) {
-	s.viewStack = append(s.viewStack, v)
+	s.openScreen(v)
 	s.onTopViewChanged()
+}
+
+func (s *Shell) openScreen(v View) {
+	s.viewStack = append(s.viewStack, v)
+	s.Host.Stack.OpenScreen()
+}
+
+// closeScreen removes the top view with its pages, and returns it for the caller to close.
+func (s *Shell) closeScreen() View {
+	gone, last := s.TopView(), len(s.viewStack)-1
+	if s.viewStack = s.viewStack[:last]; last < 2 {
+		s.openedPlace = ""
+	}
+	if host := s.screenHosts[last]; host != nil {
+		delete(s.screenHosts, last)
+		host.Close()
+	}
+	s.Host.Stack.CloseScreen()
+	return gone
+}
+
+// ScreenHost returns the host for the pages and forms of the top view. Unlike Host, it drops responses once that view
+// has closed.
+func (s *Shell) ScreenHost() *pane.Host {
+	top := len(s.viewStack) - 1
+	if s.screenHosts[top] == nil {
+		host := *s.Host
+		host.Lifecycle, s.screenHosts[top] = pane.NewLifecycle(), &host
+	}
+	return s.screenHosts[top]
 }
 
 // Pop closes the top screen, unless it is the only one.
@@ -123,8 +154,7 @@ func (s *Shell) Pop() {
 	if len(s.viewStack) < 2 {
 		return
 	}
-	gone := s.TopView()
-	s.viewStack = s.viewStack[:len(s.viewStack)-1]
+	gone := s.closeScreen()
 	s.onTopViewChanged()
 	gone.Close()
 }
@@ -134,16 +164,19 @@ func (s *Shell) onTopViewChanged() {
 	s.lastDrawnModel = nil
 	s.Window.Canvas().Unfocus()
 	s.Refresh()
-	if s.Options.History != nil {
+}
+
+// onTopPageChanged lets the navigation and the browser's history follow the stack.
+func (s *Shell) onTopPageChanged() {
+	if s.Options.History != nil || s.navigationForm() == navigation.BottomBar {
 		s.ScheduleUpdate()
 	}
 }
 
 func (s *Shell) closeAllViews() {
-	for _, v := range s.viewStack {
-		v.Close()
+	for len(s.viewStack) > 0 {
+		s.closeScreen().Close()
 	}
-	s.viewStack = nil
 }
 
 // Refresh redraws the top screen if its model has changed.
@@ -151,7 +184,16 @@ func (s *Shell) Refresh() {
 	if len(s.viewStack) == 0 {
 		return
 	}
+	s.refreshNavigation()
 	s.refreshFooter()
+	s.refreshView()
+	if _, isConsole := s.TopView().(*ConsoleView); !isConsole {
+		s.Host.Stack.Refresh()
+	}
+	s.placeMessages()
+}
+
+func (s *Shell) refreshView() {
 	m := s.TopView().Model()
 	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return
@@ -161,8 +203,7 @@ func (s *Shell) Refresh() {
 	if u, ok := s.TopView().(InPlaceUpdater); ok && isOnScreen && u.UpdateInPlace() {
 		return
 	}
-	s.content.Objects = []fyne.CanvasObject{s.TopView().Draw()}
-	s.content.Refresh()
+	s.Host.Stack.SetBase(s.TopView().Draw)
 	s.Window.SetTitle(s.title())
 }
 
@@ -187,7 +228,7 @@ func (s *Shell) TryGoBack() bool {
 		top.Hide()
 		return true
 	}
-	if s.ballotOverlay != nil && s.ballotOverlay.Back() || len(s.viewStack) > 0 && s.TopView().Back() {
+	if s.ballotOverlay != nil && s.ballotOverlay.Back() || s.Host.Stack.HandleEscape() || len(s.viewStack) > 0 && s.TopView().Back() {
 		return true
 	}
 	hadPrevious := len(s.viewStack) > 1

@@ -26,6 +26,7 @@ const (
 //   - text that does not fit its bounds, its button or the window, or overlaps other text
 //   - controls that are too small, outside the window or partly covered
 //   - scroll containers with too small a viewport
+//   - a second filled button
 //   - a screen wider than the window
 //
 // Scrolled content may extend in its scroll direction. If there is an overlay, only it is checked. Call it on the UI
@@ -41,6 +42,9 @@ func LayoutProblems(c fyne.Canvas) []string {
 	}
 	l.walk(root, fyne.Position{}, ancestorLayoutContext{clip: l.window})
 	l.checkOverlaps()
+	if len(l.filledButtons) > 1 {
+		l.report("more than one filled button: %q", l.filledButtons)
+	}
 	return l.problems
 }
 
@@ -48,6 +52,7 @@ func LayoutProblems(c fyne.Canvas) []string {
 type layoutChecker struct {
 	window            rect
 	problems          []string
+	filledButtons     []string      // their labels
 	texts             []paintedItem // visible lines of text, in paint order
 	controls          []paintedItem // visible pressable controls
 	opaqueBackgrounds []paintedItem // opaque backgrounds
@@ -127,6 +132,12 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	case *pageview.PageView: // a page can be panned, and covers what is below it
 		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
 		return
+	case *widget.Button:
+		if o.Kind() == widget.ButtonFilled && o.Enabled() {
+			l.filledButtons = append(l.filledButtons, o.Label())
+		}
+	case *widget.Floating: // it takes the taps on what it covers
+		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box, paintOrder: l.paintOrder})
 	case *widget.Scroll:
 		l.checkScroll(&o.Scroll, box, &parent)
 	case *container.Scroll:

@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -55,8 +54,6 @@ type Ballot struct {
 	OnViewDocument func(ballot votes.BallotView)
 	// SaveFile lets the user save the form of their written opinion. It is nil if saving is not supported.
 	SaveFile FileSaver
-
-	onBannerResized func()
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
@@ -102,11 +99,14 @@ func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 // IsModal reports whether a ballot covers the screens and receives the keyboard input.
 func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
 
-// BannerHeight returns the height of the minimised banner at the bottom. The screens must end above it.
-func (b *Ballot) BannerHeight() float32 { return b.overlay.bannerHeight }
+// IsShown implements shell.BallotOverlay.
+func (b *Ballot) IsShown() bool { return b.isShown }
 
-// OnBannerResized implements shell.BallotOverlay.
-func (b *Ballot) OnBannerResized(f func()) { b.onBannerResized = f }
+// PlaceBanner implements shell.BallotOverlay.
+func (b *Ballot) PlaceBanner(screen fyne.CanvasObject) {
+	b.overlay.screen = screen
+	b.overlay.placeBanner(b.overlay.Size())
+}
 
 // Back handles the Escape key: it returns from confirming to choosing, or else minimises or dismisses the ballot. It
 // reports whether the key was handled.
@@ -162,11 +162,6 @@ func (b *Ballot) dismiss() {
 
 // Refresh shows the controller's current state. It rebuilds the page only if something changed.
 func (b *Ballot) Refresh() {
-	defer func(before float32) {
-		if b.BannerHeight() != before {
-			render.CallIfSet(b.onBannerResized)
-		}
-	}(b.BannerHeight())
 	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
 		if b.isShown = ok; ok {

@@ -74,9 +74,7 @@ func TestMemberChecksInFromTheBallot(t *testing.T) {
 func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive)}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
-	var reserved float32
-	b.OnBannerResized(func() { reserved = b.BannerHeight() })
-	if b.dismiss(); b.IsModal() || reserved == 0 ||
+	if b.dismiss(); b.IsModal() || !b.IsShown() ||
 		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("want the document, with a notice and without the choice")
 	}

@@ -26,19 +26,26 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	if r := []rune(text); len(r) > limit {
 		text = string(r[:limit-1]) + "…"
 	}
-	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonFilled, open)}
+	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 	if v.MayVote && v.IsWrittenOpinion {
-		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonTinted, b.snooze))
+		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonPlain, b.snooze))
 	}
 	if !v.MayVote && !b.isUnsent() {
-		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss))
+		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
 	}
-	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleStrong), fyne.TextAlignLeading))
-	return &overlayPage{widget.Column(8, line, widget.NewWrappingRow(10, buttons...)), nil, widePageWidth}
+	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleBody), fyne.TextAlignLeading))
+	content, fill := widget.Column(8, line, widget.DialogButtons(buttons...)), theme.CardBackground
+	if len(buttons) == 1 && !b.isNarrowerThan(600) {
+		content = widget.Row(theme.Gap, 0, line, buttons[0])
+	}
+	if v.MayVote || b.isUnsent() {
+		fill = theme.NoticeBackground
+	}
+	return &overlayPage{content: widget.NewPanel(content).WithColors(fill, theme.BorderColor)}
 }
 
 // bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.

@@ -23,15 +23,15 @@ func timeLeftText(d time.Duration) string { return i18n.T("vote.left", i18n.Form
 // repaint when a vote starts.
 type overlay struct {
 	fynewidget.BaseWidget
-	backdrop     *inputBlockingBackdrop
-	background   *canvas.Rectangle
-	scroll       *widget.Scroll
-	content      fyne.CanvasObject
-	footer       *fyne.Container // stays visible below the scrolled content
-	width        float32
-	minimized    bool
-	bannerHeight float32 // height of the minimised banner
-	status       string  // what a screen reader announces; never the voter's choice
+	backdrop   *inputBlockingBackdrop
+	background *canvas.Rectangle
+	scroll     *widget.Scroll
+	content    fyne.CanvasObject
+	footer     *fyne.Container // stays visible below the scrolled content
+	width      float32
+	banner     *widget.Floating  // holds the content while it is minimised; otherwise nil
+	screen     fyne.CanvasObject // below the overlay; may be nil
+	status     string            // what a screen reader announces; never the voter's choice
 }
 
 func newOverlay() *overlay {
@@ -57,8 +57,13 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 		if l.content == nil {
 			return // avoid a needless repaint
 		}
-		l.content, l.bannerHeight = nil, 0
+		l.content, l.banner = nil, nil
 		l.scroll.SetContentAndScrollToTop(widget.Column(0))
+		l.Refresh()
+		return
+	}
+	if minimized {
+		l.content, l.banner = p.content, widget.NewFloating(p.content)
 		l.Refresh()
 		return
 	}
@@ -66,9 +71,27 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 	if p.footer != nil {
 		l.footer.Objects = []fyne.CanvasObject{p.footer}
 	}
-	l.content, l.width, l.minimized = widget.WithPadding(focusRingMargin, focusRingMargin, p.content), p.width, minimized
+	l.content, l.width, l.banner = widget.WithPadding(focusRingMargin, focusRingMargin, p.content), p.width, nil
 	l.scroll.SetContentAndScrollToTop(l.content)
 	l.Refresh()
+}
+
+// Parts returns the objects that hold controls.
+func (l *overlay) Parts() []fyne.CanvasObject {
+	switch {
+	case l.content == nil:
+		return nil
+	case l.banner != nil:
+		return []fyne.CanvasObject{l.banner}
+	}
+	return []fyne.CanvasObject{l.scroll, l.footer}
+}
+
+func (l *overlay) placeBanner(size fyne.Size) {
+	if l.banner != nil && size.Width > 0 {
+		b := widget.NoticeArea(l.screen, size, func(w float32) float32 { return widget.HeightFor(l.content, w) })
+		render.Place(l.banner, b.X, b.Y, b.Width, b.Height)
+	}
 }
 
 // Describe implements a11y.Describer.
@@ -76,7 +99,7 @@ func (l *overlay) Describe() a11y.Description {
 	switch {
 	case l.content == nil:
 		return a11y.Description{}
-	case l.minimized:
+	case l.banner != nil:
 		return a11y.Description{Status: l.status}
 	}
 	return a11y.Description{Role: a11y.RoleDialog, Status: l.status}
@@ -90,31 +113,21 @@ func (r *overlayRenderer) Destroy()           {}
 func (r *overlayRenderer) MinSize() fyne.Size { return fyne.NewSize(0, 0) }
 
 func (r *overlayRenderer) Objects() []fyne.CanvasObject {
-	if r.content == nil {
-		return nil
-	}
-	if r.minimized {
-		return []fyne.CanvasObject{r.background, r.scroll, r.footer}
+	if r.content == nil || r.banner != nil {
+		return r.Parts()
 	}
 	return []fyne.CanvasObject{r.backdrop, r.background, r.scroll, r.footer}
 }
 
 func (r *overlayRenderer) Layout(size fyne.Size) {
-	r.bannerHeight = 0
-	if r.content == nil {
+	if r.placeBanner(size); r.content == nil || r.banner != nil {
 		return
 	}
 	edge, pad := theme.Scaled(24), theme.Scaled(28)
 	if size.Width < theme.Scaled(560) {
 		edge, pad = theme.Scaled(8), theme.Scaled(16)
 	}
-	if r.minimized {
-		edge, pad = 0, theme.Scaled(12)
-	}
-	w := size.Width - 2*edge
-	if !r.minimized {
-		w = min(w, theme.Scaled(r.width))
-	}
+	w := min(size.Width-2*edge, theme.Scaled(r.width))
 	// The first pass gives the contents their width, and the second their height.
 	r.content.Resize(fyne.NewSize(w-2*pad, size.Height))
 	r.footer.Resize(fyne.NewSize(w-2*pad, size.Height))
@@ -124,16 +137,9 @@ func (r *overlayRenderer) Layout(size fyne.Size) {
 	}
 	h := min(r.content.MinSize().Height+footer+2*pad, size.Height-2*edge)
 	x, y := (size.Width-w)/2, (size.Height-h)/2
-	if r.minimized {
-		h = min(h, size.Height/2)
-		y, r.bannerHeight = size.Height-h, h
-	}
 	r.backdrop.Resize(size)
 	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.SeparatorColor), 1
 	r.background.CornerRadius = theme.Scaled(theme.CornerRadius)
-	if r.minimized {
-		r.background.FillColor, r.background.CornerRadius = theme.Color(theme.AccentBackground), 0
-	}
 	setBounds(r.background, x, y, w, h)
 	setBounds(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
 	setBounds(r.footer, x+pad, y+h-pad-footer+theme.Scaled(12), w-2*pad, max(footer-theme.Scaled(12), 0))

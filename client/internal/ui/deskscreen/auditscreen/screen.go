@@ -73,10 +73,11 @@ type Screen struct {
 
 // New creates the screen, which starts with the last seven days. onLeave is called when the user leaves it. save may
 // be nil; see pane.Host.Save. The caller must call Close.
-func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(), period: 1}
 	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
+	s.host.Stack, s.host.Save = stack, save
+	stack.SetBase(s.component.Object)
 	s.list = sortable.NewList(s.host.Lifecycle, func() *widget.Scroll { return s.scroll })
 	s.list.OnTap = s.openRecord
 	s.searchField = input.NewTextField("", i18n.T("audit.search_hint"))
@@ -84,12 +85,6 @@ func New(server pane.Sender, service Service, onLeave func(), save func(name str
 	s.reload()
 	return s
 }
-
-// Object returns the root object to put in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
-
-// Back closes the top page and reports whether there was one.
-func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/protocol"
 )
@@ -18,7 +19,7 @@ type harness = desktest.Harness[*Screen]
 
 var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
 	f.HoldRequests = true
-	s := New(f, f, func() {}, f.Save)
+	s := New(pane.NewStack(widget.Column(0)), f, f, func() {}, f.Save)
 	return s, s.host
 })
 

@@ -74,10 +74,11 @@ type Screen struct {
 
 // New creates the screen for a consultation or, if id is "", for a new one. leave is called when the user leaves it.
 // The caller must call Close.
-func New(services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
+func New(stack *pane.Stack, services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
 	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent()}
 	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
-	s.host.Stack, s.files = pane.NewStack(s.page.Object()), filepicker.New(s.host, files)
+	s.host.Stack, s.files = stack, filepicker.New(s.host, files)
+	stack.SetBase(s.page.Object)
 	if id == "" {
 		s.openContentForm()
 	} else {
@@ -87,14 +88,8 @@ func New(services Services, id string, files filepicker.FileChooser, leave func(
 	return s
 }
 
-// Object returns the root object to put in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
-
 // Close ends the screen. Uploads continue in the background.
 func (s *Screen) Close() { s.host.Close() }
-
-// Back closes the top page and reports whether there was one.
-func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Refresh shows the current state of the services.
 func (s *Screen) Refresh() {

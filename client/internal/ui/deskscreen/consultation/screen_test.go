@@ -13,7 +13,9 @@ import (
 	"phonghop/client/internal/feature/consultations/consultationtest"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -28,7 +30,7 @@ func (noUploads) UploadsFor(string) []admin.Upload { return nil }
 
 func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Size) desktest.Driver {
 	uitest.App(o)
-	s := New(Services{Commands: h, Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
+	s := New(pane.NewStack(widget.Column(0)), Services{Commands: h, Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
 		h.ID, desktest.FakeFileDialog{}, func() {})
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())

@@ -53,20 +53,15 @@ type Screen struct {
 
 // New creates the screen. onLeave is called when the user leaves the screen. The save function saves a file on the
 // device; see pane.Host.Save. The caller must call Close, and must call all methods on the main goroutine.
-func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent()}
 	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
+	s.host.Stack, s.host.Save = stack, save
+	stack.SetBase(s.component.Object)
 	s.fetchAll()
 	s.Refresh()
 	return s
 }
-
-// Object returns the root object to put in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
-
-// Back closes the top page and reports whether there was one.
-func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }

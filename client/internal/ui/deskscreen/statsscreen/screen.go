@@ -40,20 +40,15 @@ type Screen struct {
 
 // New creates the screen, which starts with the current year. onLeave is called when the user leaves it. save may be
 // nil; see pane.Host.Save. The caller must call Close.
-func New(server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
+func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
 	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = pane.NewStack(s.component.Object()), save
+	s.host.Stack, s.host.Save = stack, save
+	stack.SetBase(s.component.Object)
 	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
 	s.fetch()
 	return s
 }
-
-// Object returns the root object to put in the window.
-func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
-
-// Back closes the top page and reports whether there was one.
-func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
@@ -24,7 +25,7 @@ var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host)
 	f.HoldRequests = true
 	f.Units.Room.Org = org.State{Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}},
 		Units: map[org.UnitID]org.Unit{"office": {ID: "office", Name: "Văn phòng HĐND và UBND"}}}
-	s := New(f, f, func() {}, f.Save)
+	s := New(pane.NewStack(widget.Column(0)), f, f, func() {}, f.Save)
 	return s, s.host
 })
 

@@ -55,6 +55,8 @@ func describeByType(w fyne.Widget) Description {
 		return Description{Role: RoleText, Name: w.Text()}
 	case *widget.Chip:
 		return Description{Role: RoleText, Name: w.Name()}
+	case *widget.ShortMessage:
+		return Description{Role: RoleButton, Name: w.Text(), Status: w.Text()}
 	case *widget.Dialog:
 		return Description{Role: RoleDialog}
 	case *widget.Button:

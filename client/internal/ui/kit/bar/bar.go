@@ -119,11 +119,12 @@ func (h *Header) fit(width float32) (items []Item, rest float32) {
 
 // CreateRenderer implements fyne.Widget.
 func (h *Header) CreateRenderer() fyne.WidgetRenderer {
-	line := canvas.NewLine(nil)
+	background, line := render.NewRect(), canvas.NewLine(nil)
 	d := &render.Renderer{Size: h.Size}
 	d.OnLayout = func(size fyne.Size) {
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
-		d.Children = []fyne.CanvasObject{line}
+		background.Resize(size)
+		d.Children = []fyne.CanvasObject{background, line}
 		items, rest := h.fit(size.Width)
 		x := theme.Scaled(gap)
 		for i, item := range items {
@@ -143,7 +144,10 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 			x += rest
 		}
 	}
-	d.OnRefresh = func() { line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1 }
+	d.OnRefresh = func() {
+		render.StyleRect(background, theme.CardBackground, "", 0, 0)
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
+	}
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(h.height)) }
 	return d.Init()
 }

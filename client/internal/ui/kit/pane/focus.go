@@ -53,12 +53,12 @@ func labelOf(o any) string {
 	return ""
 }
 
-// focusState records which control has the focus. It describes the control instead of pointing to it, so the focus can
+// focusState records which control has the focus. It also describes the control, so the focus can
 // be restored after the controls are rebuilt or the user returns to the page.
 type focusState struct {
-	widgetType reflect.Type
-	label      string
-	index      int
+	target fyne.Focusable
+	label  string
+	index  int
 }
 
 // saveFocus returns the focus position inside o; ok is false if the focus is elsewhere.
@@ -69,7 +69,7 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 	}
 	for n, s := range tabStops(o) {
 		if s.target == c.Focused() {
-			return focusState{reflect.TypeOf(s.target), s.label, n}, true
+			return focusState{s.target, s.label, n}, true
 		}
 	}
 	return state, false
@@ -81,7 +81,7 @@ func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
 	best, far := -1, 0
 	for n, s := range all {
-		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == h.widgetType && (best < 0 || d < far) {
+		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target) && (best < 0 || d < far) {
 			best, far = n, d
 		}
 	}
@@ -91,4 +91,11 @@ func (h focusState) restore(o fyne.CanvasObject) {
 	if best >= 0 {
 		Focus(o, all[best].target)
 	}
+}
+
+// isLostIn reports whether the saved control still has the focus, although it is no longer part of o.
+func (h focusState) isLostIn(o fyne.CanvasObject) bool {
+	_, isInside := saveFocus(o)
+	c := CanvasOf(o)
+	return !isInside && c != nil && c.Focused() == h.target
 }

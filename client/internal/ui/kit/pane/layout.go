@@ -61,13 +61,12 @@ func FillScrollWithColumn(s *widget.Scroll, width float32, objects ...fyne.Canva
 // NewScroll returns an empty scroll container for FillScrollWithColumn.
 func NewScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
 
-// BannerStack arranges banners in a column, or returns nil if there are none. The column is meant for the bottom edge
-// of the scroll area, where a new banner does not move any button.
+// BannerStack arranges banners in a column for widget.WithNotices, or returns nil if there are none.
 func BannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
 	if len(banners) == 0 {
 		return nil
 	}
-	return widget.WithPadding(16, 8, widget.Column(8, banners...))
+	return widget.Column(4, banners...)
 }
 
 // responsiveWidget is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.

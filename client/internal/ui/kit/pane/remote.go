@@ -153,7 +153,7 @@ func (r *Remote[T]) Status() []fyne.CanvasObject {
 // Notices is like Status, for FooterWithNotices on a page that sends changes. It also shows a request in progress.
 func (r *Remote[T]) Notices() []fyne.CanvasObject {
 	if r.IsPending() {
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("common.working"), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("common.working"), "", nil)}
 	}
 	return r.Status()
 }

@@ -1,6 +1,8 @@
 package pane
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
@@ -23,41 +25,77 @@ type Page struct {
 	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
 	Undo, Redo func()
 
+	isBase bool // the first page of a screen
 	// savedFocus is where the focus was when another page covered this one.
 	savedFocus focusState
 	hadFocus   bool
 }
 
-// Stack is a navigation stack of pages over a base screen. Only the top page is visible.
+// Stack holds the open pages of a window. Only the top page is visible. A screen is a base page with the pages that were
+// pushed over it. All methods except OpenScreen, CloseScreen and Len act on the topmost screen.
 type Stack struct {
 	// OnTopChanged is called after another page has come to the top. It may be nil.
 	OnTopChanged func()
 
 	container *fyne.Container
-	basePage  Page
 	pages     []Page
 }
 
 // NewStack creates a stack that shows base.
 func NewStack(base fyne.CanvasObject) *Stack {
-	return &Stack{container: container.New(FillLayout{}, base), basePage: Page{Object: base}}
+	return &Stack{container: container.New(FillLayout{}, base), pages: []Page{{Object: base, isBase: true}}}
 }
 
 // Object returns the stack's canvas object.
 func (s *Stack) Object() fyne.CanvasObject { return s.container }
 
 // Depth returns the number of pages over the base screen.
-func (s *Stack) Depth() int { return len(s.pages) }
+func (s *Stack) Depth() int { return len(s.pages) - 1 - s.baseIndex() }
+
+// Len returns the number of pages over the one that NewStack got.
+func (s *Stack) Len() int { return len(s.pages) - 1 }
+
+func (s *Stack) baseIndex() int {
+	i := len(s.pages) - 1
+	for !s.pages[i].isBase {
+		i--
+	}
+	return i
+}
+
+// OpenScreen starts a screen with an empty base page; see SetBase.
+func (s *Stack) OpenScreen() { s.Push(Page{Object: widget.Column(0), isBase: true}) }
+
+// CloseScreen removes the screen that OpenScreen started last, with all its pages.
+func (s *Stack) CloseScreen() { s.truncate(s.baseIndex()) }
+
+func (s *Stack) truncate(length int) {
+	s.pages = slices.Delete(s.pages, length, len(s.pages))
+	s.show()
+}
+
+// Base returns the content of the base page.
+func (s *Stack) Base() fyne.CanvasObject { return s.pages[s.baseIndex()].Object }
+
+// SetBase replaces the content of the base page with the result of draw. If that replaces the focused control, the
+// focus moves to its successor.
+func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
+	focus, hadFocus := saveFocus(s.Base())
+	content := draw()
+	if s.pages[s.baseIndex()].Object = content; s.Depth() > 0 {
+		return
+	}
+	s.container.Objects = []fyne.CanvasObject{content}
+	s.container.Refresh()
+	if hadFocus && focus.isLostIn(s.container) {
+		focus.restore(s.container)
+	}
+}
 
 // Top returns the top page, or the base screen.
 func (s *Stack) Top() Page { return *s.top() }
 
-func (s *Stack) top() *Page {
-	if n := len(s.pages); n > 0 {
-		return &s.pages[n-1]
-	}
-	return &s.basePage
-}
+func (s *Stack) top() *Page { return &s.pages[len(s.pages)-1] }
 
 // Push shows p on top of the stack.
 func (s *Stack) Push(p Page) {
@@ -85,39 +123,36 @@ func (s *Stack) PushPageWithModel(model func() (any, bool), build func() fyne.Ca
 
 // Back removes the top page and reports whether there was one.
 func (s *Stack) Back() bool {
-	if len(s.pages) == 0 {
+	if s.Depth() == 0 {
 		return false
 	}
-	s.pages = s.pages[:len(s.pages)-1]
-	s.show()
+	s.truncate(len(s.pages) - 1)
 	return true
 }
 
 // HandleEscape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
 // whether there was a page.
 func (s *Stack) HandleEscape() bool {
-	if n := len(s.pages); n > 0 && s.pages[n-1].OnBack != nil {
-		s.pages[n-1].OnBack()
+	if onBack := s.top().OnBack; onBack != nil {
+		onBack()
 		return true
 	}
 	return s.Back()
 }
 
-// Clear removes all pages.
+// Clear removes all pages over the base page.
 func (s *Stack) Clear() {
-	if len(s.pages) > 0 {
-		s.pages = nil
-		s.show()
+	if s.Depth() > 0 {
+		s.truncate(s.baseIndex() + 1)
 	}
 }
 
 // Refresh calls the Refresh function of each page. If a page reports that it should close, that page and all pages
 // above it are removed.
 func (s *Stack) Refresh() {
-	for i, p := range s.pages {
-		if p.Refresh != nil && !p.Refresh() {
-			s.pages = s.pages[:i]
-			s.show()
+	for i := s.baseIndex() + 1; i < len(s.pages); i++ {
+		if p := s.pages[i]; p.Refresh != nil && !p.Refresh() {
+			s.truncate(min(i, len(s.pages)))
 			return
 		}
 	}
@@ -209,23 +244,29 @@ func Focus(o fyne.CanvasObject, f fyne.Focusable) {
 	}
 }
 
-// FooterWithNotices places notices above a page's footer. The footer may be nil, and there may be no notices. Put
-// temporary notices here, so that they do not move the controls that the user is about to press.
+// FooterWithNotices is a footer argument of FormLayout, WideLayout and PageLayout that also shows notices over the
+// page; see widget.WithNotices. The footer may be nil, and there may be no notices.
 func FooterWithNotices(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
-	if len(notices) == 0 {
-		return footer
+	return footerWithNotices{footer, notices}
+}
+
+type footerWithNotices struct {
+	fyne.CanvasObject
+	notices []fyne.CanvasObject
+}
+
+func splitFooter(o fyne.CanvasObject) (footer fyne.CanvasObject, notices []fyne.CanvasObject) {
+	if f, ok := o.(footerWithNotices); ok {
+		return f.CanvasObject, f.notices
 	}
-	if footer != nil {
-		notices = append(notices, footer)
-	}
-	return widget.Column(8, notices...)
+	return o, nil
 }
 
 // FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. footer stays
 // at the bottom and may be nil.
 func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	if footer != nil {
-		footer = widget.MaxWidth(680, footer)
+	if buttons, notices := splitFooter(footer); buttons != nil {
+		footer = FooterWithNotices(widget.MaxWidth(680, buttons), notices...)
 	}
 	return WideLayout(title, onBack, footer, widget.MaxWidth(680, widget.Column(theme.Gap, objects...)))
 }
@@ -240,8 +281,9 @@ func WideLayout(title string, onBack func(), footer fyne.CanvasObject, objects .
 // PageLayout gives body all the space between a top bar with a back button and footer, which may be nil. Use it for a
 // body that scrolls by itself, such as a table.
 func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyne.CanvasObject {
+	footer, notices := splitFooter(footer)
 	if footer != nil {
 		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, footer)
+	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), onBack, title), widget.WithNotices(body, BannerStack(notices)), footer)
 }

@@ -34,6 +34,10 @@ const (
 	DialogBackdrop             = fyne.ThemeColorName("scrim")   // dims the screen behind a dialog
 	TextOnPage                 = fyne.ThemeColorName("onSheet") // text on a blank document page, in both modes
 	PageBackground             = fyne.ThemeColorName("sheet")   // a document page, white in dark mode too
+
+	NavigationBackground = fyne.ThemeColorName("navigation") // the rail and the sidebar
+	TextOnNavigation     = fyne.ThemeColorName("onNavigation")
+	CountBackground      = fyne.ThemeColorName("count") // the number of things that wait; its text is NavigationBackground
 )
 
 type palette map[fyne.ThemeColorName]color.NRGBA
@@ -49,6 +53,7 @@ func translucentColor(rgb uint32, a uint8) color.NRGBA {
 }
 
 var lightPalette = palette{
+	NavigationBackground: opaqueColor(0x0B2F4C), TextOnNavigation: opaqueColor(0xE3EEF5), CountBackground: opaqueColor(0xF5B800),
 	Background: opaqueColor(0xF6F5F1), Foreground: opaqueColor(0x1E2328), CardBackground: opaqueColor(0xFFFFFF), SecondaryTextColor: opaqueColor(0x474D56),
 	SeparatorColor: opaqueColor(0xDDDAD2), BorderColor: opaqueColor(0x8A8577), DisabledBackground: opaqueColor(0xEDEAE3),
 	AccentColor: opaqueColor(0x084C7A), TextOnAccent: opaqueColor(0xFFFFFF), AccentBackground: opaqueColor(0xE3EEF5),
@@ -58,6 +63,7 @@ var lightPalette = palette{
 }
 
 var darkPalette = palette{
+	NavigationBackground: opaqueColor(0x0B2236), TextOnNavigation: opaqueColor(0xE3EEF5), CountBackground: opaqueColor(0xF5B800),
 	Background: opaqueColor(0x16191D), Foreground: opaqueColor(0xECEAE4), CardBackground: opaqueColor(0x1E2227), SecondaryTextColor: opaqueColor(0xBFC4CB),
 	SeparatorColor: opaqueColor(0x3A4048), BorderColor: opaqueColor(0x757D88), DisabledBackground: opaqueColor(0x262B31),
 	AccentColor: opaqueColor(0x8CC8F0), TextOnAccent: opaqueColor(0x10161C), AccentBackground: opaqueColor(0x183345),

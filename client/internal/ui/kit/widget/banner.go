@@ -15,10 +15,11 @@ type BannerKind int
 // Banner kinds.
 const (
 	BannerOffline           BannerKind = iota // no connection; no data is lost
-	BannerNotice                              // information or a request to act
+	BannerNotice                              // waits for the user
 	BannerReturnToPresenter                   // the user is not following the presenter
 	BannerError                               // something failed
 	BannerSuccess                             // what the user did has succeeded
+	BannerInfo                                // a fact or a hint
 )
 
 // Banner is a full-width status message with at most one action button. It is at least 56 units high; the text wraps,
@@ -35,6 +36,7 @@ func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Bann
 	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
 	if actionLabel != "" {
 		b.action = NewButton(actionLabel, ButtonTinted, onAction)
+		b.action.ignoresSecondTap = true
 		if kind == BannerReturnToPresenter {
 			b.action.SetKind(ButtonFilled)
 			b.action.SetIcon(icons.CornerUpLeft)
@@ -54,6 +56,8 @@ func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.
 	switch b.kind {
 	case BannerNotice:
 		return theme.NoticeBackground, theme.NoticeColor, icons.Info
+	case BannerInfo:
+		return theme.GreyBackground, theme.Foreground, icons.Info
 	case BannerReturnToPresenter:
 		return theme.AccentBackground, theme.AccentColor, icons.BookOpen
 	case BannerSuccess:
@@ -123,7 +127,7 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		fill, ink, name := b.appearance()
-		render.StyleRect(background, fill, "", 0, theme.CornerRadius)
+		render.StyleRect(background, fill, theme.SeparatorColor, 1, theme.CornerRadius)
 		icon.Set(name, ink)
 		b.text.SetStyle(StyleBody.Colored(ink))
 	}

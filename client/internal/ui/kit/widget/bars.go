@@ -117,10 +117,11 @@ func (b *TopBar) HeightFor(width float32) float32 { return b.measure(width).heig
 
 // CreateRenderer implements fyne.Widget.
 func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
-	line := canvas.NewLine(nil)
+	background, line := render.NewRect(), canvas.NewLine(nil)
 	d := &render.Renderer{Size: b.Size}
 	d.OnLayout = func(size fyne.Size) {
 		p := b.measure(size.Width)
+		background.Resize(size)
 		if b.back != nil {
 			render.Place(b.back, theme.Scaled(8), (p.rowHeight-p.backHeight)/2, p.backWidth, p.backHeight)
 		}
@@ -135,7 +136,8 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	d.OnRefresh = func() {
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
-		d.Children = []fyne.CanvasObject{line, b.title, b.titleButton}
+		render.StyleRect(background, theme.CardBackground, "", 0, 0)
+		d.Children = []fyne.CanvasObject{background, line, b.title, b.titleButton}
 		if b.back != nil {
 			d.Children = append(d.Children, b.back)
 		}
@@ -157,11 +159,19 @@ type Panel struct {
 	content fyne.CanvasObject
 	fill    fyne.ThemeColorName
 	border  fyne.ThemeColorName
+	radius  float32
 }
 
 // NewPanel creates a panel around content with a padding of 20.
 func NewPanel(content fyne.CanvasObject) *Panel {
-	p := &Panel{content: WithPadding(20, 18, content), fill: theme.CardBackground, border: theme.SeparatorColor}
+	p := &Panel{content: WithPadding(20, 18, content), fill: theme.CardBackground, border: theme.SeparatorColor, radius: theme.CornerRadius}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// NewBar draws content on a card background without padding, border or round corners, for an edge of the window.
+func NewBar(content fyne.CanvasObject) *Panel {
+	p := &Panel{content: content, fill: theme.CardBackground}
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -183,6 +193,6 @@ func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(p.content, 0, 0, size.Width, size.Height)
 	}
-	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, theme.CornerRadius) }
+	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, p.radius) }
 	return render.NewRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
 }

@@ -27,6 +27,8 @@ type CardData struct {
 	Subtitle    string
 	Chips       []*Chip
 	Selected    bool // tinted
+	IsWaiting   bool // amber: the row waits for the user
+	ClampsTitle bool // the whole title is shown elsewhere, although the row has no chevron
 	ShowChevron bool // pressing the card navigates to another screen, so a long title is clamped
 	Compact     bool // no border, for rows in a sidebar
 }
@@ -91,7 +93,7 @@ const maxWholeTitle = 60
 
 // titleStyle clamps a long title to two lines, or to more if the text is enlarged.
 func (d CardData) titleStyle() Style {
-	if d.ShowChevron && utf8.RuneCountInString(d.Title) > maxWholeTitle {
+	if (d.ShowChevron || d.ClampsTitle) && utf8.RuneCountInString(d.Title) > maxWholeTitle {
 		return Style{MaxLines: int(math.Ceil(2 * float64(theme.Scale())))}
 	}
 	return StyleBody
@@ -118,6 +120,9 @@ func (c *Card) setNeighbours(above, below fyne.CanvasObject) {
 
 func (c *Card) applyData() {
 	title := c.data.titleStyle()
+	if c.data.IsWaiting {
+		title.Color = theme.NoticeColor
+	}
 	if c.disabled {
 		title = title.Colored(theme.SecondaryTextColor)
 	}
@@ -255,6 +260,9 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		c.applyData()
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
+		if c.data.IsWaiting {
+			icon.Set(c.data.Badge.Icon, theme.NoticeColor)
+		}
 		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
 		d.Children = append([]fyne.CanvasObject{background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
@@ -294,6 +302,8 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 		fill, border, stroke = theme.AccentBackground, theme.AccentColor, 3
 	case c.data.Selected:
 		fill = theme.AccentBackground
+	case c.data.IsWaiting:
+		fill = theme.NoticeBackground
 	case c.hovered && !c.Disabled():
 		fill = theme.DisabledBackground
 	}

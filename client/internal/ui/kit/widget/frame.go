@@ -18,15 +18,6 @@ func NewTopMiddleBottomLayout(top, middle, bottom fyne.CanvasObject) *fyne.Conta
 	return l.container
 }
 
-// WithNotices puts notices below a scroll area, so that their appearance does not shift its content. notices may be
-// nil; they shrink like the top of a Frame.
-func WithNotices(middle, notices fyne.CanvasObject) *fyne.Container {
-	l := &frameLayout{top: &frameTopOrBottom{}, middle: middle, bottom: &frameTopOrBottom{object: notices}, bottomMayShrink: true}
-	l.container = container.New(l)
-	l.updateObjects()
-	return l.container
-}
-
 // frameTopOrBottom is the top or bottom part of a frame.
 type frameTopOrBottom struct {
 	object fyne.CanvasObject // nil if absent
@@ -65,10 +56,9 @@ func (e *frameTopOrBottom) setScrollable(scrollable bool) bool {
 }
 
 type frameLayout struct {
-	container       *fyne.Container
-	top, bottom     *frameTopOrBottom
-	middle          fyne.CanvasObject
-	bottomMayShrink bool // the bottom has no buttons that must stay visible
+	container   *fyne.Container
+	top, bottom *frameTopOrBottom
+	middle      fyne.CanvasObject
 }
 
 // updateObjects rebuilds the container's object list.
@@ -99,9 +89,6 @@ func (l *frameLayout) topAndBottomHeights(size fyne.Size) (top, bottom float32) 
 		return top, bottom
 	}
 	middle := max(min(theme.Scaled(preferredMiddleHeight), size.Height*0.45), min(minNestedMiddleHeight, size.Height/2))
-	if l.bottomMayShrink {
-		return 0, min(bottom, size.Height-middle)
-	}
 	top = min(top, max(size.Height-middle-bottom, min(theme.Scaled(minTopHeight), size.Height*0.3)))
 	return top, min(bottom, max(size.Height-tight-top, 0))
 }

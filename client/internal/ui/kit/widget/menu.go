@@ -15,10 +15,10 @@ type MenuItem struct {
 	Run func()
 }
 
-// ShowMenu shows actions as a list in a sheet, which is at the bottom edge of a phone and in the middle of a wider canvas.
+// ShowMenu shows actions as a list in a sheet.
 func ShowMenu(c fyne.Canvas, items ...MenuItem) {
 	rows := Column(0)
-	sheet := NewDialog(NewScroll(rows), 460)
+	sheet := NewSheet(rows)
 	for _, item := range items {
 		rows.Add(NewCard(CardData{Badge: Badge{Icon: item.Icon}, Title: item.Label, Compact: true}, func() {
 			sheet.Hide()
@@ -27,6 +27,12 @@ func ShowMenu(c fyne.Canvas, items ...MenuItem) {
 		rows.Add(Divider())
 	}
 	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide))
-	sheet.isSheet = true
 	sheet.ShowOn(c)
+}
+
+// NewSheet returns a dialog that is at the bottom edge of a phone and in the middle of a wider canvas. Its content scrolls.
+func NewSheet(content fyne.CanvasObject) *Dialog {
+	sheet := NewDialog(NewScroll(content), 460)
+	sheet.isSheet = true
+	return sheet
 }

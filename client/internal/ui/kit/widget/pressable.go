@@ -1,6 +1,8 @@
 package widget
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
@@ -19,6 +21,8 @@ type Pressable struct {
 	disabled bool
 	hovered  bool
 	onFocus  func()
+	// ignoresSecondTap is set for a button that the first tap of a double tap may have brought up, such as "undo".
+	ignoresSecondTap bool
 }
 
 // OnFocus sets the callback for when the widget gains focus.
@@ -34,10 +38,27 @@ var (
 
 func (p *Pressable) canBePressed() bool { return p.OnPress != nil && !p.disabled }
 
+// lastTap is the latest tap on any Pressable. Only the main goroutine uses it.
+var lastTap struct {
+	at   fyne.Position
+	time time.Time
+}
+
+// noteTap records a tap, and reports whether it is the second of a double tap. e is nil for a key.
+func noteTap(e *fyne.PointEvent) (isSecond bool) {
+	if e == nil || e.AbsolutePosition.IsZero() {
+		return false
+	}
+	d := e.AbsolutePosition.Subtract(lastTap.at)
+	isSecond = time.Since(lastTap.time).Abs() < DoubleTapGuardDelay && max(d.X, -d.X, d.Y, -d.Y) < theme.MinTouchTarget/2
+	lastTap.at, lastTap.time = e.AbsolutePosition, time.Now()
+	return isSecond
+}
+
 // Tapped implements fyne.Tappable.
-func (p *Pressable) Tapped(*fyne.PointEvent) {
+func (p *Pressable) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
-	if p.canBePressed() {
+	if isSecond := noteTap(e); p.canBePressed() && !(isSecond && p.ignoresSecondTap) {
 		p.OnPress()
 	}
 }

@@ -12,7 +12,8 @@ import (
 // mouse on every device; Fyne alone allows that only on mobile.
 type Scroll struct {
 	container.Scroll
-	column fyne.CanvasObject
+	column   fyne.CanvasObject
+	reserved float32 // see reserveAtEnd
 	// objectToKeepVisible is the object that the Scroll keeps in view while trackedFocus has the focus.
 	objectToKeepVisible fyne.CanvasObject
 	trackedFocus        fyne.Focusable
@@ -22,7 +23,7 @@ type Scroll struct {
 func NewScroll(content fyne.CanvasObject) *Scroll {
 	s := &Scroll{column: content}
 	s.Direction = container.ScrollVerticalOnly
-	s.Content = container.New(&scrollContentLayout{}, content)
+	s.Content = container.New(&scrollContentLayout{scroll: s}, content)
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -31,9 +32,18 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 func (s *Scroll) SetContentAndScrollToTop(content fyne.CanvasObject) {
 	stopInertialScroll(s)
 	s.column = content
-	s.Content = container.New(&scrollContentLayout{width: s.Size().Width}, content)
+	s.Content = container.New(&scrollContentLayout{scroll: s, width: s.Size().Width}, content)
 	s.Offset = fyne.NewPos(0, 0)
 	s.Refresh()
+}
+
+// reserveAtEnd adds space after the content for a notice that covers the viewport's lower part. The space stays when the
+// notice goes, because a list that is scrolled to its end would move.
+func (s *Scroll) reserveAtEnd(height float32) {
+	if height = min(height, s.Size().Height-theme.ControlSize()); height > s.reserved {
+		s.reserved = height
+		s.Refresh()
+	}
 }
 
 // ScrollIntoView scrolls the minimum distance that makes o visible, with a small margin.
@@ -53,7 +63,7 @@ func (s *Scroll) distanceOutsideViewport(o fyne.CanvasObject) (above, below floa
 	d := fyne.CurrentApp().Driver()
 	available := theme.Scaled(theme.Gap)
 	above = d.AbsolutePositionForObject(s).Y - d.AbsolutePositionForObject(o).Y + available
-	return above, o.Size().Height + 2*available - above - s.Size().Height
+	return above, o.Size().Height + 2*available - above - s.Size().Height + s.reserved
 }
 
 // KeepVisible scrolls to o, which just gained focus. It keeps o visible if the viewport then shrinks, for example when
@@ -123,14 +133,17 @@ func (s *Scroll) MinSize() fyne.Size {
 
 // scrollContentLayout reports the height that its only object needs at the Scroll's width, before the object is
 // resized.
-type scrollContentLayout struct{ width float32 }
+type scrollContentLayout struct {
+	scroll *Scroll
+	width  float32
+}
 
 func (l *scrollContentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if l.width <= 0 {
 		return objects[0].MinSize()
 	}
 	// The content is never wider than the viewport, because there is no horizontal scrolling.
-	return fyne.NewSize(min(MinWrapWidth, l.width), HeightFor(objects[0], l.width))
+	return fyne.NewSize(min(MinWrapWidth, l.width), HeightFor(objects[0], l.width)+l.scroll.reserved)
 }
 
 func (l *scrollContentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {

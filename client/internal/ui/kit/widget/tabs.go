@@ -10,6 +10,10 @@ import (
 // NewTabs returns a row of tabs above a line. It wraps if it is too wide. onSelected gets the index of a pressed tab; the
 // caller then draws its page again with that index as selected.
 func NewTabs(labels []string, selected int, onSelected func(int)) *fyne.Container {
+	return Column(0, newTabRow(labels, selected, onSelected), Divider())
+}
+
+func newTabRow(labels []string, selected int, onSelected func(int)) *fyne.Container {
 	row := NewWrappingRow(0)
 	for i, label := range labels {
 		style := StyleBody.Centered()
@@ -21,7 +25,7 @@ func NewTabs(labels []string, selected int, onSelected func(int)) *fyne.Containe
 		t.ExtendBaseWidget(t)
 		row.Objects = append(row.Objects, t)
 	}
-	return Column(0, row, Divider())
+	return row
 }
 
 // Tab is one tab of NewTabs.

@@ -1,0 +1,53 @@
+package app
+
+import (
+	"slices"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// Places implements shell.Router.
+func (a *App) Places() []shell.Place {
+	return append([]shell.Place{
+		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home"},
+		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title"},
+		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
+		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents"},
+		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks"},
+		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
+		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Library.OpenNotes},
+		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search"},
+	}, a.placesOfRoles()...)
+}
+
+// placesOfRoles returns the places that the user's roles add.
+func (a *App) placesOfRoles() (out []shell.Place) {
+	v := a.agenda.Meetings()
+	add := func(isAllowed bool, id shell.PlaceID, icon icons.Name, labelKey string, open func()) {
+		if isAllowed && open != nil {
+			out = append(out, shell.Place{ID: id, Icon: icon, LabelKey: labelKey, Open: open})
+		}
+	}
+	deskKey := "units.title"
+	if v.CanCreate {
+		deskKey = "desk.title"
+	} else if v.CanAdminister {
+		deskKey = "roles.console"
+	}
+	hasDesk := a.Home.OpenSecretaryConsole != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit)
+	hasFigures := slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
+		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
+	})
+	add(hasDesk, "desk", icons.Pencil, deskKey, func() { a.Home.OpenSecretaryConsole("") })
+	add(hasFigures, "statistics", icons.ChartColumn, "stats.title", a.openStatistics)
+	add(v.Me.IsAdmin, "server", icons.Monitor, "server_status.title", a.openServerConsole)
+	add(v.Me.Has(roster.Auditor), "audit", icons.Eye, "audit.title", a.Home.OpenAuditLog)
+	return out
+}
+
+// OpenAccountMenu implements shell.Router.
+func (a *App) OpenAccountMenu() { a.Settings.OpenAccountMenu() }

@@ -1,0 +1,106 @@
+package navigation
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Item is the button of an Entry.
+type Item struct {
+	widget.Pressable
+	entry Entry
+	form  Form
+	label *widget.Text
+}
+
+// Lengths at 100 % scale.
+const countSize, sidebarIndent = 24, 46
+
+func newItem(e Entry, form Form, onPress func()) *Item {
+	i := &Item{entry: e, form: form}
+	style := widget.StyleSmall.Centered()
+	if form == Sidebar {
+		style = widget.StyleBody
+	}
+	_, style.Color = i.colors()
+	style.Bold = e.IsSelected
+	i.label, i.OnPress = widget.NewText(e.Label, style), onPress
+	i.ExtendBaseWidget(i)
+	return i
+}
+
+// Selected reports whether the entry's place is shown.
+func (i *Item) Selected() bool { return i.entry.IsSelected }
+
+// Label returns the name of the place.
+func (i *Item) Label() string { return i.entry.Label }
+
+func (i *Item) colors() (fill, text fyne.ThemeColorName) {
+	switch {
+	case i.form == BottomBar && i.Selected():
+		return theme.AccentBackground, theme.AccentColor
+	case i.form == BottomBar:
+		return "", theme.Foreground
+	case i.Selected():
+		return theme.PageBackground, theme.NavigationBackground
+	}
+	return "", theme.TextOnNavigation
+}
+
+// HeightFor implements widget.HeightForWidthProvider. It measures the label in bold, so that selecting moves nothing.
+func (i *Item) HeightFor(width float32) float32 {
+	style := i.label.Style()
+	style.Bold = true
+	bold := widget.NewText(i.entry.Label, style)
+	switch i.form {
+	case BottomBar:
+		return theme.Scaled(bottomBarHeight-8) - 1
+	case Sidebar:
+		return max(theme.ScaledControl(51), bold.HeightFor(width-theme.Scaled(sidebarIndent))+theme.Scaled(8))
+	}
+	return bold.HeightFor(width) + theme.Scaled(theme.IconSize+21)
+}
+
+// CreateRenderer implements fyne.Widget.
+func (i *Item) CreateRenderer() fyne.WidgetRenderer {
+	background, icon, circle, count := render.NewRect(), render.NewIconRaster(), render.NewRect(), &canvas.Text{}
+	layout := func(size fyne.Size) {
+		background.Resize(size)
+		side, countSide := theme.Scaled(theme.IconSize), theme.Scaled(countSize)
+		countAt := fyne.NewPos(size.Width/2+side/2, theme.Scaled(3))
+		if indent := theme.Scaled(sidebarIndent); i.form == Sidebar {
+			h := i.label.HeightFor(size.Width - indent)
+			render.Place(icon, (indent-side)/2, (size.Height-side)/2, side, side)
+			render.Place(i.label, indent, (size.Height-h)/2, size.Width-indent, h)
+			countAt = fyne.NewPos(size.Width-1.4*countSide, (size.Height-countSide)/2)
+		} else {
+			h := i.label.HeightFor(size.Width)
+			top := (size.Height - side - h) / 2
+			render.Place(icon, (size.Width-side)/2, top, side, side)
+			render.Place(i.label, 0, top+side+theme.Scaled(3), size.Width, h)
+		}
+		render.Place(circle, countAt.X, countAt.Y, countSide, countSide)
+		render.Place(count, countAt.X, countAt.Y, countSide, countSide)
+	}
+	refresh := func() {
+		fill, ink := i.colors()
+		var focusRing fyne.ThemeColorName
+		if i.HasFocus {
+			focusRing = map[bool]fyne.ThemeColorName{true: theme.AccentColor, false: theme.CountBackground}[i.form == BottomBar]
+		}
+		render.StyleRect(background, fill, focusRing, 3, 10)
+		render.StyleRect(circle, theme.CountBackground, "", 0, countSize/2)
+		icon.Set(i.entry.Icon, ink)
+		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.NavigationBackground}
+		widget.SetCanvasText(count, strconv.Itoa(min(i.entry.Count, 99)), style.Centered())
+		circle.Hidden, count.Hidden = i.entry.Count == 0, i.entry.Count == 0
+	}
+	minSize := func() fyne.Size { return fyne.NewSize(theme.ControlSize(), i.HeightFor(i.Size().Width)) }
+	return render.NewRenderer(i, layout, minSize, refresh, background, icon.Raster, i.label, circle, count)
+}

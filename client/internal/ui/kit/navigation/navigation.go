@@ -1,0 +1,146 @@
+// Package navigation draws the list of places: a rail on a tablet, a bottom bar on a phone, a sidebar with a mouse.
+package navigation
+
+import (
+	"bytes"
+	"image/png"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Form is the shape of the navigation.
+type Form int
+
+// The forms.
+const (
+	Rail Form = iota
+	BottomBar
+	Sidebar
+)
+
+// Lengths at 100 % scale.
+const (
+	railWidth, sidebarWidth = 104, 244
+	bottomBarHeight         = 62
+	bottomEntryWidth        = 84
+	margin, gap             = 6, 2
+	markSize, brandHeight   = 44, 72
+	minPageWidth            = 520 // beside a rail
+	minPageWidthForSidebar  = 960
+)
+
+// FormFor returns the form for a window of the given width.
+func FormFor(width float32, hasMouse bool) Form {
+	switch {
+	case hasMouse && width >= theme.Scaled(sidebarWidth+minPageWidthForSidebar):
+		return Sidebar
+	case width >= theme.Scaled(railWidth+minPageWidth):
+		return Rail
+	}
+	return BottomBar
+}
+
+// Thickness returns the width of a rail or a sidebar, or the height of a bottom bar.
+func (f Form) Thickness() float32 {
+	return theme.Scaled([...]float32{Rail: railWidth, BottomBar: bottomBarHeight, Sidebar: sidebarWidth}[f])
+}
+
+// Entry is one place.
+type Entry struct {
+	ID    string
+	Icon  icons.Name
+	Label string
+	// Count is the number of things that wait for the user there.
+	Count int
+	// IsFrequent puts the entry into the bottom bar. The others are in its menu.
+	IsFrequent bool
+	IsSelected bool
+}
+
+// Model is all that the navigation shows.
+type Model struct {
+	Form Form
+	// Size is that of the window.
+	Size    fyne.Size
+	Office  string
+	Emblem  []byte // see NewMark
+	Entries []Entry
+	// Account is at the end of a rail or a sidebar, and in the menu of a bottom bar.
+	Account Entry
+}
+
+// New builds the navigation. open gets the ID of a pressed entry. Entries that do not fit are in a menu on c.
+func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
+	shown, rest := m.split()
+	var items []fyne.CanvasObject
+	for _, e := range shown {
+		items = append(items, newItem(e, m.Form, func() { open(e.ID) }))
+	}
+	if len(rest) > 0 {
+		more, menu := moreEntry(), []widget.MenuItem{}
+		for _, e := range rest {
+			more.IsSelected = more.IsSelected || e.IsSelected
+			menu = append(menu, widget.MenuItem{Icon: e.Icon, Label: e.Label, Run: func() { open(e.ID) }})
+		}
+		items = append(items, newItem(more, m.Form, func() { widget.ShowMenu(c, menu...) }))
+	}
+	if m.Form == BottomBar {
+		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
+	}
+	brand := NewMark(m.Emblem)
+	if m.Form == Sidebar {
+		style := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.TextOnNavigation, MaxLines: 2}
+		brand = widget.Row(10, 1, brand, widget.NewText(m.Office, style))
+	}
+	top := widget.Column(0, widget.WithPadding(margin, (brandHeight-markSize-margin)/2, brand), widget.Column(gap, items...))
+	all := widget.NewTopMiddleBottomLayout(nil, top, newItem(m.Account, m.Form, func() { open(m.Account.ID) }))
+	return widget.NewBar(widget.WithPadding(margin, margin, all)).WithColors(theme.NavigationBackground, "")
+}
+
+func moreEntry() Entry { return Entry{Icon: icons.Menu, Label: i18n.T("common.more")} }
+
+// split returns the entries that fit, and those for the menu.
+func (m Model) split() (shown, rest []Entry) {
+	if m.Form == BottomBar {
+		for _, e := range m.Entries {
+			if e.IsFrequent && float32(len(shown)+2)*theme.Scaled(bottomEntryWidth) <= m.Size.Width {
+				shown = append(shown, e)
+			} else {
+				rest = append(rest, e)
+			}
+		}
+		return shown, append(rest, m.Account)
+	}
+	height := func(e Entry) float32 {
+		return newItem(e, m.Form, nil).HeightFor(m.Form.Thickness()-theme.Scaled(2*margin)) + theme.Scaled(gap)
+	}
+	free := m.Size.Height - theme.Scaled(brandHeight+margin) - height(m.Account)
+	for i, e := range m.Entries {
+		if free -= height(e); free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
+			return m.Entries[:i], m.Entries[i:]
+		}
+	}
+	return m.Entries, nil
+}
+
+// NewMark returns the office's emblem, a PNG image, at the size of a button. Without one it shows the program's icon.
+func NewMark(emblem []byte) fyne.CanvasObject {
+	size := fyne.NewSquareSize(theme.Scaled(markSize))
+	if picture, err := png.Decode(bytes.NewReader(emblem)); err == nil {
+		mark := &canvas.Image{Image: picture, FillMode: canvas.ImageFillContain}
+		mark.SetMinSize(size)
+		return mark
+	}
+	ring := render.NewRect()
+	render.StyleRect(ring, theme.NavigationBackground, theme.CountBackground, 2, markSize/2)
+	ring.SetMinSize(size)
+	return container.NewCenter(ring, widget.NewIcon(icons.Landmark, theme.CountBackground, theme.IconSize))
+}

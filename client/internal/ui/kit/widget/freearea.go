@@ -1,0 +1,148 @@
+package widget
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Bounds is a rectangle in canvas units.
+type Bounds struct{ X, Y, Width, Height float32 }
+
+func (b Bounds) intersect(o Bounds) Bounds {
+	x, y := max(b.X, o.X), max(b.Y, o.Y)
+	return Bounds{x, y, max(min(b.X+b.Width, o.X+o.Width)-x, 0), max(min(b.Y+b.Height, o.Y+o.Height)-y, 0)}
+}
+
+func (b Bounds) overlap(others ...Bounds) (area float32) {
+	for _, o := range others {
+		both := b.intersect(o)
+		area += both.Width * both.Height
+	}
+	return area
+}
+
+// Lengths of a message at 100 % scale.
+const messageMargin, messageWidth, narrowMessageWidth = 8, 640, 420
+
+// obstacles lists what a message should not cover, relative to the origin of a screen.
+type obstacles struct {
+	size fyne.Size
+	// isLasting selects the rules for a notice that stays. Scrolled controls then count as content, at their
+	// positions before scrolling, so that the notice does not move when the screen is drawn again.
+	isLasting         bool
+	controls, content []Bounds
+	scrolls           map[*Scroll]Bounds
+}
+
+func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *obstacles {
+	f := &obstacles{size: size, isLasting: isLasting, scrolls: map[*Scroll]Bounds{}}
+	f.add(screen, fyne.Position{}, Bounds{0, 0, size.Width, size.Height}, &f.controls)
+	return f
+}
+
+func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, controls *[]Bounds) {
+	if o == nil || !o.Visible() {
+		return
+	}
+	origin = origin.Add(o.Position())
+	seen := clip.intersect(Bounds{origin.X, origin.Y, o.Size().Width, o.Size().Height})
+	if seen.Width*seen.Height == 0 {
+		return
+	}
+	var children []fyne.CanvasObject
+	switch o := o.(type) {
+	case *fyne.Container:
+		children = o.Objects
+	case *Scroll:
+		if children, clip, f.scrolls[o] = []fyne.CanvasObject{o.Content}, seen, seen; f.isLasting {
+			origin, controls = origin.Subtract(o.Content.Position()), &f.content
+		}
+	case *Text, *Chip, *Icon, *fynewidget.Separator:
+		f.content = append(f.content, seen)
+	case *Floating, *Card:
+		*controls = append(*controls, seen)
+	case interface{ Parts() []fyne.CanvasObject }:
+		children = o.Parts()
+	case fyne.Widget:
+		if _, isPage := o.(fyne.Draggable); seen.Height < f.size.Height/3 || !isPage && clip.Height < f.size.Height {
+			*controls = append(*controls, seen) // a large widget outside a list is a document or a layer over one
+		}
+	}
+	for _, child := range children {
+		f.add(child, origin, clip, controls)
+	}
+}
+
+// tops returns the upper edges at which an area of the given height touches the screen's edge or a control.
+func (f *obstacles) tops(height, margin float32) []float32 {
+	lowest := max(f.size.Height-height-margin, 0)
+	tops := []float32{lowest, min(margin, lowest)}
+	for _, c := range f.controls {
+		tops = append(tops, c.Y-height-margin)
+	}
+	slices.Sort(tops)
+	return slices.DeleteFunc(slices.Compact(tops), func(y float32) bool { return y < 0 || y > lowest })
+}
+
+// bestArea returns the area that covers the fewest controls, and then is lowest and covers the least content.
+func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds) {
+	const controlCost = 1e5 // for each square unit; content costs 1
+	margin, lowestCost, distanceCost := theme.Scaled(messageMargin), float32(math.MaxFloat32), float32(20)
+	if f.isLasting {
+		distanceCost = 2000
+	}
+	for _, limit := range []float32{messageWidth, narrowMessageWidth} {
+		w := min(theme.Scaled(limit), f.size.Width-2*margin)
+		h := heightFor(w)
+		for _, y := range f.tops(h, margin) {
+			for _, x := range []float32{(f.size.Width - w) / 2, f.size.Width - w - margin, margin} {
+				b := Bounds{x, y, w, h}
+				if cost := controlCost*b.overlap(f.controls...) + b.overlap(f.content...) + distanceCost*(f.size.Height-y); cost < lowestCost {
+					best, lowestCost = b, cost
+				}
+			}
+		}
+	}
+	return best
+}
+
+// widestGap returns the widest area of the given height that has no control, such as the title of a page.
+func (f *obstacles) widestGap(height float32) (best Bounds) {
+	margin := theme.Scaled(2)
+	slices.SortFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
+	for _, y := range f.tops(height, margin) {
+		x, row := margin, Bounds{0, y, f.size.Width + 1, height}
+		for _, c := range append(f.controls, Bounds{f.size.Width, y, 1, height}) {
+			if row.overlap(c) == 0 {
+				continue
+			}
+			if w := c.X - margin - x; w > best.Width {
+				best = Bounds{x, y, w, height}
+			}
+			x = max(x, c.X+c.Width+margin)
+		}
+	}
+	return best
+}
+
+// NoticeArea returns the place for a lasting notice over a screen of the given size: at the bottom, above the fixed
+// controls, and at most half as high as the screen. The lists below it get room to scroll their last row above it.
+// screen may be nil.
+func NoticeArea(screen fyne.CanvasObject, size fyne.Size, heightFor func(width float32) float32) Bounds {
+	f := findObstacles(screen, size, true)
+	area := f.bestArea(func(w float32) float32 {
+		return min(heightFor(w), max(size.Height/2, min(minNestedMiddleHeight, size.Height)))
+	})
+	for scroll, b := range f.scrolls {
+		if area.overlap(b) > 0 {
+			scroll.reserveAtEnd(b.Y + b.Height - area.Y)
+		}
+	}
+	return area
+}

@@ -1,0 +1,168 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// WithNotices shows notices over screen, which keeps its size; see NoticeArea. notices may be nil or hidden.
+func WithNotices(screen, notices fyne.CanvasObject) *fyne.Container {
+	if notices == nil {
+		return container.NewStack(screen)
+	}
+	f := NewFloating(notices)
+	return container.New(noticesLayout{f}, screen, f)
+}
+
+type noticesLayout struct{ notices *Floating }
+
+func (noticesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
+
+func (l noticesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	objects[0].Resize(size)
+	var b Bounds
+	if size.Width > 0 && l.notices.content.height(size.Width) > 0 {
+		b = NoticeArea(objects[0], size, l.notices.content.height)
+	}
+	render.Place(l.notices, b.X, b.Y, b.Width, b.Height)
+}
+
+// Floating is a message over a screen. Taps do not pass through it, other messages avoid it, and it scrolls if it gets
+// less height than it needs.
+type Floating struct {
+	fynewidget.BaseWidget
+	content frameTopOrBottom
+}
+
+// NewFloating creates a Floating.
+func NewFloating(content fyne.CanvasObject) *Floating {
+	f := &Floating{content: frameTopOrBottom{object: content}}
+	f.ExtendBaseWidget(f)
+	return f
+}
+
+// TappedSecondary makes Fyne choose f as the target of any tap, without making it a control.
+func (*Floating) TappedSecondary(*fyne.PointEvent) {}
+
+// Parts returns the content.
+func (f *Floating) Parts() []fyne.CanvasObject {
+	return []fyne.CanvasObject{f.content.displayedObject()}
+}
+
+// CreateRenderer implements fyne.Widget.
+func (f *Floating) CreateRenderer() fyne.WidgetRenderer {
+	d := &render.Renderer{Size: f.Size, Children: f.Parts(), OnRefresh: func() {}}
+	d.OnMinSize = func() fyne.Size { return fyne.NewSize(0, f.content.height(max(f.Size().Width, MinWrapWidth))) }
+	d.OnLayout = func(size fyne.Size) {
+		f.content.setScrollable(size.Width > 0 && size.Height < f.content.height(size.Width)-0.5)
+		d.Children = f.Parts()
+		render.Place(d.Children[0], 0, 0, size.Width, size.Height)
+	}
+	return d.Init()
+}
+
+// Toast shows one temporary message over a screen, where it covers no control. If no such area is large enough, the
+// text is shortened, and a tap shows the whole message.
+type Toast struct {
+	box    *fyne.Container // the screen, and then the message if there is one
+	banner *Banner
+	area   Bounds
+	size   fyne.Size // for which area was chosen
+}
+
+// NewToast creates a Toast without a message.
+func NewToast(screen fyne.CanvasObject) *Toast {
+	t := &Toast{}
+	t.box = &fyne.Container{Layout: t, Objects: []fyne.CanvasObject{screen}}
+	return t
+}
+
+// Object returns the screen with the message.
+func (t *Toast) Object() fyne.CanvasObject { return t.box }
+
+// Message returns the current message, or nil.
+func (t *Toast) Message() *Banner { return t.banner }
+
+// Show replaces the message; nil removes it.
+func (t *Toast) Show(message *Banner) {
+	t.banner, t.size, t.box.Objects = message, fyne.Size{}, t.box.Objects[:1:1]
+	t.AvoidControls()
+	render.Repaint(t.box)
+}
+
+// MinSize implements fyne.Layout.
+func (t *Toast) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
+
+// Layout implements fyne.Layout.
+func (t *Toast) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	objects[0].Resize(size)
+	t.AvoidControls()
+}
+
+// AvoidControls moves the message if the screen now has a control below it.
+func (t *Toast) AvoidControls() {
+	screen, size := t.box.Objects[0], t.box.Size()
+	if t.banner == nil || size.Width <= 0 {
+		return
+	}
+	f := findObstacles(screen, size, false)
+	if size == t.size && t.area.overlap(f.controls...) == 0 {
+		return
+	}
+	area, message := f.bestArea(t.banner.HeightFor), fyne.CanvasObject(NewFloating(t.banner))
+	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
+		if area, message = f.widestGap(theme.ControlSize()), newShortMessage(t.banner); area.Width < minTextWidthBesideChips {
+			area = f.bestArea(func(float32) float32 { return theme.ControlSize() })
+		}
+	}
+	if size != t.size || area != t.area {
+		t.area, t.size, t.box.Objects = area, size, []fyne.CanvasObject{screen, message}
+		render.Place(message, area.X, area.Y, area.Width, area.Height)
+		render.Repaint(t.box)
+	}
+}
+
+// ShortMessage shows a Banner in two small lines. A tap opens the whole message with its button.
+type ShortMessage struct {
+	Pressable
+	banner *Banner
+}
+
+func newShortMessage(b *Banner) *ShortMessage {
+	m := &ShortMessage{banner: b}
+	m.OnPress = func() {
+		if b.action == nil {
+			ShowWholeText(m, b.text.text)
+		} else if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
+			NewConfirmDialog(Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")}, b.action.OnTapped).ShowOn(c)
+		}
+	}
+	m.ExtendBaseWidget(m)
+	return m
+}
+
+// CreateRenderer implements fyne.Widget.
+func (m *ShortMessage) CreateRenderer() fyne.WidgetRenderer {
+	fill, ink, _ := m.banner.appearance()
+	background, words := render.NewRect(), m.banner.text.text
+	if m.banner.action != nil {
+		words = i18n.JoinWithDots(words, m.banner.action.label)
+	}
+	text := NewText(words, Style{Size: theme.SmallTextSize, Color: ink, MaxLines: 2}.Centered())
+	layout := func(size fyne.Size) {
+		pad := theme.Scaled(messageMargin)
+		h := text.HeightFor(size.Width - 2*pad)
+		background.Resize(size)
+		render.Place(text, pad, (size.Height-h)/2, size.Width-2*pad, h)
+	}
+	refresh := func() { render.StyleRect(background, fill, ink, 1, theme.SmallCornerRadius) }
+	return render.NewRenderer(m, layout, func() fyne.Size { return fyne.Size{} }, refresh, background, text)
+}
+
+// Text returns the whole message.
+func (m *ShortMessage) Text() string { return m.banner.text.text }

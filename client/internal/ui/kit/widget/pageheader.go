@@ -1,0 +1,81 @@
+package widget
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// PageHeader describes the top of a page. Only Title is required.
+type PageHeader struct {
+	Title, Subtitle string
+	// OnBack adds a back button.
+	OnBack func()
+	// Actions are at the top right, the filled button last. In a compact header they are below the title.
+	Actions []fyne.CanvasObject
+	// Menu holds the rare and the destructive actions.
+	Menu []MenuItem
+	// Tabs, SelectedTab and OnTab are the arguments of NewTabs.
+	Tabs        []string
+	SelectedTab int
+	OnTab       func(int)
+	// IsCompact selects the form for a phone.
+	IsCompact bool
+}
+
+// Build returns the header. Its menu opens on c. A title of more than two lines is clamped, and the menu shows it whole.
+func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
+	style, padX, padY := StyleTitle, float32(24), float32(10)
+	if h.IsCompact {
+		style, padX, padY = StyleCardTitle, 16, 4
+	}
+	if style.MaxLines = 2; utf8.RuneCountInString(h.Title) > maxWholeTitle {
+		if style.Size = theme.CardTitleTextSize; h.IsCompact {
+			style.Size = theme.BodyTextSize
+		}
+		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(c.Content(), h.Title) }})
+	}
+	titles := Column(0, NewText(h.Title, style), NewText(h.Subtitle, StyleSecondary))
+	row, titleAt := []fyne.CanvasObject{container.New(headerTitleLayout{}, titles)}, 0
+	if h.OnBack != nil {
+		back := NewIconButton(icons.ChevronLeft, i18n.T("common.back"), h.OnBack).WithoutLabel()
+		row, titleAt, padX = slices.Insert(row, 0, fyne.CanvasObject(back)), 1, padX-12
+	}
+	if !h.IsCompact {
+		row = append(row, h.Actions...)
+	}
+	if len(h.Menu) > 0 {
+		row = append(row, NewIconButton(icons.Ellipsis, i18n.T("common.more_actions"), func() { ShowMenu(c, h.Menu...) }).WithoutLabel())
+	}
+	rows := []fyne.CanvasObject{WithPadding(padX, padY, Row(padY, titleAt, row...))}
+	if h.IsCompact && len(h.Actions) > 0 {
+		rows = append(rows, WithPadding(16, 6, NewWrappingRow(8, h.Actions...)))
+	}
+	if len(h.Tabs) > 0 {
+		rows = append(rows, WithPadding(padY, 0, newTabRow(h.Tabs, h.SelectedTab, h.OnTab)))
+	}
+	return NewBar(Column(0, append(rows, Divider())...))
+}
+
+// headerTitleLayout makes a title at least as high as a button, so that a header keeps its height when a button goes.
+type headerTitleLayout struct{}
+
+func (headerTitleLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	return max(HeightFor(objects[0], width), theme.ControlSize())
+}
+
+func (headerTitleLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	return objects[0].MinSize().Max(fyne.NewSize(minTextWidthBesideChips, theme.ControlSize()))
+}
+
+func (headerTitleLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	h := HeightFor(objects[0], size.Width)
+	render.Place(objects[0], 0, (size.Height-h)/2, size.Width, h)
+}

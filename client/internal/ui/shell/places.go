@@ -1,0 +1,188 @@
+package shell
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/navigation"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// PlaceID names a place. Its address is "/" and the ID.
+type PlaceID string
+
+// The places that every user has.
+const (
+	PlaceHome      PlaceID = "home"
+	PlaceMeetings  PlaceID = "meetings"
+	PlaceOpinions  PlaceID = "opinions"
+	PlaceDocuments PlaceID = "documents"
+	PlaceTasks     PlaceID = "tasks"
+	PlaceLibrary   PlaceID = "library"
+	PlaceNotes     PlaceID = "notes"
+	PlaceSearch    PlaceID = "search" // only the sidebar lists it; otherwise home has a button
+)
+
+// Place is an entry of the navigation.
+type Place struct {
+	ID       PlaceID
+	Icon     icons.Name
+	LabelKey string
+	// Count is the number of things that wait for the user there.
+	Count int
+	// Open pushes the place's view. It is nil for home.
+	Open func()
+}
+
+// PlacedView is a View that belongs to a place, from wherever it was opened. Beside a rail it has no back button.
+type PlacedView interface{ Place() PlaceID }
+
+// FullWindowView is embedded, in place of BaseView, by a view that hides the navigation.
+type FullWindowView struct{ BaseView }
+
+func (FullWindowView) fillsWindow() {}
+
+// OpenPlace closes all views except the first and opens a place, so that Back leads home. It stops at a form that asks
+// about unsaved input. It reports whether the place is open; it is not if the user has no such place.
+func (s *Shell) OpenPlace(id PlaceID) bool {
+	places := s.router.Places()
+	at := slices.IndexFunc(places, func(p Place) bool { return p.ID == id })
+	if at < 0 {
+		return false
+	}
+	defer s.onTopViewChanged()
+	for stack := s.Host.Stack; stack.Len() > 1; {
+		before := stack.Len()
+		if !stack.HandleEscape() {
+			s.closeScreen().Close()
+		}
+		if stack.Len() >= before {
+			return false
+		}
+	}
+	s.openedPlace = id
+	if render.CallIfSet(places[at].Open); len(s.viewStack) == 1 {
+		s.openedPlace = ""
+	}
+	return true
+}
+
+// CurrentPlace returns the place that the top view belongs to.
+func (s *Shell) CurrentPlace() PlaceID {
+	for _, v := range slices.Backward(s.viewStack) {
+		if placed, ok := v.(PlacedView); ok {
+			return placed.Place()
+		}
+	}
+	return cmp.Or(s.openedPlace, PlaceHome)
+}
+
+// isAtPlace reports whether the top view is the first one of a place.
+func (s *Shell) isAtPlace() bool {
+	return len(s.viewStack) == 1 || len(s.viewStack) == 2 && s.openedPlace != ""
+}
+
+// Header builds the header of the top view. It chooses the form for the window, and adds a back button unless the
+// navigation replaces that.
+func (s *Shell) Header(h widget.PageHeader) fyne.CanvasObject {
+	h.IsCompact = s.IsCompact()
+	if _, isPlaced := s.TopView().(PlacedView); h.OnBack == nil && !s.isAtPlace() && (h.IsCompact || !isPlaced) {
+		h.OnBack = s.GoBack
+	}
+	return h.Build(s.Window.Canvas())
+}
+
+// IsCompact reports whether the window is too narrow for a rail. The top view is drawn again when this changes.
+func (s *Shell) IsCompact() bool { return s.navigationForm() == navigation.BottomBar }
+
+func (s *Shell) navigationForm() navigation.Form {
+	return navigation.FormFor(s.Window.Canvas().Size().Width, s.prefs.Mouse)
+}
+
+func (s *Shell) showsNavigation() bool {
+	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
+	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || s.isAtPlace() && s.Host.Stack.Depth() == 0)
+}
+
+func (s *Shell) navigationModel() *navigation.Model {
+	if !s.showsNavigation() {
+		return nil
+	}
+	m, name := &navigation.Model{Form: s.frame.form, Size: s.frame.box.Size()}, s.services.Agenda.CurrentUser().Name
+	if m.Office, m.Emblem = s.services.Chair.Office(); m.Form == navigation.Rail {
+		name = name[strings.LastIndexByte(name, ' ')+1:] // the given name, by which people are addressed
+	}
+	m.Account = navigation.Entry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
+	for _, p := range s.router.Places() {
+		if p.ID != PlaceSearch || m.Form == navigation.Sidebar {
+			m.Entries = append(m.Entries, navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count,
+				IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks})
+		}
+	}
+	return m
+}
+
+func (s *Shell) refreshNavigation() {
+	f := s.frame
+	if form := s.navigationForm(); form != f.form {
+		f.form, s.lastDrawnModel = form, nil
+	}
+	m := s.navigationModel()
+	changed := f.navigation.RebuildIfChanged([]any{m, s.appliedTheme}, func() fyne.CanvasObject {
+		if m == nil {
+			return nil
+		}
+		return navigation.New(*m, s.Window.Canvas(), func(id string) {
+			if id == "" {
+				s.router.OpenAccountMenu()
+			} else {
+				s.OpenPlace(PlaceID(id))
+			}
+		})
+	})
+	if changed {
+		f.Layout(f.box.Objects, f.box.Size())
+	}
+}
+
+// frame lays out the pages beside the navigation. The pages come first in the order of the Tab key.
+type frame struct {
+	pane.FillLayout
+	box        *fyne.Container
+	navigation *pane.Component
+	form       navigation.Form
+	size       fyne.Size
+	onResized  func()
+}
+
+func newFrame(pages fyne.CanvasObject, onResized func()) *frame {
+	f := &frame{navigation: pane.NewSpaceFillingComponent(), onResized: onResized}
+	f.box = &fyne.Container{Layout: f, Objects: []fyne.CanvasObject{pages, f.navigation.Object()}}
+	return f
+}
+
+// Layout implements fyne.Layout.
+func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	switch pages, bar, t := objects[0], objects[1], f.form.Thickness(); {
+	case !bar.Visible():
+		render.Place(pages, 0, 0, size.Width, size.Height)
+	case f.form == navigation.BottomBar:
+		render.Place(pages, 0, 0, size.Width, size.Height-t)
+		render.Place(bar, 0, size.Height-t, size.Width, t)
+	default:
+		render.Place(pages, t, 0, size.Width-t, size.Height)
+		render.Place(bar, 0, 0, t, size.Height)
+	}
+	if size != f.size {
+		f.size = size
+		f.onResized()
+	}
+}
