@@ -239,6 +239,7 @@ func (r *Room) Start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	var jobs sync.WaitGroup
 	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
+	mailQueue.CheckBeforeSending(mailings.IsCurrent)
 	mailings.QueueIssued(ctx)
 	mailings.QueueRequests(ctx)
 	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })

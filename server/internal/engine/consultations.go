@@ -48,12 +48,15 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	}
 }
 
-// OpenConsultations returns the sorted IDs of the consultations that wait for answers. It checks no permissions.
-func (reg *Registry) OpenConsultations() (ids []string) {
+// AwaitingAction returns the sorted IDs of the consultations that wait for answers. It adds the meetings and consultations
+// that wait for an approval or a signature, if they changed after the given time. It checks no permissions.
+func (reg *Registry) AwaitingAction(changedAfter time.Time) (ids []string) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		if s.body.Consultation.Stage == string(meeting.StageOpen) {
+		stage := meeting.ConsultationStage(s.body.Consultation.Stage)
+		awaitsLeader := stage == meeting.StageSubmitted || slices.ContainsFunc(s.body.OfficialNotices, officialNotices.awaitsLeader)
+		if stage == meeting.StageOpen || awaitsLeader && s.ChangedAt.After(changedAfter) {
 			ids = append(ids, id)
 		}
 	}

@@ -1,5 +1,5 @@
 // Package distribution sends issued official documents to their readers by e-mail. It also asks members by e-mail
-// for their written opinions, and invited units for the names of their attendees.
+// for their written opinions, leaders for approvals and signatures, and invited units for the names of their attendees.
 //
 // The event that issues a document records that it is to be mailed. [Service] derives one mailing from each such event,
 // with an ID that depends only on the version. The mail queue ignores an ID that it has seen, so each reader's e-mail
@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	// deliveryPeriod is how long after a document is issued the server tries to send it.
+	// deliveryPeriod is how long after a document is submitted, approved or issued the server tries to send its e-mails.
 	deliveryPeriod = 7 * 24 * time.Hour
 	// maxAttachmentBytes keeps a message, after base64 encoding, below the usual limits of mail servers.
 	maxAttachmentBytes = 10 << 20
@@ -152,7 +152,7 @@ func (s Service) emails(ctx context.Context, state meeting.State, v meeting.Offi
 		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).Receives(v.Version) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: state.OfficialTitle(v) + ": " + state.Title, Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})
+				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})
 		}
 	}
 	return out, nil
@@ -167,11 +167,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 		}
 		return title
 	}
-	subject := "Cuộc họp: "
-	if state.Purpose == meeting.ForOpinions {
-		subject = "Nội dung lấy ý kiến: "
-	}
-	lines := []string{describe(v.Version) + " đã được ban hành.", subject + state.Title + "."}
+	lines := []string{describe(v.Version) + " đã được ban hành.", s.titleLine(state)}
 	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")

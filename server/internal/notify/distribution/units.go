@@ -2,14 +2,11 @@ package distribution
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"log/slog"
 	"slices"
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -35,15 +32,15 @@ func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.Open
 			admins = active
 		}
 	}
-	sum := sha256.Sum256([]byte(m.ID + "/" + string(invitation.Unit)))
-	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("unit-%x", sum[:16]), QueuedAt: s.Mail.Now(), Expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
-	out.ID = fmt.Sprint(out.MeetingID, "-", m.Starts.Unix())
-	request := room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
+	r := request{people: admins, subject: "Đề nghị cử người dự họp: " + m.Title, expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
+	r.Topic, r.Occasion = m.ID+"/"+string(invitation.Unit), m.Starts.Unix()
+	r.text = room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
 	if !m.Starts.IsZero() {
-		request += "Thời gian: " + datefmt.LongTimeAndDate(m.Starts.In(workday.VietnamTimeZone)) + ".\n"
+		r.text += "Thời gian: " + datefmt.LongTimeAndDate(m.Starts.In(workday.VietnamTimeZone)) + ".\n"
 	}
 	if m.Place != "" {
-		request += "Địa điểm: " + m.Place + ".\n"
+		r.text += "Địa điểm: " + m.Place + ".\n"
 	}
-	return s.sendOnce(ctx, out, admins, "Đề nghị cử người dự họp: "+m.Title, request+"Đề nghị cử người dự trong ứng dụng Phòng họp không giấy.")
+	r.text += "Đề nghị cử người dự trong ứng dụng Phòng họp không giấy."
+	return s.sendOnce(ctx, r)
 }

@@ -65,6 +65,7 @@ type Service struct {
 	// update and updateNeeded are the arguments of UpdateBeforeSending.
 	update       func(context.Context) (ok bool)
 	updateNeeded <-chan struct{}
+	isCurrent    func(context.Context, Email) (bool, error)
 	onQueued     func(context.Context, Mailing)
 
 	saveMu sync.Mutex // orders calls of SaveSettings
@@ -91,7 +92,8 @@ type retryState struct {
 // New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
 	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{},
-		update: func(context.Context) bool { return true }, onQueued: func(context.Context, Mailing) {}}
+		update: func(context.Context) bool { return true }, onQueued: func(context.Context, Mailing) {},
+		isCurrent: func(context.Context, Email) (bool, error) { return true, nil }}
 }
 
 // OnQueued makes Send call f with each mailing that it has stored. Call OnQueued before Send.
@@ -102,6 +104,12 @@ func (s *Service) OnQueued(f func(context.Context, Mailing)) { s.onQueued = f }
 // calls it again within a minute. Call UpdateBeforeSending before Run.
 func (s *Service) UpdateBeforeSending(update func(context.Context) (ok bool), needed <-chan struct{}) {
 	s.update, s.updateNeeded = update, needed
+}
+
+// CheckBeforeSending makes Run call isCurrent just before it sends an e-mail. If it returns false, the e-mail is dropped
+// with the state Replaced. After an error, the e-mail stays queued. Call CheckBeforeSending before Run.
+func (s *Service) CheckBeforeSending(isCurrent func(context.Context, Email) (bool, error)) {
+	s.isCurrent = isCurrent
 }
 
 // Send queues a mailing. It is stored durably when Send returns.
@@ -239,13 +247,12 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			conn, err = s.connect(ctx)
 		}
 		if err == nil {
-			s.update(ctx)
-			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailingID, d.person)
-			if readErr != nil {
-				s.Log.Error("cannot read mail queue", "err", readErr)
-				return minRetryDelay
+			send, checkErr := s.shouldSend(ctx, d)
+			if checkErr != nil {
+				s.Log.Error("cannot check a queued e-mail; will retry", "err", checkErr)
+				next = min(next, minRetryDelay)
 			}
-			if !pending { // replaced since the round started
+			if !send {
 				continue
 			}
 			err = conn.Send(ctx, s.buildMessage(d))
@@ -263,6 +270,21 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 		s.clearServerFailure()
 	}
 	return next
+}
+
+// shouldSend reports whether an e-mail is still pending and current. It drops one that is not current.
+func (s *Service) shouldSend(ctx context.Context, d dueEmail) (bool, error) {
+	s.update(ctx)
+	if pending, err := s.Store.IsPending(ctx, d.mailingID, d.person); err != nil || !pending {
+		return false, err
+	}
+	if current, err := s.isCurrent(ctx, d.email); err != nil || current {
+		return err == nil, err
+	}
+	s.mu.Lock()
+	delete(s.retryByEmail, d.emailKey)
+	s.mu.Unlock()
+	return false, s.Store.SaveOutcome(ctx, Delivery{MailingID: d.mailingID, Person: d.person, State: Replaced, At: s.Now()})
 }
 
 func toFailure(err error) *SendFailure {

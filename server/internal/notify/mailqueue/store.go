@@ -44,7 +44,7 @@ const (
 	Waiting  State = "waiting"
 	Sent     State = "sent" // accepted by the mail server
 	Refused  State = "refused"
-	Replaced State = "replaced" // superseded by a newer e-mail before it was sent
+	Replaced State = "replaced" // superseded by a newer e-mail, or outdated, before it was sent
 )
 
 // Delivery is the delivery status of one e-mail.

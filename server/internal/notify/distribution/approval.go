@@ -1,0 +1,42 @@
+package distribution
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
+)
+
+// officialRequests asks the chairs to approve each submitted document, and the signers to sign each approved one. The
+// person who took the previous step is not asked, because their screen has already shown the next one.
+func (s Service) officialRequests(state meeting.State, room roster.State, now time.Time) (out []request) {
+	for _, ref := range state.RecordedOfficialRefs() {
+		v := meeting.OfficialVersion{Ref: ref, Version: state.OfficialDocument(ref).Latest()}
+		if room.ErasedFiles[v.LatestFile().Hash] {
+			continue
+		}
+		step, previous, verb, people := official.StepApprove, v.Submitted, "duyệt", slices.Collect(maps.Keys(state.People))
+		if v.State == official.Approved {
+			step, previous, verb, people = official.StepSign, v.Approved, "ký", nil
+			for _, role := range v.MissingSignatures(ref.Type) {
+				people = append(people, v.Signers.Of(role).Person)
+			}
+		}
+		people = slices.DeleteFunc(slices.Compact(people), func(who roster.PersonID) bool {
+			return who == previous.By || state.NextOfficialStep(who, ref, now) != step
+		})
+		name := state.OfficialTitle(v) // without the subject, which may be the title of a confidential draft
+		out = append(out, request{
+			requestID: requestID{Topic: fmt.Sprintf("%s/%s/%s/%s", step, ref.Type, ref.Item, ref.Key), Occasion: previous.At.UnixMilli()},
+			people:    people, expires: previous.At.Add(deliveryPeriod),
+			subject: "Trình " + verb + " " + name + ": " + s.title(state),
+			text: name + " đang chờ đồng chí " + verb + ".\n" + s.titleLine(state) +
+				"\nKính đề nghị đồng chí xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
+		})
+	}
+	return out
+}
