@@ -207,6 +207,17 @@ func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool)
 	return s.readCachedDocumentPart(pageImagePart(r, page, width))
 }
 
+// CoverImage returns an encoded image of a document's first page: a cached one, or else a small one from the server.
+// That has its own cache name, so that the reader does not show it in place of a sharper image.
+func (s *Session) CoverImage(ctx context.Context, r DocumentRef) ([]byte, error) {
+	if width := s.CachedImageWidth(r, 1); width > 0 {
+		return s.PageImage(ctx, r, 1, width)
+	}
+	part := pageImagePart(r, 1, protocol.WidthSmall)
+	part.cacheBaseName = "cover"
+	return s.loadDocumentPart(ctx, part)
+}
+
 // CachedImageWidth returns the width in pixels of the largest cached image of a page, or 0 if there is none that is
 // large enough to read. It ignores images from the previous renderer version, and does not block.
 func (s *Session) CachedImageWidth(r DocumentRef, page int) int {

@@ -245,7 +245,7 @@ func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGB
 	w, h := d.PageSize(page)
 	scale := float32(width) / max(w, h/maxImageHeightRatio)
 	size := image.Pt(max(int(w*scale+0.5), 1), max(int(h*scale+0.5), 1))
-	bitmap, err := d.RenderPage(ctx, pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}})
+	bitmap, err := d.session.RenderPage(ctx, d.ref, pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}})
 	if err != nil {
 		return nil, err
 	}
@@ -257,6 +257,7 @@ func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGB
 // neither render the page nor scale down a larger cached image. If the download fails, it falls back to any cached
 // width. Callers must not modify the image. Use device.ErrorCode to classify errors.
 func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	d.noteShown()
 	if img, err := d.renderImage(ctx, page, width); err == nil {
 		return img, nil
 	}

@@ -88,6 +88,22 @@ func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.B
 		button(meeting.SendsSubstitute, widget.ButtonTinted, form(meeting.SendsSubstitute)))
 }
 
+// OpenInvitationReply asks in a dialog whether the user will attend a meeting.
+func (a *Area) OpenInvitationReply(meetingID string) {
+	var items []widget.MenuItem
+	for _, reply := range []meeting.RSVPReply{meeting.Coming, meeting.Absent, meeting.SendsSubstitute} {
+		word, icon := display.InvitationReplyLabel(reply)
+		items = append(items, widget.MenuItem{Icon: icon, Label: word, Run: func() {
+			if reply == meeting.Coming {
+				a.submitInvitationReply(meetingID, meeting.GiveRSVP{Reply: reply}, nil)
+			} else {
+				a.Shell.Push(newInvitationReplyForm(a, meetingID, reply, nil))
+			}
+		}})
+	}
+	widget.ShowMenu(a.Shell.Window.Canvas(), items...)
+}
+
 // submitInvitationReply sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
 func (a *Area) submitInvitationReply(meetingID string, reply meeting.GiveRSVP, onAnswered func()) bool {
 	err := a.Agenda.AnswerInvitation(meetingID, reply)

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
+	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
@@ -31,7 +32,8 @@ import (
 
 // App is the user interface of one window. It implements shell.Router.
 type App struct {
-	Shell *shell.Shell
+	Shell  *shell.Shell
+	Covers *cover.Cache
 
 	SignIn            signinscreen.Area
 	Settings          settingsscreen.Area
@@ -71,6 +73,7 @@ type App struct {
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
 func New(services Services, window fyne.Window, options shell.Options) *App {
 	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
+	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
 	a.connectConsoleCallbacks()
 	a.connectConsultations(services.Consultations)
@@ -125,6 +128,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 // FirstView implements shell.Router.
 func (a *App) FirstView(stage device.SignInStage) shell.View {
 	a.autoOpenedMeetingID = ""
+	a.Covers.Clear()
 	if stage == device.StageLocked {
 		a.routeLoaded, a.isAgendaRestored = false, false // unlocking reopens the meeting and the page
 		return a.SignIn.NewLockPage()
@@ -162,6 +166,7 @@ func (a *App) AfterDraw() {
 	if !a.agenda.IsInOtherSitting("") { // the alerts are kept until the sitting ends
 		a.Tasks.NotifyUpdates()
 	}
+	a.Covers.Update()
 	a.saveRoute()
 }
 

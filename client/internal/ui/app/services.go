@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/attendancescreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
+	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/homescreen"
@@ -53,6 +54,7 @@ type Services struct {
 	Device    DeviceService
 	Meetings  AgendaService
 	Documents ReaderService
+	Covers    cover.Source
 }
 
 // DeviceService is the part of device.Device that navigation uses.
@@ -109,7 +111,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Commands: c.Device, Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, LoadDocument: loadTaskDocument},
-		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader,
+		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader, Covers: c.Reader,
 	}
 }
 

@@ -52,8 +52,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	w := test.NewTempWindow(t, nil)
 	w.SetPadded(false)
 	w.Resize(size)
-	s := StartAppInWindow(f, w, o)
-	s.T, s.mainQueue = t, queue
+	s := (&Harness{T: t, Fake: f, mainQueue: queue}).start(w, o)
 	t.Cleanup(func() {
 		s.Close()
 		restore()
@@ -64,10 +63,13 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 
 // StartAppInWindow starts the application in an existing window, for benchmarks. The caller must close it.
 func StartAppInWindow(f *Fake, w fyne.Window, o shell.Options) *Harness {
+	return (&Harness{Fake: f}).start(w, o)
+}
+
+func (s *Harness) start(w fyne.Window, o shell.Options) *Harness {
 	if BuildApp == nil {
 		panic("screentest: the package's TestMain must call apptest.Main")
 	}
-	s := &Harness{Fake: f}
 	BuildApp(s, w, o)
 	return s
 }

@@ -38,6 +38,9 @@ func Main(m *testing.M) {
 
 func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	a := app.New(servicesFromFake(h.Fake), w, o)
+	if h.T != nil {
+		h.T.Cleanup(a.Covers.Clear)
+	}
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
 		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
@@ -63,6 +66,6 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Consultations:     consultationscreen.Services{Commands: &f.Consultation, Device: f, Consultations: consultations.New(&f.Consultation, &f.Consultation), Uploads: f, LoadDocument: f.Document},
 		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Commands: f, Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, LoadDocument: f.TaskDocument},
-		Device:            f, Meetings: f, Documents: f,
+		Device:            f, Meetings: f, Documents: f, Covers: screentest.FakeCovers{},
 	}
 }

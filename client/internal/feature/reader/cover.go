@@ -1,0 +1,40 @@
+package reader
+
+import (
+	"context"
+	"image"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// HasCover reports whether a file's first page may be shown outside the reader. It may not if the file is confidential,
+// erased, or not among the user's documents. It does not block.
+func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string) bool {
+	view := svc.device.SessionView()
+	state := view.Meetings[meetingID]
+	return hasVersion(state, item, hash) && !handlingOf(state, item, hash).IsConfidential() && !view.Roster.ErasedFiles[hash]
+}
+
+// Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. The PDF
+// engine is used only if no image is available, because it may have to close the document that the user is reading.
+func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.ItemID, hash string) (*image.RGBA, error) {
+	login, ref := svc.device.CurrentLogin(), session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
+	if login == nil || !svc.HasCover(meetingID, item, hash) {
+		return nil, device.NewError(protocol.CodeNotFound)
+	}
+	data, err := login.Session.CoverImage(ctx, ref)
+	if err != nil {
+		if info, ok := login.Session.CachedDocumentInfo(ref); ok && ctx.Err() == nil {
+			return svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall)
+		}
+		return nil, err
+	}
+	img, err := decodeImage(data)
+	if err != nil {
+		return nil, err
+	}
+	return shrinkToWidth(img, protocol.WidthSmall), nil
+}
