@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/text"
 )
@@ -30,6 +31,8 @@ const (
 	HitInNote       = "note"       // the caller's typed note on a page, or a note that the caller took as secretary
 	HitInQuestion   = "question"   // the caller's formal question
 	HitInOpinion    = "opinion"    // the comment on the caller's ballot
+	HitInPoll       = "poll"       // a question or the note of a consultation
+	HitInOfficial   = "official"   // the kind, number or subject of an issued document
 )
 
 type (
@@ -42,9 +45,11 @@ type (
 		Next int `json:"next,omitempty"`
 	}
 
-	// MeetingMatch is a meeting that contains the phrase.
+	// MeetingMatch is a meeting, a consultation or a shelf that contains the phrase.
 	MeetingMatch struct {
 		Meeting MeetingSummary `json:"meeting"`
+		// External means that the caller takes no part in the meeting, and may open only the issued documents in Hits.
+		External bool `json:"external,omitempty"`
 		// Hits holds the first hits in the meeting, exact matches first. Among equally exact hits, those in document pages
 		// come last.
 		Hits []MeetingHit `json:"hits,omitempty"`
@@ -104,6 +109,14 @@ func ExactHitsFirst(hits []MeetingHit, limit int) []MeetingHit {
 		return -1
 	})
 	return hits[:min(len(hits), limit)]
+}
+
+// IsPoll reports whether the match is a consultation (a written opinion poll) in which the caller takes part.
+func (m MeetingMatch) IsPoll() bool { return m.Meeting.Purpose == string(meeting.ForOpinions) }
+
+// OfficialRef returns the document of a hit that has Official set.
+func (h MeetingHit) OfficialRef() meeting.OfficialRef {
+	return meeting.OfficialRef{Type: h.Official, Item: meeting.ItemID(h.Item), Key: h.OfficialKey}
 }
 
 // IsNear reports whether the meeting has only near misses.

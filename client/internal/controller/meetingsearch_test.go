@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -101,4 +102,37 @@ func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	}
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RemoveParticipant{Person: servertest.Delegate}))
 	d.waitFor("the meeting is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
+}
+
+func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
+	r := servertest.New(t)
+	id, secretary, _, d := sendConsultation(t, r)
+	d.waitForConsultation(id, "the document", func(v consultations.View) bool { return len(v.Documents) == 1 })
+	doc := d.Device.SessionView().Meetings[id].Contents[meeting.ConsultationItem].Documents[0]
+	d.waitFor("its text", func() bool {
+		ref := session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: doc.LatestVersion().Hash}
+		_, ok := d.Device.CurrentLogin().Session.CachedPageText(ref, 2)
+		return ok
+	})
+	check := func(offline bool) {
+		for phrase, in := range map[string]string{"thien tai": protocol.HitInMeeting, "350 triệu": protocol.HitInPoll,
+			doc.Title: protocol.HitInDocument, "Tờ trình 2": protocol.HitInPage} {
+			v := d.findMeetingsAndWait(reader.MeetingFilter{}, phrase)
+			if v.SearchedCacheOnly != offline || len(v.Meetings) != 1 || !v.Meetings[0].IsPoll() || v.Meetings[0].Hits[0].In != in {
+				t.Errorf("%q: %+v", phrase, v)
+			}
+		}
+	}
+	check(false)
+	r.Stop()
+	check(true)
+	d.findMeetingsAndWait(reader.MeetingFilter{}, doc.Title)
+	r.Start()
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: doc.ID,
+		Handling: meeting.Handling{Recall: meeting.RecallNow}}))
+	d.waitFor("the recall to remove the result", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
+	r.Stop()
+	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, doc.Title); len(v.Meetings) != 0 {
+		t.Errorf("the recalled document is found offline: %+v", v)
+	}
 }

@@ -143,6 +143,10 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	if len(found.Groups) != 1 || found.Groups[0].Title != "Biên bản số "+v.Number || found.Hits()[0].Official != minutesRef {
 		t.Errorf("the search within the meeting finds %+v", found.Groups)
 	}
+	r.Stop()
+	if got := member.findMeetingsAndWait(reader.MeetingFilter{}, v.Number).Meetings; len(got) != 1 || got[0].Hits[0].OfficialRef() != minutesRef {
+		t.Errorf("the offline search by number finds %+v", got)
+	}
 }
 
 // issueOnPaper approves the submitted minutes, numbers them, attaches a scan and issues them. A serial other than 0 is

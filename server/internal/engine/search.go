@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -15,13 +16,14 @@ import (
 	"phonghop/shared/text"
 )
 
-// MeetingFilter selects meetings to search. The zero value matches all meetings, and nothing with another purpose.
+// MeetingFilter selects meetings to search. The zero value matches all meetings, and for Search all consultations.
 type MeetingFilter struct {
 	After, Before time.Time       // planned start in [After, Before)
 	Kind          string          // meeting kind, matched exactly
 	Unit          text.Query      // matched against the unit of an agenda item
-	Purpose       meeting.Purpose // matched exactly
+	Purpose       meeting.Purpose // matched exactly, except by Search
 	WithShelves   bool            // Search covers the library too, first
+	WithReceived  bool            // Search also covers the issued documents that the person received from other meetings
 	Body          org.BodyID
 	// The remaining fields apply only to FindMeetings. UnitID selects the meetings in which that unit, or a unit below
 	// it, has UnitRole. Person selects those of one participant.
@@ -38,14 +40,19 @@ func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
 // SearchableMeeting is the part of a meeting that one person is currently allowed to search.
 type SearchableMeeting struct {
 	Summary        protocol.MeetingSummary
+	erased         map[string]bool
 	viewer         meeting.PersonID
 	indexedMeeting *indexedMeeting
 }
 
-// Search calls visit for each meeting that matches filter and that person may see, latest first, until visit returns false.
-// Meetings that cannot be loaded are logged and skipped.
+// Search calls visit for each meeting and consultation that matches filter and that person may see, latest first, until
+// visit returns false. Meetings that cannot be loaded are logged and skipped.
 func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
-	candidates := reg.List(person, filter.Purpose)
+	candidates := reg.List(person, meeting.ForMeeting, meeting.ForOpinions)
+	if filter.WithReceived {
+		candidates = append(candidates, reg.Received(person)...)
+		slices.SortStableFunc(candidates, func(a, b protocol.MeetingSummary) int { return b.Starts.Compare(a.Starts) })
+	}
 	if filter.WithShelves {
 		candidates = append(reg.Shelves(person), candidates...)
 	}
@@ -61,8 +68,8 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 			slog.Error("cannot load meeting for search", "meeting", summary.ID, "err", err)
 			continue
 		}
-		m := SearchableMeeting{summary, meeting.PersonID(person), entry}
-		if entry.state.MaySeeMeeting(m.viewer) && m.matchesUnit(filter.Unit) && !visit(m) {
+		m := SearchableMeeting{summary, reg.rosterActor.State().ErasedFiles, meeting.PersonID(person), entry}
+		if (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
 	}
@@ -73,8 +80,11 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 // see the meeting.
 func (reg *Registry) Searchable(ctx context.Context, person, meetingID string) (SearchableMeeting, error) {
 	entry, err := reg.indexedMeetingFor(ctx, meetingID)
-	return SearchableMeeting{viewer: meeting.PersonID(person), indexedMeeting: entry}, err
+	return SearchableMeeting{erased: reg.rosterActor.State().ErasedFiles, viewer: meeting.PersonID(person), indexedMeeting: entry}, err
 }
+
+// IsExternal reports whether the person may not see the meeting, and so finds only the documents that were issued to them.
+func (m SearchableMeeting) IsExternal() bool { return !m.indexedMeeting.state.MaySeeMeeting(m.viewer) }
 
 func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 	return q.Phrase() == "" || m.indexedMeeting.index.MatchesUnit(m.indexedMeeting.state, m.viewer, q)
@@ -83,13 +93,13 @@ func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 // FindText searches the parts of the meeting's text that the searching person may see. It returns the first matches of
 // q, up to limit.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
-	return m.indexedMeeting.index.Find(m.indexedMeeting.state, m.viewer, q, limit)
+	return m.indexedMeeting.index.WithErased(m.erased).Find(m.indexedMeeting.state, m.viewer, q, limit)
 }
 
 // FindOwn searches the notes, questions and opinions of the searching person, who replaces author.Person.
 func (m SearchableMeeting) FindOwn(author search.Author, q text.Query, limit int) []protocol.MeetingHit {
 	author.Person = m.viewer
-	return m.indexedMeeting.index.FindOwn(m.indexedMeeting.state, author, q, limit)
+	return m.indexedMeeting.index.WithErased(m.erased).FindOwn(m.indexedMeeting.state, author, q, limit)
 }
 
 // NotedPages lists the pages on which the searching person has the given private notes.
@@ -106,8 +116,9 @@ func (m SearchableMeeting) Documents() []ReadableFile {
 func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.MeetingHit {
 	if state, ref := m.indexedMeeting.state, d.Official; ref.Type != "" {
 		v, _ := state.OfficialDocument(ref).Version(d.Version)
-		return protocol.MeetingHit{In: protocol.HitInPage, Item: string(ref.Item), Number: state.Items[ref.Item].Number, Title: state.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v}),
-			Official: ref.Type, OfficialKey: ref.Key, Hash: d.Hash, Version: d.Version, Page: page}
+		hit := search.OfficialLocation(state, meeting.OfficialVersion{Ref: ref, Version: v})
+		hit.In, hit.Page = protocol.HitInPage, page
+		return hit
 	}
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
 	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.indexedMeeting.state.ItemNumber(d.Item), Title: doc.Title,
@@ -125,7 +136,7 @@ type indexedMeeting struct {
 // hundreds of meetings would use too much memory.
 func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
 	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items, Official: s.Official,
-		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
+		Consultation: s.Consultation, Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
 	for id, c := range s.Contents {
 		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents, Official: c.Official}
 	}

@@ -16,6 +16,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -223,4 +225,58 @@ func benchmarkPageText(page int) (text document.Text) {
 		text.Lines = append(text.Lines, line)
 	}
 	return text
+}
+
+func (d *testDevice) wantFound(phrase, want string) {
+	d.t.Helper()
+	if got := formatMeetingSearchResults(d.searchAll("q=" + url.QueryEscape(phrase))); got != want {
+		d.t.Errorf("%q: found %q, want %q", phrase, got, want)
+	}
+}
+
+func TestSearchFindsConsultations(t *testing.T) { // [H24a]
+	f := newOfficialFixture(t, servertest.New(t))
+	hash := f.submitConsultation()
+	f.secretary.callJSON("GET", "/v1/meetings/plan/items/opinion/documents/"+hash+"/pages/1/text", nil, nil)
+	f.chair.wantFound("kinh phí", "plan 0: poll/opinion/0")
+	f.delegate.wantFound("kinh phí", "")
+	f.chair.runCommand("plan", meeting.SendConsultation{Submission: 1})
+	const inTitle = "plan 0: document/opinion/0"
+	for phrase, want := range map[string]string{"sap nhap": "plan 0: meeting//0", "kinh phí": "plan 0: poll/opinion/0",
+		"đề án": inTitle, "lộ trình": "plan 1: page/opinion/1"} {
+		f.delegate.wantFound(phrase, want)
+		f.guest.wantFound(phrase, "")
+	}
+	for rules, want := range map[meeting.Handling]string{{Watermark: true}: inTitle, {Recall: meeting.RecallNow}: ""} {
+		f.secretary.runCommand("plan", meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: "d1", Handling: rules})
+		f.delegate.wantFound("lộ trình", "")
+		f.delegate.wantFound("đề án", want)
+	}
+	f.secretary.runCommand("plan", meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: "d1"})
+	f.delegate.wantFound("đề án", inTitle)
+	f.markErased(hash)
+	f.delegate.wantFound("đề án", "")
+}
+
+func TestSearchFindsIssuedDocumentsByNumber(t *testing.T) { // [H24a] [O9]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.issue(restrictedMinutesRef, 1)
+	for _, phrase := range []string{"01/BB-UBND", "01/bb", "số 01"} {
+		f.chair.wantFound(phrase, "m1 0: official/closed/0")
+		f.delegate.wantFound(phrase, "")
+	}
+	f.chair.wantFound("1/BB-UBND", "m1 0: ~official/closed/0")
+	f.chair.wantFound(f.scan(minutesRef, 1).NumberText(), "") // not issued
+
+	f = f.withAnotherMeeting("m2")
+	f.configure(minutesRef, official.Settings{Issuing: signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest})})
+	v := f.issue(minutesRef, 1)
+	f.delegate.wantFound(v.NumberText(), "")
+	f.guest.wantFound(v.NumberText(), "m2 0: official//0")
+	f.guest.wantFound("Phiên họp m2", "")
+	if m := f.guest.searchAll("q=bien+ban").Meetings; len(m) != 1 || !m[0].External || m[0].Meeting.Place != "" {
+		t.Errorf("a recipient outside the meeting finds %+v", m)
+	}
+	f.markErased(v.File.Hash)
+	f.guest.wantFound(v.NumberText(), "")
 }

@@ -22,7 +22,8 @@ type Author struct {
 }
 
 // FindOwn returns up to limit matches for the query q in the author's own notes, questions and opinions, exact matches
-// first. It omits the texts on items that the author may no longer see, and the notes on removed documents.
+// first. It omits the texts on items that the author may no longer see, and the notes on removed, recalled or
+// erased documents.
 func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) []protocol.MeetingHit {
 	var entries []entry
 	for _, n := range author.Notes {
@@ -36,7 +37,7 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 		entries = append(entries, i.textsByAuthor[author.Person]...)
 	}
 	entries = slices.DeleteFunc(entries, func(e entry) bool { return author.Item != "" && e.location.Item != string(author.Item) })
-	return find(entries, s, author.Person, q, limit)
+	return i.find(entries, s, author.Person, q, limit)
 }
 
 // textsByAuthor indexes the secretaries' notes, the formal questions and the comments on ballots. Secret ballots have

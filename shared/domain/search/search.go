@@ -1,5 +1,6 @@
-// Package search finds phrases in a meeting's titles and conclusions, and in a person's own notes, questions and
-// opinions. The server uses it for all stored meetings, and a device for those it has cached.
+// Package search finds phrases in a meeting's titles, conclusions and document numbers, in a consultation's questions,
+// and in a person's own notes, questions and opinions.
+// The server uses it for all stored meetings, and a device for those it has cached.
 package search
 
 import (
@@ -15,6 +16,13 @@ import (
 type Index struct {
 	texts, organizationUnits []entry
 	textsByAuthor            map[meeting.PersonID][]entry
+	erased                   map[string]bool
+}
+
+// WithErased returns an index whose queries omit the documents with these file hashes.
+func (i Index) WithErased(hashes map[string]bool) Index {
+	i.erased = hashes
+	return i
 }
 
 // entry is one indexed text and its location.
@@ -26,7 +34,8 @@ type entry struct {
 }
 
 // New builds the search index for the meeting state s. It indexes the meeting's title, kind and venue. For each agenda
-// item, it indexes the title, the responsible unit, the document titles and the current conclusion.
+// item, it indexes the title, the responsible unit, the document titles and the current conclusion. It also indexes the
+// official documents in force, and the questions and the note of a consultation.
 func New(s meeting.State) (out Index) {
 	add := func(to *[]entry, at protocol.MeetingHit, content string) {
 		if content != "" {
@@ -38,11 +47,25 @@ func New(s meeting.State) (out Index) {
 			add(&out.texts, protocol.MeetingHit{In: protocol.HitInMeeting}, content)
 		}
 	}
+	for _, ref := range s.RecordedOfficialRefs() {
+		if v, ok := s.OfficialDocument(ref).InForce(); ok {
+			at := OfficialLocation(s, meeting.OfficialVersion{Ref: ref, Version: v})
+			add(&out.texts, at, at.Title+" "+s.OfficialSubject(ref))
+		}
+	}
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		brief, c := s.ItemDetails(id), s.Contents[id]
 		at := protocol.MeetingHit{In: protocol.HitInItem, Item: string(id), Number: numbers[id], Title: brief.Title}
-		add(&out.texts, at, brief.Title)
+		if s.Purpose == meeting.ForOpinions { // its only item repeats the title
+			at.In = protocol.HitInPoll
+			for _, v := range c.Votes {
+				add(&out.texts, at, v.Plan.Question)
+			}
+			add(&out.texts, at, s.Consultation.Note)
+		} else {
+			add(&out.texts, at, brief.Title)
+		}
 		add(&out.organizationUnits, at, brief.Unit)
 		at.In = protocol.HitInConclusion
 		stands, _ := c.Conclusion()
@@ -57,29 +80,52 @@ func New(s meeting.State) (out Index) {
 	return out
 }
 
+// OfficialLocation returns a hit, without a snippet, in the name of an official document.
+func OfficialLocation(s meeting.State, v meeting.OfficialVersion) protocol.MeetingHit {
+	return protocol.MeetingHit{In: protocol.HitInOfficial, Item: string(v.Ref.Item), Number: s.ItemNumber(v.Ref.Item),
+		Title: s.OfficialTitle(v), Official: v.Ref.Type, OfficialKey: v.Ref.Key, Hash: v.SearchableFile().Hash, Version: v.Version.Version}
+}
+
+// IsWithdrawn reports whether a hit is in a recalled or erased document, or on a page of a confidential one. erased is
+// a set of file hashes. It does not check audiences.
+func IsWithdrawn(s meeting.State, erased map[string]bool, h protocol.MeetingHit) bool {
+	item := meeting.ItemID(h.Item)
+	d, _ := s.Contents[item].Document(meeting.DocumentID(h.Document))
+	v, _ := d.Version(h.Version)
+	return erased[h.Hash] || erased[v.Hash] || s.IsRecalled(item, d.Handling) || h.In == protocol.HitInPage && d.Handling.IsConfidential()
+}
+
 func newEntry(at protocol.MeetingHit, content string) entry {
 	return entry{location: at, text: content, forms: text.SearchableForms(content)}
 }
 
 // matches reports whether the entry's text contains the query q and the given person may currently see the entry.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	item := meeting.ItemID(e.location.Item)
-	return q.Matches(e.forms) && (item == "" || s.MaySeeItem(who, item)) && (!e.isSecretariatNote || s.MayRead(who, meeting.SecretariatStream(item)))
+	switch at, item := e.location, meeting.ItemID(e.location.Item); {
+	case !q.Matches(e.forms), e.isSecretariatNote && !s.MayRead(who, meeting.SecretariatStream(item)):
+		return false
+	case at.Official != "":
+		v, _ := s.OfficialDocument(at.OfficialRef()).Version(at.Version)
+		return s.OfficialViewer(who, at.OfficialRef()).MayRead(v)
+	case item != "":
+		return s.MaySeeItem(who, item)
+	}
+	return !s.Exists() || s.MaySeeMeeting(who) // a device may have only the description from its meeting list
 }
 
 // Find returns up to limit matches for the query q in the titles and conclusions that the given person may currently
 // see, exact matches first.
 func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit int) []protocol.MeetingHit {
-	return find(i.texts, s, who, q, limit)
+	return i.find(i.texts, s, who, q, limit)
 }
 
-func find(entries []entry, s meeting.State, who meeting.PersonID, q text.Query, limit int) (out []protocol.MeetingHit) {
+func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q text.Query, limit int) (out []protocol.MeetingHit) {
 	exact := 0
 	for _, e := range entries {
 		if exact == limit {
 			break
 		}
-		if !e.matches(s, who, q) {
+		if !e.matches(s, who, q) || IsWithdrawn(s, i.erased, e.location) {
 			continue
 		}
 		if hit, ok := e.location.WithSnippet(e.text, q); ok {

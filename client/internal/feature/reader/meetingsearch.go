@@ -43,7 +43,7 @@ type MeetingSearchView struct {
 	Filter      MeetingFilter
 	IsSearching bool
 	ErrorCode   string
-	// Meetings lists the meetings with an exact match, followed by those that have only near misses.
+	// Meetings lists the shelves, meetings and polls with an exact match, followed by those that have only near misses.
 	Meetings []protocol.MeetingMatch
 	// HasMore means that FindMoreMeetings can load more results.
 	HasMore bool
@@ -127,13 +127,16 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	}
 	for _, m := range v.Meetings {
 		id := m.Meeting.ID
-		if _, gone := view.ErrorCodeByDeniedMeeting[id]; gone || !listed[id] {
+		_, gone := view.ErrorCodeByDeniedMeeting[id]
+		isReceived := m.External && slices.ContainsFunc(view.Received, func(r protocol.MeetingSummary) bool { return r.ID == id })
+		if (gone || !listed[id]) && !isReceived {
 			continue
 		}
 		s, here := view.Meetings[id]
 		if here {
 			m = removeHiddenHits(svc.meetingSearch.meetingStatesAtSearch[id], s, view.Me.ID, m)
 		}
+		m = removeWithdrawnHits(s, view.Roster.ErasedFiles, m)
 		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
 			left = append(left, m)
 		}
@@ -154,13 +157,9 @@ func matchesUnit(s meeting.State, person meeting.PersonID, filter MeetingFilter)
 // hidden since the search, removeHiddenHits replaces the total with a count of the remaining listed hits.
 func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
 	var left []protocol.MeetingHit
-	pages := 0
 	for _, p := range m.Hits {
 		if p.Item == "" || current.MaySeeItem(person, meeting.ItemID(p.Item)) {
 			left = append(left, p)
-			if p.In == protocol.HitInPage {
-				pages++
-			}
 		}
 	}
 	closed := len(left) < len(m.Hits)
@@ -171,9 +170,28 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 		closed = closed || !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
 	}
 	if m.Hits = left; closed {
-		m.Pages = pages
+		m.Pages = countPageHits(left)
 	}
 	return m
+}
+
+// removeWithdrawnHits removes the hits in documents that were recalled, erased or made confidential since the search.
+// The page count then covers only the remaining hits, as in removeHiddenHits.
+func removeWithdrawnHits(s meeting.State, erased map[string]bool, m protocol.MeetingMatch) protocol.MeetingMatch {
+	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool { return index.IsWithdrawn(s, erased, h) })
+	if len(left) < len(m.Hits) {
+		m.Hits, m.Pages = left, countPageHits(left)
+	}
+	return m
+}
+
+func countPageHits(hits []protocol.MeetingHit) (n int) {
+	for _, h := range hits {
+		if h.In == protocol.HitInPage {
+			n++
+		}
+	}
+	return n
 }
 
 // fetchMeetingResults fetches the next page of results in the background. The caller holds svc.mu.
@@ -225,7 +243,7 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
 	svc.updateMeetingSearch(ctx, search, func() { search.view.SearchedCacheOnly, search.view.Meetings = true, nil })
 	view := svc.device.SessionView()
-	for _, line := range slices.Concat(view.Shelves(), view.MeetingList) {
+	for _, line := range searchOrder(view) {
 		if ctx.Err() != nil {
 			return
 		}
@@ -239,12 +257,12 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 		if !matchesUnit(m, view.Me.ID, search.view.Filter) {
 			continue
 		}
-		texts := index.New(m)
+		texts := index.New(m).WithErased(view.Roster.ErasedFiles)
 		one := protocol.MeetingMatch{Meeting: line, Hits: texts.Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
 		if search.view.Phrase != "" {
 			author := index.Author{Person: view.Me.ID, Notes: s.CachedNotes(line.ID).TypedNotes()}
 			one.Hits = append(one.Hits, texts.FindOwn(m, author, search.query, protocol.MaxMeetingHits)...)
-			addCachedPageHits(ctx, s, m, view.Me.ID, search.query, &one)
+			addCachedPageHits(ctx, s, searchableFiles(m, view, line.ID), search.query, &one)
 		}
 		if len(one.Hits) > 0 || search.view.Phrase == "" {
 			svc.updateMeetingSearch(ctx, search, func() {
@@ -258,33 +276,60 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 	}
 }
 
-// addCachedPageHits adds the cached pages that contain the phrase.
-func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State, person meeting.PersonID, q text.Query, match *protocol.MeetingMatch) {
-	searched := map[string]bool{}
-	var hits []protocol.MeetingHit
-	for _, item := range m.Agenda {
-		if !m.MaySeeItem(person, item) {
-			continue
+// searchOrder returns the shelves, and then the meetings and consultations, latest first, as the server does.
+func searchOrder(view session.View) []protocol.MeetingSummary {
+	all := slices.Concat(view.MeetingList, view.NonMeetings)
+	all = slices.DeleteFunc(all, func(m protocol.MeetingSummary) bool { return meeting.IsShelfID(m.ID) })
+	slices.SortFunc(all, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return append(view.Shelves(), all...)
+}
+
+// searchableFile is a file whose pages the user may search.
+type searchableFile struct {
+	ref      session.DocumentRef
+	pages    int
+	location protocol.MeetingHit
+}
+
+// searchableFiles lists the latest files of a meeting's documents and then its issued documents, each file once.
+func searchableFiles(m meeting.State, view session.View, meetingID string) (out []searchableFile) {
+	seen := map[string]bool{}
+	add := func(item meeting.ItemID, hash string, pages int, at protocol.MeetingHit) {
+		if at.In = protocol.HitInPage; !seen[hash] && !index.IsWithdrawn(m, view.Roster.ErasedFiles, at) {
+			out = append(out, searchableFile{session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, pages, at})
 		}
+		seen[hash] = true
+	}
+	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			v := d.LatestVersion()
-			if searched[v.Hash] {
+			if v := d.LatestVersion(); m.MaySeeItem(view.Me.ID, item) {
+				add(item, v.Hash, v.Pages, protocol.MeetingHit{Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
+					Document: string(d.ID), Version: v.Number})
+			}
+		}
+	}
+	for _, v := range issuedVersions(m, view.Me.ID) {
+		add(v.Ref.RouteItem(), v.SearchableFile().Hash, v.SearchableFile().Pages, index.OfficialLocation(m, v))
+	}
+	return out
+}
+
+// addCachedPageHits adds the cached pages that contain the phrase.
+func addCachedPageHits(ctx context.Context, s *session.Session, files []searchableFile, q text.Query, match *protocol.MeetingMatch) {
+	var hits []protocol.MeetingHit
+	for _, file := range files {
+		for page := 1; page <= file.pages && ctx.Err() == nil; page++ {
+			data, ok := s.CachedPageText(file.ref, page)
+			if !ok {
 				continue
 			}
-			searched[v.Hash] = true
-			for page := 1; page <= v.Pages && ctx.Err() == nil; page++ {
-				data, ok := s.CachedPageText(session.DocumentRef{Meeting: match.Meeting.ID, Item: item, Hash: v.Hash}, page)
-				if !ok {
-					continue
-				}
-				places, _ := searchPageText(data, q)
-				if len(places) == 0 {
-					continue
-				}
+			if places, _ := searchPageText(data, q); len(places) > 0 {
+				hit, at := file.location, places[0]
+				hit.Page, hit.Before, hit.Match, hit.After, hit.Near = page, at.Before, at.Match, at.After, at.Near
+				hits = protocol.ExactHitsFirst(append(hits, hit), protocol.MaxMeetingHits)
 				match.Pages++
-				at := places[0]
-				hits = protocol.ExactHitsFirst(append(hits, protocol.MeetingHit{In: protocol.HitInPage, Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
-					Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After, Near: at.Near}), protocol.MaxMeetingHits)
 			}
 		}
 	}

@@ -220,7 +220,8 @@ func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.Meeti
 			return out, err
 		}
 		hits := slices.Concat(m.textHits, pages)
-		out.Meetings = append(out.Meetings, protocol.MeetingMatch{Meeting: m.Summary, Hits: protocol.ExactHitsFirst(hits, len(hits)), Pages: m.pages})
+		out.Meetings = append(out.Meetings, protocol.MeetingMatch{Meeting: m.Summary, External: m.IsExternal(),
+			Hits: protocol.ExactHitsFirst(hits, len(hits)), Pages: m.pages})
 	}
 	return out, nil
 }
@@ -254,6 +255,7 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 		return nil, err
 	}
 	var notesErr error
+	filter.WithReceived = true
 	err = h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
 		var author search.Author
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
