@@ -174,12 +174,15 @@ type MeetingView struct {
 	Rescheduled        meeting.RescheduleRecord
 	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
+	// HasSeveralSittings is true once the meeting has been adjourned.
+	HasSeveralSittings bool
 	// BreakEndsAt is the planned end of the break, or zero if unknown.
 	BreakEndsAt time.Time
 	Now         time.Time // server time
 	Me          meeting.Participant
 	// The following fields hold the user's roles in this meeting.
 	IsChair           bool // acts as chair now, or is eligible to preside
+	IsDeputyChair     bool // is eligible to preside, but another person runs the sitting in progress
 	IsSecretary       bool
 	IsProjector       bool
 	Invitation        InvitationStatus

@@ -37,6 +37,12 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 	})
 }
 
+// MeetingNotes lists the pages with the user's private notes in a meeting that is open on this device.
+func (svc *Service) MeetingNotes(meetingID string) []protocol.NotedPage {
+	v := svc.device.SessionView()
+	return search.NotedPages(v.Meetings[meetingID], v.Me.ID, v.Notes[meetingID])
+}
+
 func cachedNotes(s *session.Session) NoteList {
 	v, out := s.View(), NoteList{CachedOnly: true}
 	for _, summary := range slices.Concat(v.NonMeetings, v.MeetingList) {

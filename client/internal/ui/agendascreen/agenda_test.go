@@ -25,7 +25,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 	s.Push(v)
 	cards := func() (out []*widget.Card) {
 		for _, i := range f.MeetingView.Items {
-			card, ok := v.cachedCardsByItem[i.ID].card.(*widget.Card)
+			card, ok := v.list.rows[i.ID].card.(*widget.Card)
 			if !ok || !slices.Contains(screentest.FindAll[*widget.Card](s), card) {
 				t.Fatalf("the card of %s is not in the window", i.ID)
 			}
@@ -61,6 +61,7 @@ func TestCheckInWithOneTap(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("attendance.i_am_here"))
 	s.ExpectCommands("here m")
+	s.Tap(i18n.T("agenda.people"))
 	if s.ShowsText(i18n.T("attendance.title")) {
 		t.Error("a delegate is offered the attendance list")
 	}
@@ -90,7 +91,7 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 		}
 		f.MeetingView.IsChair = false
 		s.Update()
-		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.ButtonFilled {
+		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.ButtonTinted {
 			t.Errorf("secretary's button: kind %v, found %t", k, ok)
 		}
 	}
@@ -134,12 +135,12 @@ func TestRedrawKeepsScrollOffset(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.TabletSize)
 	a := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(a)
-	a.scroll.Offset = fyne.NewPos(0, 200)
-	a.scroll.Refresh()
+	a.list.scroll.Offset = fyne.NewPos(0, 200)
+	a.list.scroll.Refresh()
 	f.MeetingView.Items[3].Number = "5"
 	s.Update()
-	if a.scroll.Offset.Y != 200 {
-		t.Errorf("scrolled to %v after a change elsewhere", a.scroll.Offset.Y)
+	if a.list.scroll.Offset.Y != 200 {
+		t.Errorf("scrolled to %v after a change elsewhere", a.list.scroll.Offset.Y)
 	}
 }
 

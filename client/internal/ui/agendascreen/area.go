@@ -1,4 +1,4 @@
-// Package agendascreen implements a participant's start screen in a meeting. It covers the agenda and its items,
+// Package agendascreen implements the page of a meeting. It covers the tabs, the agenda and its items,
 // check-in, and the reply to the invitation. It also prompts the user to take over a meeting when the person who runs
 // it is offline.
 package agendascreen
@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
@@ -21,6 +21,7 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+	Covers *cover.Cache
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenDocument         func(meetingID string, d agenda.DocumentRow)
@@ -34,21 +35,44 @@ type Area struct {
 	OpenExports          func(meetingID string) // nil if the device cannot save files
 	OpenChairConsole     func(meetingID string) // nil if that console is not available
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
-	UserButton           func() fyne.CanvasObject
+	OpenServiceCalls     func(meetingID string)
 	OfficialSection      func(m agenda.MeetingView) display.Section
 	ConclusionCard       func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
-	OverviewSection      func(meetingID string) display.Section
-	ServiceCallCard      func(meetingID string) fyne.CanvasObject
+	DebateSection        func(meetingID string, item meeting.ItemID) display.Section
+	PeopleSection        func(meetingID string) display.Section
+	NotesSection         func(meetingID string) display.Section
+	ServiceCallSection   func(meetingID string) display.Section
 	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
 	NewFloorControls     func(meetingID string) display.RequestToSpeakControls
 }
 
-// Open shows the agenda of a meeting.
-func (a *Area) Open(meetingID string) { a.Shell.Push(newAgendaPage(a, meetingID)) }
+// Open shows the page of a meeting, unless it is already on top.
+func (a *Area) Open(meetingID string) {
+	if v, ok := a.Shell.TopView().(*Page); ok && v.MeetingID == meetingID {
+		a.Shell.Refresh()
+		return
+	}
+	a.Shell.Push(newAgendaPage(a, meetingID))
+}
 
-// OpenItem shows one agenda item with its documents.
+// OpenItem selects an agenda item on the meeting's page. If that page is open, the screens above it are closed.
 func (a *Area) OpenItem(meetingID string, item meeting.ItemID) {
-	a.Shell.Push(&itemPage{Area: a, meetingID: meetingID, itemID: item, scroll: pane.NewScroll()})
+	var page *Page
+	for _, view := range a.Shell.Views() {
+		if v, ok := view.(*Page); ok && v.MeetingID == meetingID {
+			page = v
+		}
+	}
+	if page == nil {
+		page = newAgendaPage(a, meetingID)
+		a.Shell.Push(page)
+	}
+	for a.Shell.TopView() != shell.View(page) {
+		a.Shell.Pop()
+	}
+	page.selectItem(item)
+	page.list.reveal(item)
+	a.Shell.Redraw()
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

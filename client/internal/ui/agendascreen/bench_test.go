@@ -53,7 +53,7 @@ func TestLongAgendaScrolls(t *testing.T) {
 	s := screentest.New(t, fakeWithLongAgenda(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	a := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(a)
-	if h := a.scroll.Content.MinSize().Height; h < 40*72 {
+	if h := a.list.scroll.Content.MinSize().Height; h < 40*72 {
 		t.Errorf("40 items are only %.0f high, so some are clipped", h)
 	}
 }

@@ -1,87 +1,131 @@
 package agendascreen
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
-// itemPage shows one agenda item with its documents.
-type itemPage struct {
-	shell.BaseView
-	*Area
-	meetingID  string
-	itemID     meeting.ItemID
-	view       agenda.MeetingView
-	row        agenda.ItemRow
-	itemExists bool
-	scroll     *widget.Scroll
-}
-
-type itemModel struct {
-	Status     agenda.Status
-	Row        agenda.ItemRow
-	ItemExists bool
-}
-
-func (v *itemPage) Model() any {
-	v.view = v.Agenda.Meeting(v.meetingID)
-	v.row, v.itemExists = agenda.ItemRow{}, false
-	for _, i := range v.view.Items {
-		if i.ID == v.itemID {
-			v.row, v.itemExists = i, true
-		}
+// buildItem returns the details of the selected item. What changes during the debate comes last, so that it moves nothing.
+func (v *Page) buildItem() fyne.CanvasObject {
+	i, m, padding := v.SelectedItem(), v.view, float32(24)
+	if v.Shell.IsCompact() {
+		padding = 16
 	}
-	row := v.row
-	row.UsedTime, row.Documents = 0, display.RoundDownloadProgress(row.Documents)
-	return itemModel{v.view.Status, row, v.itemExists}
-}
-
-func (v *itemPage) Title() string { return i18n.T("agenda.item", v.row.Number) }
-
-func (v *itemPage) Draw() fyne.CanvasObject {
-	var trailing []fyne.CanvasObject
-	if chip := display.ConnectionChip(v.view.Status); chip != nil {
-		trailing = append(trailing, chip)
+	objects := []fyne.CanvasObject{widget.Column(2,
+		widget.NewText(itemCaption(i), widget.StyleSecondary), widget.NewText(display.ItemTitle(i), widget.StyleCardTitle))}
+	if i.ReasonPostponedOrWithdrawn != "" {
+		objects = append(objects, widget.NewText(i18n.Join(": ", i18n.T(i.StateTranslationKey), i.ReasonPostponedOrWithdrawn), widget.StyleBody))
 	}
-	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("agenda.item", v.row.Number), trailing...)
-	var objects []fyne.CanvasObject
-	foot := pane.BannerStack(v.Shell.StatusBanners(v.view.Status))
-	if !v.itemExists || !v.row.CanReadDocuments {
-		objects = append(objects, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil))
-		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot), nil)
-	}
-	objects = append(objects, widget.NewText(display.ItemTitle(v.row), widget.StyleTitle))
-	if facts := display.JoinWithDots(v.row.Unit, v.row.ReporterName, v.row.ReasonPostponedOrWithdrawn); facts != "" {
-		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-	}
-	for _, vote := range v.row.Votes {
+	objects = append(objects, v.buildDocuments(i)...)
+	for _, vote := range i.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
-	if line := v.ConclusionCard(v.meetingID, v.row, v.view.Phase == meeting.Closed && v.view.CancellationReason == ""); line != nil {
-		objects = append(objects, line)
+	if card := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed && m.CancellationReason == ""); card != nil {
+		objects = append(objects, card)
 	}
-	if len(v.row.Documents) == 0 {
-		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
+	if i.IsCurrent && i.CanReadDocuments {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Clock}, Title: itemTimeLeft(i)}
+		if name := m.Presenting.PresenterName; name != "" {
+			data.Subtitle = i18n.Join(": ", i18n.T("agenda.presenting_now"), name)
+		}
+		objects = append(objects, widget.NewCard(data, nil))
 	}
-	for _, d := range v.row.Documents {
-		objects = append(objects, display.DocumentCard(d, func() { v.OpenDocument(v.meetingID, d) }))
+	pane.SetScrollContent(v.scroll, widget.WithPadding(padding, 20, widget.Column(theme.Gap, append(objects, v.section.Draw()...)...)))
+	return v.scroll
+}
+
+func itemCaption(i agenda.ItemRow) string {
+	parts := []string{i18n.T("agenda.item", i.Number), i18n.Join(", ", i.ReporterName, i.Unit)}
+	if i.Restricted && i.Title != "" {
+		parts = append(parts, i18n.T("state.restricted"))
 	}
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot), nil)
+	if i.AddedAfterInvitation {
+		parts = append(parts, i18n.T("reading_list.late"))
+	}
+	return display.JoinWithDots(parts...)
+}
+
+// buildDocuments returns the covers of an item's first documents, and rows for the others.
+func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
+	switch {
+	case !i.CanReadDocuments:
+		return []fyne.CanvasObject{widget.EmptyState(icons.Lock, i18n.T("agenda.not_in_audience"), "", nil)}
+	case len(i.Documents) == 0:
+		return []fyne.CanvasObject{widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary)}
+	}
+	size := fyne.NewSize(148, 178)
+	if v.isWiderThan(minLargeCoverWidth) {
+		size = fyne.NewSize(186, 222)
+	}
+	tiles, tileSize := widget.NewWrappingRow(20), &fyne.Size{Width: theme.Scaled(size.Width)}
+	out := []fyne.CanvasObject{tiles}
+	for n, d := range i.Documents {
+		open := func() { v.OpenDocument(v.MeetingID, d) }
+		if n >= cover.MaxPerScreen || v.Shell.IsTinyWidth() {
+			out = append(out, display.DocumentCard(d, open))
+			continue
+		}
+		tile := v.Covers.NewWithCaption(v.MeetingID, d, size, v.documentCaption(d), open)
+		tileSize.Height = max(tileSize.Height, tile.MinSize().Height)
+		tiles.Objects = append(tiles.Objects, container.New(tileLayout{tileSize}, tile))
+	}
+	return out
+}
+
+// documentCaption returns the text below a cover.
+func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
+	facts := []string{i18n.N("agenda.pages", d.PageCount), display.ConfidentialLabel(d)}
+	if d.AddedAfterClose {
+		facts = append(facts, i18n.T("agenda.afterwards"))
+	}
+	switch {
+	case d.IsErased:
+		facts = []string{i18n.T("erase.chip")}
+	case v.view.Status.ConnState.IsDisconnected() && d.MayBeStored() && !d.Progress.IsComplete():
+		facts = append(facts, i18n.T("agenda.not_on_device"))
+	case d.PresentedPage > 0:
+		facts = append(facts, i18n.T("agenda.presenting_now"))
+	case d.LastReadPage == 0:
+		facts = append(facts, i18n.T("reading_list.unread"))
+	case d.HasOpenedLatest():
+		facts = append(facts, i18n.T("reading_list.read_to", d.LastReadPage))
+	}
+	line := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(facts...), widget.StyleSecondary)}
+	if d.HasUnreadVersion() && !d.IsErased {
+		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
+	}
+	return widget.Column(2, widget.NewText(d.Title, widget.Style{MaxLines: 3}), widget.NewWrappingRow(6, line...))
+}
+
+// itemTimeLeft describes how much of the item's planned time is left, or how long it has run if there is no plan.
+func itemTimeLeft(item agenda.ItemRow) string {
+	used, planned := int(item.UsedTime/time.Minute), int(item.PlannedTime/time.Minute)
+	switch {
+	case planned == 0:
+		return i18n.T("overview.used", used)
+	case used > planned:
+		return i18n.T("overview.over", used-planned, planned)
+	}
+	return i18n.T("overview.left", planned-used, planned)
 }
 
 // voteCard builds the card of a vote. The card shows the result, or says that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion},
+		Title: display.TruncateForPreview(v.Question), ShowChevron: true}
 	switch {
 	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)

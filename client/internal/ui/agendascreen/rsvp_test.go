@@ -5,7 +5,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
@@ -17,15 +16,20 @@ func fakeWithInvitation(i agenda.InvitationStatus) *screentest.Fake {
 	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
 	f.MeetingsView.Upcoming[0].Invitation = i
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, i
+	f.MeetingView.IsChair = false
 	return f
 }
 
-func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
+func chooseReply(s *screentest.Harness, key string) {
+	areaUnderTest(s).OpenInvitationReply("n")
+	s.Tap(i18n.T(key))
+}
+
+func TestAcceptInvitation(t *testing.T) {
 	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("rsvp.coming"))
-	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil
+	s.Tap(i18n.T("rsvp.title"))
 	s.Tap(i18n.T("rsvp.coming"))
 	s.ExpectCommands("answer m coming|||")
 }
@@ -33,30 +37,27 @@ func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.Tap(i18n.T("rsvp.absent"))
+	chooseReply(s, "rsvp.absent")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
 	s.Tap(i18n.T("rsvp.away"))
 	s.Fake.CommandErr = device.NewError("unavailable")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
-	v, exists := s.TopView().(*invitationReplyForm)
-	if !exists || v.reasonField.Text() != "Đi công tác" {
+	if fields := s.DialogFields(); fields == nil || fields[0].Text() != "Đi công tác" {
 		t.Fatalf("the typed text is lost after a refusal")
 	}
 	s.Fake.CommandErr = nil
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
-	if _, list := s.TopView().(*homescreen.Page); !list {
-		t.Error("an accepted reply does not return to the list")
+	if s.DialogFields() != nil {
+		t.Error("an accepted reply does not close the form")
 	}
-	s.Tap(i18n.T("rsvp.stand_in"))
+	chooseReply(s, "rsvp.stand_in")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
-	v = s.TopView().(*invitationReplyForm)
-	v.nameField.SetText("Nguyễn Thị Ưỡn")
-	v.positionField.SetText("Phó Chánh Văn phòng")
-	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
+	s.DialogFields()[0].SetText("Nguyễn Thị Ưỡn")
+	s.DialogFields()[1].SetText("Phó Chánh Văn phòng")
 	s.Update()
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n substitute||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
@@ -71,16 +72,17 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 		t.Error("the list asks again after a reply")
 	}
 	s.OpenAgenda("m")
+	s.Tap(i18n.T("agenda.people"))
 	if !s.ShowsText(i18n.T("rsvp.said", i18n.T("rsvp.absent"))) {
 		t.Error("the reply is not shown")
 	}
-	s.Tap(i18n.T("rsvp.change"))
+	s.TapInMenu(i18n.T("rsvp.change"))
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("rsvp.coming"))
 	s.ExpectCommands("answer m coming|||")
 	f.MeetingView.Phase = meeting.Open
 	s.Update()
-	if s.ShowsText(i18n.T("rsvp.change")) || s.ShowsText(i18n.T("rsvp.title")) {
+	if canAnswerInvitation(f.MeetingView) || s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.InvitationStatus{}
@@ -93,15 +95,15 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("rsvp.stand_in"))
-	s.TopView().(*invitationReplyForm).nameField.SetText("Nguyễn Thị Ưỡn")
+	chooseReply(s, "rsvp.stand_in")
+	s.DialogFields()[0].SetText("Nguyễn Thị Ưỡn")
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap(i18n.T("rsvp.absent"))
-	if got := s.TopView().(*invitationReplyForm).reasonField.Text(); got != "" {
+	chooseReply(s, "rsvp.absent")
+	if got := s.DialogFields()[0].Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)
 	}
-	s.Pop()
-	s.Tap(i18n.T("rsvp.stand_in"))
+	s.GoBack()
+	chooseReply(s, "rsvp.stand_in")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n " + string(meeting.SendsSubstitute) + "||Nguyễn Thị Ưỡn|")
 	if len(f.TextsByName) != 0 {
@@ -126,13 +128,11 @@ func fakeWithCancelledMeeting() *screentest.Fake {
 func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 	s := screentest.New(t, fakeWithRescheduledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	if !s.ShowsText("Chủ tọa đi công tác") || !s.ShowsText(i18n.T("schedule.answer_again")) {
+	s.Tap(i18n.T("rsvp.title"))
+	if !s.ShowsText("Chủ tọa đi công tác") || !s.DialogShowsText(i18n.T("schedule.answer_again")) {
 		t.Error("the reason or the request to reply again is missing")
 	}
 	s = screentest.New(t, fakeWithCancelledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("bão số 9") {
-		t.Error("the list of meetings lacks the reason")
-	}
 	s.OpenAgenda("m")
 	if !s.ShowsText(i18n.T("schedule.cancelled")) {
 		t.Error("the agenda does not show the cancellation")

@@ -30,10 +30,16 @@ func screenCases() []screentest.Case {
 		{"agenda-cancelled-vi", fakeWithCancelledMeeting, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-answered-en", screentest.FakeBeforeMeeting(gone), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toMeeting},
 		{"answer-absent-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.Absent, nil))
+			toMeeting(s)
+			areaUnderTest(s).openAbsenceForm("m", meeting.Absent)
 		}},
 		{"answer-stand-in-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
-			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.SendsSubstitute, nil))
+			toMeeting(s)
+			areaUnderTest(s).openAbsenceForm("m", meeting.SendsSubstitute)
+		}},
+		{"answer-vi", fakeWithRescheduledMeeting, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
+			toMeeting(s)
+			areaUnderTest(s).OpenInvitationReply("m")
 		}},
 		{"agenda-here-vi-phone", func() *screentest.Fake { return screentest.FakeWithAttendance(false) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
 		{"agenda-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},

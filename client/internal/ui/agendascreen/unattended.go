@@ -28,9 +28,9 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 		widget.NewText(i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T(yes), widget.ButtonFilled, func() { a.continueMeetingWithoutChair(absence) }),
-			widget.NewButton(i18n.T("alone.later"), widget.ButtonTinted, postpone),
-		))).WithColors(theme.CardBackground, theme.NoticeColor)
+			widget.NewButton(i18n.T(yes), widget.ButtonTinted, func() { a.continueMeetingWithoutChair(absence) }),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),
+		))).WithColors(theme.NoticeBackground, theme.BorderColor)
 }
 
 // continueMeetingWithoutChair lets the user take over a meeting whose chair is offline, and then opens the chair's

@@ -54,7 +54,8 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 	over := &screentest.FakeBallotOverlay{}
 	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.ConsoleConstructors{Ballot: over.Factory}}, screentest.TabletSize)
 	s.OpenAgenda("m")
-	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
+	for i, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
+		areaUnderTest(s).OpenItem("m", []meeting.ItemID{"i1", "i3", "i3"}[i])
 		if n := tapCardsWithTitlePrefix(s, title); n != 1 {
 			t.Errorf("%q: %d cards", title, n)
 		}
@@ -66,7 +67,7 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 
 func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
 	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
-	s.OpenAgenda("m")
+	areaUnderTest(s).OpenItem("m", "i1")
 	tapCardsWithTitlePrefix(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
 
@@ -83,7 +84,7 @@ func TestVoteScreenshots(t *testing.T) {
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
-			s.OpenAgenda("m")
+			areaUnderTest(s).OpenItem("m", "i3")
 			s.AssertScreenshot(p.name)
 		})
 	}

@@ -20,7 +20,7 @@ import (
 // An address names a place, a meeting, or a page in it:
 //
 //	/PLACE
-//	/meeting/MEETING
+//	/meeting/MEETING[/tab/TAB]
 //	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
 //
 // The client itself requests these, when it has loaded the program that includes the desk:
@@ -38,7 +38,9 @@ func (a *App) Address() (address string) {
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
 		case *agendascreen.Page:
-			address = "/meeting/" + v.MeetingID
+			if address = "/meeting/" + v.MeetingID; v.Tab() != agendascreen.TabAgenda {
+				address += "/tab/" + string(v.Tab())
+			}
 		case *readerscreen.Page:
 			if !a.Consultations.IsConsultation(v.MeetingID()) { // it has no agenda to open
 				address = formatAddress(v.MeetingID(), a.reader.View(v.MeetingID()))
@@ -101,6 +103,7 @@ func (a *App) openRequestedAddress() {
 		}
 	} else if meetingID != "" {
 		a.openMeetingOrShelf(meetingID)
+		a.showTabOf(address)
 	}
 	switch consoles := a.Shell.Options.Consoles; {
 	case console == "desk" && consoles.Secretary != nil:
@@ -109,5 +112,13 @@ func (a *App) openRequestedAddress() {
 		a.Reports.Open(meetingID)
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+	}
+}
+
+// showTabOf selects the tab that an address names, if a meeting's page is on top.
+func (a *App) showTabOf(address string) {
+	_, tab, hasTab := strings.Cut(address, "/tab/")
+	if page, ok := a.Shell.TopView().(*agendascreen.Page); ok && hasTab {
+		page.ShowTab(agendascreen.Tab(tab))
 	}
 }

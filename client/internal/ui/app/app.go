@@ -100,10 +100,12 @@ func (a *App) connectScreenCallbacks(services Services) {
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenRecusals:   a.Attendance.OpenRecusals,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
-		OfficialSection: a.Reports.MeetingSection, UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, ServiceCallCard: a.Requests.ServiceCallCard,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls, OverviewSection: a.SpeakingScreens.OverviewSection}
+		OfficialSection: a.Reports.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
+		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection, NotesSection: a.Library.MeetingNotesSection,
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls,
+		DebateSection: a.SpeakingScreens.DebateSection, PeopleSection: a.SpeakingScreens.PeopleSection}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
-	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens}
+	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.Agenda.Open, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary}

@@ -27,7 +27,7 @@ func TestConsoleCanOpenEveryDocument(t *testing.T) {
 		t.Fatal("the sample has no item with several documents that is presented")
 	}
 	appUnderTest(s).openDocumentFromConsole("m", at, "")
-	if s.TopViewTypeName() != "*agendascreen.itemPage" {
+	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().ID != "i2" {
 		t.Errorf("top view = %T", s.TopView())
 	}
 	s.Pop()
@@ -60,7 +60,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s.Pop()
 	s.Pop()
 	screentest.FindAll[*widget.DocumentExcerptRow](s)[0].Tapped(nil)
-	if s.TopViewTypeName() != "*agendascreen.itemPage" || s.TopView().Title() != i18n.T("agenda.item", "2") {
+	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().Number != "2" {
 		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
 	}
 	s.Pop()

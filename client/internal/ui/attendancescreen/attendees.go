@@ -59,7 +59,7 @@ func (v *rollCallPage) updateTable() {
 }
 
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
-	name, presence := table.Cell{Text: r.Name, Bold: true}, presenceCell(r)
+	name, presence := table.Cell{Text: r.Name}, presenceCell(r)
 	if v.attendanceView.CanRecordAttendance {
 		name.OnPress = func() {
 			if r.Presence == "" {
@@ -83,11 +83,11 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 func presenceCell(r rollcall.Attendee) table.Cell {
 	for _, p := range presenceOptions {
 		if p.as == r.Presence {
-			return table.Cell{Text: i18n.T(p.key), Icon: p.icon, Color: p.color, Bold: p.as == attendance.Present}
+			return table.Cell{Text: i18n.T(p.key), Icon: p.icon, Color: p.color}
 		}
 	}
 	if !r.IsExpected() {
-		return table.Cell{Text: i18n.T("attendance.said_absent"), Icon: icons.Info, Color: theme.NoticeColor}
+		return table.Cell{Text: i18n.T("attendance.said_absent"), Icon: icons.Info, Color: theme.SecondaryTextColor}
 	}
 	return table.Cell{Text: i18n.T("attendance.unknown"), Icon: icons.Circle, Color: theme.SecondaryTextColor}
 }
@@ -100,7 +100,7 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 		parts = append(parts, datefmt.Time(r.Since.Local()))
 	}
 	if r.Presence != "" && r.ArrivedLate {
-		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NoticeColor
+		parts, cell.Color = append(parts, i18n.T("attendance.late")), theme.NegativeColor
 	}
 	if r.StandInFor != "" {
 		parts = append(parts, i18n.T("rsvp.account_for", r.StandInFor))

@@ -27,7 +27,7 @@ func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone fun
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),
 		widget.NewText(display.JoinWithDots(display.MeetingAndItem(call.MeetingTitle, ""), i18n.T("guests.called_at", datefmt.Time(call.Since.Local()))), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonFilled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
-			widget.NewButton(i18n.T("alone.later"), widget.ButtonTinted, postpone),
-		))).WithColors(theme.CardBackground, theme.AccentColor)
+			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonTinted, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
+			widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),
+		))).WithColors(theme.NoticeBackground, theme.BorderColor)
 }

@@ -73,7 +73,7 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 				widget.NewPanel(widget.Column(8, title, widget.NewText(p.Reason, widget.StyleBody), widget.NewWrappingRow(8, withdraw))))
 		}
 	}
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 

@@ -19,7 +19,7 @@ func fakeWithRecusal() *screentest.Fake {
 
 func openRecusals(s *screentest.Harness) {
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("recusal.title"))
+	s.TapInMenu(i18n.T("recusal.title"))
 }
 
 func TestRecusalNeedsAReasonAndCanBeWithdrawn(t *testing.T) {

@@ -77,12 +77,12 @@ func (v *rollCallPage) fetchConnectedIfDue() {
 func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
 
 func (v *rollCallPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	a := v.attendanceView
 	if !a.MeetingExists {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := append(v.Shell.StatusBanners(a.Status), v.quorumSummary(), v.toolbar(), v.table)
+	objects := []fyne.CanvasObject{v.quorumSummary(), v.toolbar(), v.table}
 	v.updateTable()
 	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
@@ -94,7 +94,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.WithPadding(0, 10, widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	pane.SetScrollContent(v.scroll, widget.WithPadding(16, 8, widget.Column(8, objects...)))
-	return widget.NewTopMiddleBottomLayout(top, v.scroll, v.selectionFooter())
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(a.Status))), v.selectionFooter())
 }
 
 // toolbar returns the search field and the buttons for the whole list.

@@ -21,6 +21,7 @@ func TestRollCall(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
+	s.Tap(i18n.T("agenda.people"))
 	s.Tap(i18n.T("attendance.title"))
 	f.RecordedCommands = nil
 	s.Tap("Trần Thị An")
@@ -99,6 +100,7 @@ func TestConnectionOnlySuggestsACheckIn(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	f.RecordedCommands = nil
+	s.Tap(i18n.T("agenda.people"))
 	s.Tap(i18n.T("attendance.title"))
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.T("attendance.connected")) {

@@ -14,6 +14,7 @@ func TestServiceCallsAppearOnTheAttendancePage(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
+	s.Tap(i18n.T("agenda.people"))
 	s.Tap(i18n.T("attendance.title"))
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView
 	s.Update()

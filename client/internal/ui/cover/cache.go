@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/resample"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -62,7 +63,15 @@ func NewCache(source Source, c fyne.Canvas) *Cache {
 // New returns the cover of a document, with a fixed size given at 100 % scale. It shows an icon until the image arrives,
 // and always for a confidential, blocked or erased document. onTap may be nil.
 func (c *Cache) New(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject {
+	return c.NewWithCaption(meetingID, d, size, nil, onTap)
+}
+
+// NewWithCaption is like New, and adds a caption below the cover that is part of the same control.
+func (c *Cache) NewWithCaption(meetingID string, d agenda.DocumentRow, size fyne.Size, caption fyne.CanvasObject, onTap func()) fyne.CanvasObject {
 	v := newView(d, size, onTap)
+	if caption != nil {
+		v.title, v.caption = "", widget.WithPadding(0, 4, caption) // a screen reader reads the caption
+	}
 	if d.Handling.IsConfidential() || d.BlockedCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}

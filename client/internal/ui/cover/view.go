@@ -24,10 +24,11 @@ type view struct {
 	size        fyne.Size // at 100 % scale
 	placeholder icons.Name
 	picture     *canvas.Image
+	caption     fyne.CanvasObject
 }
 
 func newView(d agenda.DocumentRow, size fyne.Size, onTap func()) *view {
-	v := &view{title: d.Title, size: size, placeholder: icons.FileText, picture: &canvas.Image{}}
+	v := &view{title: d.Title, size: size, placeholder: icons.FileText, picture: &canvas.Image{}, caption: widget.Column(0)}
 	if d.Handling.IsConfidential() {
 		v.placeholder = icons.Lock
 	}
@@ -44,12 +45,14 @@ func (v *view) Describe() a11y.Description {
 // CreateRenderer implements fyne.Widget.
 func (v *view) CreateRenderer() fyne.WidgetRenderer {
 	frame, ring, icon := render.NewRect(), render.NewRect(), widget.NewIcon(v.placeholder, theme.SecondaryTextColor, 32)
-	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(v.size.Width), theme.Scaled(v.size.Height)) }
+	pageSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(v.size.Width), theme.Scaled(v.size.Height)) }
+	minSize := func() fyne.Size { return pageSize().AddWidthHeight(0, widget.HeightFor(v.caption, pageSize().Width)) }
 	layout := func(fyne.Size) {
-		size, side := minSize(), icon.MinSize().Width
+		size, side := pageSize(), icon.MinSize().Width
 		render.Place(frame, 0, 0, size.Width, size.Height)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 		render.Place(v.picture, inset, inset, size.Width-2*inset, size.Height-2*inset)
+		render.Place(v.caption, 0, size.Height, size.Width, minSize().Height-size.Height)
 		widget.PlaceFocusRing(ring, size)
 	}
 	refresh := func() {
@@ -57,5 +60,5 @@ func (v *view) CreateRenderer() fyne.WidgetRenderer {
 		icon.Hidden, v.picture.Hidden = v.picture.Image != nil, v.picture.Image == nil
 		v.PaintFocusRing(ring, cornerRadius)
 	}
-	return render.NewRenderer(v, layout, minSize, refresh, frame, icon, v.picture, ring)
+	return render.NewRenderer(v, layout, minSize, refresh, frame, icon, v.picture, ring, v.caption)
 }

@@ -36,6 +36,8 @@ type RequestToSpeakControls interface {
 	// if the user cannot ask.
 	Button() fyne.CanvasObject
 	ToolbarButton() *widget.IconButton
+	// Action returns what Button does. Its Run is nil if the user cannot ask.
+	Action() widget.MenuItem
 	// Banner returns a banner that says it is the user's turn to speak, or nil at other times.
 	Banner() fyne.CanvasObject
 }

@@ -30,7 +30,6 @@ func DocumentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 	case d.IsErased:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
 	case d.Progress.IsComplete():
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
 	case d.Progress.CachedPages > 0:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}

@@ -44,6 +44,7 @@ type LibraryService interface {
 	AudienceChoices() (people []device.PersonRow, groups []library.PeopleGroup)
 	Exposure(from library.Source, to library.Place) library.Exposure
 	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
+	MeetingNotes(meetingID string) []protocol.NotedPage
 	Notes(offset int, done func(library.NoteList, error))
 }
 

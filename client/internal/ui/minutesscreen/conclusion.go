@@ -24,9 +24,9 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), ShowChevron: true}
 	if conclusion.Revision > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), Compact: true, ShowChevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), ShowChevron: true}
 	}
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
@@ -78,12 +78,12 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 }
 
 func (v *conclusionPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.conclusionView.ItemVisible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
 	conclusion := v.conclusionView.Item.Conclusion
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)}
 	if conclusion.Revision == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
@@ -135,7 +135,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		if len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
-		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.ButtonHeightLarge).WithIcon(icon))
+		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
 	if v.conclusionView.CanApprove {

@@ -66,7 +66,7 @@ func (v *conclusionEditor) rebuildChangedComponents() {
 }
 
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.conclusionView.CanWrite {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
@@ -85,8 +85,8 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		v.Draft.Prefill(v.conclusionView.Item.Conclusion.Text)
 	}
 	v.conflictBanner, v.insertableTexts = pane.NewComponent(), pane.NewComponent()
-	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.SecondaryTextColor))
-	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check)
+	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)
+	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
 		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil

@@ -71,7 +71,7 @@ func (v *minutesPage) rebuildChangedComponents() {
 }
 
 func (v *minutesPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.notesView.CanTakeNotes {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("notes.not_yours"), "", nil)), nil)
 	}
@@ -230,7 +230,7 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, card(p.ID, data))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // noteEditor is the screen for editing or deleting a note.
@@ -254,10 +254,10 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680,
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680,
 		widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(i18n.T("notes.remove"), widget.ButtonTinted, v.remove).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Trash2))), nil)
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save),
+			widget.NewButton(i18n.T("notes.remove"), widget.ButtonTinted, v.remove).WithIcon(icons.Trash2))), nil)
 }
 
 func (v *noteEditor) save() {

@@ -23,7 +23,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("notes.title"))
+	s.TapInMenu(i18n.T("notes.title"))
 	page := s.TopView().(*minutesPage)
 	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
 		t.Fatal("the text field is not focused")

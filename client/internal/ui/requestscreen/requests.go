@@ -98,13 +98,13 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonTinted, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item, scroll: pane.NewScroll()})
+			(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item}).show()
 		}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonTinted, func() {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
 	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("service.nobody"), widget.StyleCardTitle))
+		objects = append(objects, widget.NewText(i18n.T("service.nobody"), widget.StyleSecondary))
 	}
 	for _, c := range v.requestsView.OpenRequests {
 		objects = append(objects, v.buildPendingRequestPanel(c))
@@ -112,7 +112,7 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	if v.requestsView.CanRequestAssistance {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
@@ -120,7 +120,7 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), kind, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: to}))
-		}).WithHeight(widget.ButtonHeightLarge)
+		})
 	}
 	seat := ""
 	if c.SeatNumber > 0 {
@@ -138,8 +138,8 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonTinted, secretariat.ServiceRequestDone)}
 	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
 		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonTinted, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID, scroll: pane.NewScroll()})
-		}).WithHeight(widget.ButtonHeightLarge))
+			(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID}).show()
+		}))
 	}
 	if c.State == secretariat.ServiceRequestNew {
 		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonTinted, secretariat.ServiceRequestSeen)}, buttons...)
@@ -165,7 +165,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 		if kind != secretariat.ServiceKindQuestion {
 			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
-			}).WithHeight(widget.ButtonHeightLarge))
+			}))
 		}
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
@@ -191,9 +191,8 @@ func (v *serviceRequestPage) sendQuestion() {
 	v.Shell.Update()
 }
 
-// announcementForm is the screen on which the chair or a secretary writes an announcement.
+// announcementForm is the dialog in which the chair or a secretary writes an announcement.
 type announcementForm struct {
-	shell.BaseView
 	shell.TextFieldWithDraft
 	*Area
 	meetingID                string
@@ -202,28 +201,22 @@ type announcementForm struct {
 	recipient                device.PersonRow // the only recipient; an empty ID means everybody
 	// requestBeingAnswered is the assistance request that the announcement answers, or "".
 	requestBeingAnswered secretariat.ServiceRequestID
-	scroll               *widget.Scroll
 }
 
-func (v *announcementForm) Title() string { return i18n.T("announcement.title") }
-
-func (v *announcementForm) Model() any { return i18n.CurrentLanguage() }
-
-func (v *announcementForm) Draw() fyne.CanvasObject {
+func (v *announcementForm) show() {
 	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("announcement.text"), "", 3) })
 	objects := []fyne.CanvasObject{v.Field}
 	if v.recipient.ID != "" {
-		objects = []fyne.CanvasObject{widget.NewText(i18n.T("announcement.to", v.recipient.Name), widget.StyleHeading), v.Field}
+		objects = []fyne.CanvasObject{widget.NewText(i18n.T("announcement.to", v.recipient.Name), widget.StyleBody), v.Field}
 	}
 	if v.item != "" {
 		at := map[bool]int{true: 1}[v.isAboutCurrentAgendaItem]
 		objects = append(objects, input.NewChoice([]string{i18n.T("announcement.all"), i18n.T("announcement.item")}, at, func(i int) { v.isAboutCurrentAgendaItem = i == 1 }))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
-		append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))...), nil)
+	v.Shell.ShowForm(shell.FormDialog{Title: i18n.T("announcement.title"), SubmitLabel: i18n.T("common.send"), Objects: objects, Submit: v.send})
 }
 
-func (v *announcementForm) send() {
+func (v *announcementForm) send() bool {
 	item := meeting.ItemID("")
 	if v.isAboutCurrentAgendaItem {
 		item = v.item
@@ -231,15 +224,14 @@ func (v *announcementForm) send() {
 	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error {
 		return v.Commands.Submit(v.meetingID, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: v.recipient.ID, Text: text})
 	}) {
-		v.scroll.Refresh()
-		return
+		return false
 	}
 	if v.requestBeingAnswered != "" {
 		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone}) // fails only if someone else has already served the call
 	}
 	v.Draft.Discard()
-	v.Shell.Pop()
 	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "announcement.sent")
+	return true
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
@@ -261,10 +253,10 @@ func (v *recipientPicker) Model() any {
 func (v *recipientPicker) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, p := range v.recipients {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition()}, func() {
 			v.Shell.Pop()
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p, scroll: pane.NewScroll()})
+			(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p}).show()
 		}))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }

@@ -23,7 +23,7 @@ func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf
 func TestServiceRequestTakesOneTap(t *testing.T) {
 	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("service.title"))
+	s.TapInMenu(i18n.T("service.title"))
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("service.kind.pen"))
 	s.Tap(i18n.T("service.withdraw"))
@@ -32,11 +32,11 @@ func TestServiceRequestTakesOneTap(t *testing.T) {
 
 	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("service.title"))
+	s.TapInMenu(i18n.T("service.title"))
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("service.seen"))
 	s.Tap(i18n.T("service.answer"))
-	s.TopView().(*announcementForm).Field.SetText("Trang 14")
+	s.DialogFields()[0].SetText("Trang 14")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands(meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestSeen},
 		meeting.Announce{Notice: devicetest.NewID, To: "binh", Text: "Trang 14"},
@@ -51,14 +51,14 @@ func TestPrivateAnnouncement(t *testing.T) {
 	f.RequestsView.OpenRequests[0].RequesterRemoved = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("service.title"))
+	s.TapInMenu(i18n.T("service.title"))
 	if s.ShowsText(i18n.T("service.answer")) {
 		t.Error("a removed participant can be answered")
 	}
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("announcement.alone"))
 	s.Tap("Trần Thị An")
-	s.TopView().(*announcementForm).Field.SetText("Có điện thoại gấp")
+	s.DialogFields()[0].SetText("Có điện thoại gấp")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands(meeting.Announce{Notice: devicetest.NewID, To: "an", Text: "Có điện thoại gấp"})
 }

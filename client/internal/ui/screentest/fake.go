@@ -59,6 +59,8 @@ type Fake struct {
 	MeetingSearchView     reader.MeetingSearchView
 	InOtherSitting        bool
 	ParticipantRows       []speakers.Participant
+	InvitedUnitRows       []speakers.InvitedUnit
+	DebateView            speakers.Debate
 	BookmarkRows          []reader.Bookmark
 	LastPageRead          int
 	Doc                   *FakeDocument

@@ -91,7 +91,7 @@ func (s *Harness) AssertScreenshot(name string) {
 	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunOneQueuedFunc)
 }
 
-// TopViewTypeName returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
+// TopViewTypeName returns the type of the top view, such as "*agendascreen.Page", for tests outside its package.
 func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.TopView()) }
 
 // LastDrawnObject returns the object that the top view drew last.

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 // SampleWaiting returns a sitting in which every kind of thing waits for the chair. Each kind has a different count.
@@ -42,6 +43,8 @@ func (f *Fake) IsInOtherSitting(string) bool { return f.InOtherSitting }
 
 func (f *Fake) Participants(string) []speakers.Participant { return f.ParticipantRows }
 
-func (f *Fake) CountParticipants(string) int { return len(f.ParticipantRows) }
+func (f *Fake) InvitedUnits(string) []speakers.InvitedUnit { return f.InvitedUnitRows }
+
+func (f *Fake) Debate(string, meeting.ItemID) speakers.Debate { return f.DebateView }
 
 func (f *Fake) SetTopic(_, topic string) error { return f.recordCommand("topic %s", topic) }

@@ -1,5 +1,5 @@
-// Package speakscreen implements a participant's requests to speak and written questions, and the overview of the
-// speakers, participants and remaining time. The chair's side is in package floorscreen.
+// Package speakscreen implements a participant's requests to speak and written questions, and the lists of
+// speakers and participants on the meeting page. The chair's side is in package floorscreen.
 package speakscreen
 
 import (
@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -17,8 +18,12 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+	// OpenItem shows an agenda item on the meeting page. Package app sets it.
+	OpenItem func(meetingID string, item meeting.ItemID)
 
 	announcedSpeaker meeting.PersonID // "" while nobody has the floor
+	speakerClock     *widget.Text     // updated in place, so that the page is not rebuilt every second
+	morePeople       int              // added by "show more"
 }
 
 // NewFloorControls returns the controls with which the user asks to speak. The agenda and the reader show them.
@@ -50,7 +55,8 @@ type SpeakerService interface {
 	SetTopic(meetingID, topic string) error
 	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
 	Participants(meetingID string) []speakers.Participant
-	CountParticipants(meetingID string) int
+	InvitedUnits(meetingID string) []speakers.InvitedUnit
+	Debate(meetingID string, item meeting.ItemID) speakers.Debate
 	EndSpeech(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow

@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
@@ -95,19 +94,27 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)), i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
 }
 
-// Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
+// Button implements display.RequestToSpeakControls.
 func (s *floorControls) Button() fyne.CanvasObject {
-	if s.canQueueOtherSpeakers() && s.floorView.QueuePosition == 0 { // that list includes the user
-		return widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
-	}
-	if !s.hasRequestToSpeakButton() {
+	action := s.Action()
+	if action.Run == nil {
 		return nil
 	}
-	word := i18n.T("floor.ask")
-	if s.floorView.QueuePosition > 0 {
-		word = i18n.T("floor.turn", s.floorView.QueuePosition)
+	return widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon)
+}
+
+// Action implements display.RequestToSpeakControls.
+func (s *floorControls) Action() widget.MenuItem {
+	action := widget.MenuItem{Icon: icons.Hand}
+	switch {
+	case s.floorView.QueuePosition > 0:
+		action.Label, action.Run = i18n.T("floor.turn_short", s.floorView.QueuePosition), s.onTapped
+	case s.canQueueOtherSpeakers(): // that list includes the user
+		action.Label, action.Run = i18n.T("floor.enter"), func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }
+	case s.hasRequestToSpeakButton():
+		action.Label, action.Run = i18n.T("floor.ask_short"), s.onTapped
 	}
-	return widget.NewButton(word, widget.ButtonTinted, s.onTapped).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand)
+	return action
 }
 
 // ToolbarButton is the toolbar variant of Button.
@@ -142,60 +149,49 @@ func (s *floorControls) requestToSpeak(kind floor.Kind) {
 	}
 }
 
-// showOptions shows the queue position and lets the user add a topic, change the kind of request or withdraw it.
+// showOptions lets the user add a topic, change the kind of request or withdraw it.
 func (s *floorControls) showOptions() {
 	v := s.floorView
-	var popup *widget.Dialog
-	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
-			popup.Hide()
-			do()
-		}).WithIcon(icon)
+	var items []widget.MenuItem
+	add := func(key string, icon icons.Name, run func()) {
+		items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 	}
-	withdraw := func(key string, kind floor.Kind) fyne.CanvasObject {
-		return button(key, icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "", kind)) })
+	addWithdrawal := func(key string, kind floor.Kind) {
+		add(key, icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "", kind)) })
 	}
-	title := i18n.T("floor.closed")
+	openList := func() { s.OpenItem(s.meetingID, v.Item) }
 	if v.QueuePosition > 0 {
-		title = i18n.T("floor.turn", v.QueuePosition)
-	}
-	objects := []fyne.CanvasObject{widget.Column(2, widget.NewText(display.MeetingAndItem(v.MeetingTitle, v.ItemNumber), widget.StyleSecondary), widget.NewText(title, widget.StyleHeading))}
-	if v.QueuePosition > 0 {
-		objects = append(objects, s.topicField(func() { popup.Hide() }, func() { popup.Refresh() }))
+		add("floor.list", icons.Users, openList)
+		add("floor.topic_add", icons.Pencil, s.openTopicForm)
+	} else {
+		add("floor.closed", icons.Users, openList)
 	}
 	hasOrdinaryRequest := v.QueuePosition > 0 && v.RequestKind != floor.PointOfOrder
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply} {
 		if kind != v.RequestKind && (hasOrdinaryRequest || !v.QueueClosed) {
-			objects = append(objects, button("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) }))
+			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
 		}
 	}
 	if v.HasPointOfOrder {
-		objects = append(objects, withdraw("floor.withdraw_order", floor.PointOfOrder))
+		addWithdrawal("floor.withdraw_order", floor.PointOfOrder)
 	} else {
-		objects = append(objects, button("floor.kind.point_of_order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) }))
+		add("floor.kind.point_of_order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) })
 	}
 	if hasOrdinaryRequest {
-		objects = append(objects, withdraw("floor.withdraw", v.RequestKind))
+		addWithdrawal("floor.withdraw", v.RequestKind)
 	}
-	objects = append(objects, button("overview.title", icons.Users, func() { s.openOverview(s.meetingID) }),
-		widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, func() { popup.Hide() }))
-	popup = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 0, widget.Column(theme.Gap, objects...))), 460)
-	popup.ShowOn(s.Shell.Window.Canvas())
+	widget.ShowMenu(s.Shell.Window.Canvas(), items...)
 }
 
-// topicField returns the text field and the send button for the topic of a request to speak. onRefused is called
-// after an error is shown under the field.
-func (s *floorControls) topicField(onSent, onRefused func()) fyne.CanvasObject {
+func (s *floorControls) openTopicForm() {
 	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
 	topic.Field.SetText(s.floorView.Topic)
-	send := func() {
-		if !topic.SubmitText(floor.MaxTopic, func(text string) error { return s.Speakers.SetTopic(s.meetingID, text) }) {
-			onRefused()
-			return
-		}
-		onSent()
-		s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.topic_sent")
-	}
-	topic.Field.OnSubmitted = func(string) { send() }
-	return widget.Column(8, topic.Field, widget.NewButton(i18n.T("floor.topic_send"), widget.ButtonFilled, send).WithIcon(icons.Send), widget.Divider())
+	s.Shell.ShowForm(shell.FormDialog{Title: i18n.T("floor.turn", s.floorView.QueuePosition), SubmitLabel: i18n.T("floor.topic_send"),
+		Objects: []fyne.CanvasObject{topic.Field}, Submit: func() bool {
+			isSent := topic.SubmitText(floor.MaxTopic, func(text string) error { return s.Speakers.SetTopic(s.meetingID, text) })
+			if isSent {
+				s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.topic_sent")
+			}
+			return isSent
+		}})
 }

@@ -2,146 +2,129 @@ package speakscreen
 
 import (
 	"slices"
-	"time"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
 
-// participantsPerPage is how many participants are listed at first, and added by each tap on "show more".
-const participantsPerPage = 60
+// peoplePerStep is how many people are listed at first, and added by each tap on "show more".
+const peoplePerStep = 60
 
-// OverviewSection returns the card that opens the overview of a published meeting.
-func (a *Area) OverviewSection(meetingID string) display.Section {
-	subtitle := ""
-	if n := a.Speakers.CountParticipants(meetingID); n > 0 {
-		subtitle = i18n.T("overview.people", n)
-		if f := a.Speakers.Floor(meetingID); f.Item != "" {
-			subtitle = i18n.T("floor.waiting", f.QueueLength) + "\n" + subtitle
-		}
+// withHeading puts a heading before rows. It returns nil if there are none.
+func withHeading(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject {
+	if len(rows) == 0 {
+		return nil
 	}
-	return display.Section{Model: subtitle, Draw: func() []fyne.CanvasObject {
-		if subtitle == "" {
-			return nil
+	return append([]fyne.CanvasObject{widget.NewText(heading, widget.StyleStrong)}, rows...)
+}
+
+// DebateSection shows who speaks on an agenda item, who waits, who has spoken, and the questions that were put.
+func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Section {
+	debate, f := a.Speakers.Debate(meetingID, item), a.Speakers.Floor(meetingID)
+	if f.Item != item {
+		f = speakers.SpeakerQueueView{}
+	}
+	if a.speakerClock != nil && f.Speaker.ID != "" {
+		a.speakerClock.SetText(speakerStatus(f.Speaker))
+	}
+	var queue []widget.CardData
+	for i, w := range f.Queue[:min(len(f.Queue), peoplePerStep)] {
+		kind := ""
+		if w.Kind != floor.NewPoint {
+			kind = i18n.T("floor.kind." + string(w.Kind))
 		}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("overview.title"), Subtitle: subtitle, ShowChevron: true, Compact: true}
-		return []fyne.CanvasObject{widget.NewCard(data, func() { a.openOverview(meetingID) })}
+		queue = append(queue, widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name,
+			Subtitle: display.JoinWithDots(w.FullPosition(), kind, w.Topic)})
+	}
+	return display.Section{Model: []any{debate, f.Speaker.PersonRow, queue, f.QueueLength}, Draw: func() []fyne.CanvasObject {
+		var speaking, waiting, spoken []fyne.CanvasObject
+		if f.Speaker.ID != "" {
+			a.speakerClock = widget.NewText(speakerStatus(f.Speaker), widget.StyleSecondary)
+			speaking = append(speaking, widget.NewPanel(widget.Column(0, widget.NewText(f.Speaker.Name, widget.StyleBody), a.speakerClock)))
+		}
+		for _, data := range queue {
+			waiting = append(waiting, widget.NewCard(data, nil))
+		}
+		if len(debate.Speakers) > 0 {
+			spoken = withHeading(i18n.T("floor.has_spoken"), widget.NewText(strings.Join(debate.Speakers, ", "), widget.StyleBody))
+		}
+		return slices.Concat(speaking, withHeading(i18n.T("floor.waiting", f.QueueLength), waiting...), spoken, questionCards(debate.Questions))
 	}}
 }
 
-func (a *Area) openOverview(meetingID string) {
-	a.Shell.Push(&overviewPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), listed: participantsPerPage,
-		speakerClock: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)})
+func speakerStatus(s speakers.Speaker) string {
+	clock, _ := display.SpeakerTime(s)
+	return display.JoinWithDots(i18n.T("floor.speaks"), clock)
 }
 
-// overviewPage shows every participant the time left, the speakers' list and who takes part.
-type overviewPage struct {
-	shell.BaseView
-	*Area
-	meetingID string
-	scroll    *widget.Scroll
-	listed    int // number of participants to list
-	data      overviewModel
-	// speakerClock is updated in place, so that the page is not rebuilt every second.
-	speakerClock *widget.Chip
-}
+var questionStateKeys = map[floor.QuestionState]string{floor.CalledForAnswer: "question.answering", floor.Answered: "question.settle"}
 
-type overviewModel struct {
-	ItemTitle, TimeLeft string
-	Floor               speakers.SpeakerQueueView
-	People              []speakers.Participant
-	Listed              int
-}
-
-func (v *overviewPage) Title() string { return i18n.T("overview.title") }
-
-func (v *overviewPage) Model() any {
-	v.data = overviewModel{Floor: v.Speakers.Floor(v.meetingID), People: v.Speakers.Participants(v.meetingID), Listed: v.listed}
-	v.speakerClock.Set(display.SpeakerTime(v.data.Floor.Speaker))
-	v.data.Floor.Speaker.Elapsed, v.data.Floor.Speaker.Remaining = 0, 0
-	m := v.Agenda.Meeting(v.meetingID)
-	if at := slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.IsCurrent }); at >= 0 {
-		item := m.Items[at]
-		v.data.ItemTitle, v.data.TimeLeft = i18n.T("desk.item_line", item.Number, display.ItemTitle(item)), itemTimeLeft(item)
-	}
-	return v.data
-}
-
-// itemTimeLeft describes how much of the item's planned time is left, or how long it has run if there is no plan.
-func itemTimeLeft(item agenda.ItemRow) string {
-	used, planned := int(item.UsedTime/time.Minute), int(item.PlannedTime/time.Minute)
-	switch {
-	case planned == 0:
-		return i18n.T("overview.used", used)
-	case used > planned:
-		return i18n.T("overview.over", used-planned, planned)
-	}
-	return i18n.T("overview.left", planned-used, planned)
-}
-
-func (v *overviewPage) Draw() fyne.CanvasObject {
-	var objects []fyne.CanvasObject
-	if v.data.ItemTitle != "" {
-		objects = append(objects, widget.NewPanel(widget.Column(6, widget.NewText(v.data.ItemTitle, widget.StyleStrong), widget.NewText(v.data.TimeLeft, widget.StyleHeading.Colored(theme.AccentColor)))))
-	}
-	objects = slices.Concat(objects, v.speakerList(), v.participantList())
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
-}
-
-func (v *overviewPage) speakerList() []fyne.CanvasObject {
-	f := v.data.Floor
-	if f.Item == "" {
-		return nil
-	}
-	var out []fyne.CanvasObject
-	if f.Speaker.ID != "" {
-		out = append(out, widget.NewWrappingRow(8, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), v.speakerClock),
-			widget.NewText(f.Speaker.Name, widget.StyleHeading), widget.Divider())
-	}
-	out = append(out, widget.NewText(i18n.T("floor.waiting", f.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-	if len(f.Queue) == 0 {
-		out = append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
-	}
-	for i, w := range f.Queue[:min(len(f.Queue), v.listed)] {
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: i18n.Join("\n", w.FullPosition(), w.Topic), Compact: true}
-		if w.Kind != floor.NewPoint {
-			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
+func questionCards(questions []speakers.QuestionRow) (out []fyne.CanvasObject) {
+	for _, q := range questions {
+		data := widget.CardData{Title: q.Text, Subtitle: i18n.T("question.from_to", q.Asker.Name, q.Addressee.Name)}
+		if key, ok := questionStateKeys[q.State]; ok {
+			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T(key))
 		}
 		out = append(out, widget.NewCard(data, nil))
 	}
-	return append(out, widget.Divider())
+	return withHeading(i18n.T("question.waiting", len(out)), out...)
 }
 
-var roleLabelKeys = map[meeting.Role]string{meeting.Chair: "role.chair", meeting.Secretary: "role.secretary", meeting.Guest: "role.guest"}
+// PeopleSection lists the members, the other participants and the invited units.
+func (a *Area) PeopleSection(meetingID string) display.Section {
+	people, units := a.Speakers.Participants(meetingID), a.Speakers.InvitedUnits(meetingID)
+	return display.Section{Model: []any{people, units, a.morePeople}, Draw: func() (out []fyne.CanvasObject) {
+		groups := map[string][]speakers.Participant{}
+		for _, p := range people {
+			key := "role.delegate"
+			if p.IsMember {
+				key = "role.member"
+			} else if slices.Contains(p.Roles, meeting.Guest) {
+				key = "role.guest"
+			}
+			groups[key] = append(groups[key], p)
+		}
+		for _, key := range []string{"role.member", "role.delegate", "role.guest"} {
+			heading := display.JoinWithDots(i18n.T(key), i18n.FormatNumber(len(groups[key])))
+			out = append(out, withHeading(heading, a.participantCards(groups[key])...)...)
+		}
+		var unitCards []fyne.CanvasObject
+		for _, u := range units {
+			unitCards = append(unitCards, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: strings.Join(u.Attendees, ", ")}, nil))
+		}
+		return append(out, withHeading(i18n.T("overview.units", len(units)), unitCards...)...)
+	}}
+}
 
-func (v *overviewPage) participantList() []fyne.CanvasObject {
-	people := v.data.People
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("overview.people", len(people)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
-	for _, p := range people[:min(len(people), v.listed)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true}
+var roleLabelKeys = map[meeting.Role]string{meeting.Chair: "role.chair", meeting.Secretary: "role.secretary"}
+
+func (a *Area) participantCards(people []speakers.Participant) (out []fyne.CanvasObject) {
+	for _, p := range people[:min(len(people), peoplePerStep+a.morePeople)] {
+		data := widget.CardData{Title: p.Name, Subtitle: p.FullPosition()}
 		for _, role := range p.Roles {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleLabelKeys[role]), widget.ChipNeutral))
+			if key, ok := roleLabelKeys[role]; ok {
+				data.Chips = append(data.Chips, widget.NewChip(i18n.T(key), widget.ChipNeutral))
+			}
+		}
+		if p.HasSpoken {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("floor.has_spoken"), widget.ChipNeutral))
 		}
 		if p.Present {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipPositive))
 		}
 		out = append(out, widget.NewCard(data, nil))
 	}
-	if rest := len(people) - v.listed; rest > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", min(rest, participantsPerPage)), widget.ButtonTinted, func() {
-			v.listed += participantsPerPage
-			v.Shell.Update()
+	if rest := len(people) - len(out); rest > 0 {
+		out = append(out, widget.NewButton(i18n.T("floor.others", min(rest, peoplePerStep)), widget.ButtonTinted, func() {
+			a.morePeople += peoplePerStep
+			a.Shell.Update()
 		}))
 	}
 	return out

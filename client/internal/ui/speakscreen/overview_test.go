@@ -4,11 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2/test"
-
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/floor"
@@ -20,6 +17,10 @@ func fakeInDiscussion() *screentest.Fake {
 	f.FloorView.QueueLength, f.FloorView.Speaker = 2, speakers.Speaker{PersonRow: people[1], Remaining: 200 * time.Second, HasTimeLimit: true}
 	f.FloorView.Queue = []speakers.WaitingSpeaker{{PersonRow: people[2], Kind: floor.PointOfOrder}, {PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"}}
 	f.ParticipantRows = []speakers.Participant{{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true}, {PersonRow: people[1]}}
+	f.ParticipantRows[0].IsMember, f.ParticipantRows[0].HasSpoken = true, true
+	f.InvitedUnitRows = []speakers.InvitedUnit{{Name: "Thuế thành phố", Attendees: []string{people[1].Name}}}
+	f.DebateView = speakers.Debate{Speakers: []string{people[0].Name},
+		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}}}
 	return f
 }
 
@@ -29,19 +30,25 @@ func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
-	s.AssertScreenshot("overview-card-vi")
-	s.Tap(i18n.T("overview.title"))
 	s.AssertScreenshot("overview-vi")
-	for _, want := range []string{i18n.T("overview.left", 12, 30), i18n.T("floor.left", "3:20"), f.FloorView.Queue[0].Name, "Vốn đầu tư công", f.ParticipantRows[0].Name} {
+	for _, want := range []string{i18n.T("overview.left", 12, 30), i18n.T("floor.left", "3:20"), f.FloorView.Queue[0].Name, "Vốn đầu tư công",
+		f.DebateView.Speakers[0], "Vì sao chậm?"} {
 		if !s.ShowsText(want) {
 			t.Errorf("%q is not shown", want)
+		}
+	}
+	s.Tap(i18n.T("agenda.people"))
+	s.AssertScreenshot("people-vi")
+	for _, want := range []string{f.ParticipantRows[0].Name, i18n.T("overview.units", 1), "Thuế thành phố"} {
+		if !s.ShowsText(want) {
+			t.Errorf("the participants lack %q", want)
 		}
 	}
 }
 
 func TestOverviewFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	screentest.AssertFitsSmallPhone(t, "overview", fakeInDiscussion, func(s *screentest.Harness) { areaUnderTest(s).openOverview("m") })
+	screentest.AssertFitsSmallPhone(t, "overview", fakeInDiscussion, func(s *screentest.Harness) { areaUnderTest(s).OpenItem("m", "i2") })
 }
 
 func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
@@ -56,18 +63,15 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	openOptions()
 	s.AssertScreenshot("speak-sheet-vi-phone")
 	uitest.AssertAccessible(t, s.Window.Canvas())
-	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
-		if field, ok := o.(*input.TextField); ok {
-			field.SetText("Vốn đầu tư công")
-		}
-	}
-	s.TapDialogButton(i18n.T("floor.topic_send"))
+	s.Tap(i18n.T("floor.topic_add"))
+	s.DialogFields()[0].SetText("Vốn đầu tư công")
+	s.Tap(i18n.T("floor.topic_send"))
 	s.AssertScreenshot("topic-sent-vi-phone")
 	openOptions()
-	s.TapDialogButton(i18n.T("floor.kind.point_of_order"))
+	s.Tap(i18n.T("floor.kind.point_of_order"))
 	f.FloorView.HasPointOfOrder = true
 	openOptions()
-	s.TapDialogButton(i18n.T("floor.withdraw_order"))
+	s.Tap(i18n.T("floor.withdraw_order"))
 	for _, want := range []any{"topic Vốn đầu tư công", meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder}, "drop speak point_of_order"} {
 		if !s.HasRecordedCommand(want) {
 			t.Errorf("commands %q lack %v", f.RecordedCommands, want)

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
@@ -48,15 +47,15 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		}
 	}
 	if len(v.data.People) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("question.closed"), widget.StyleCardTitle))
+		objects = append(objects, widget.EmptyState(icons.Send, i18n.T("question.closed"), "", nil))
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true, Compact: true},
-			func() { v.Shell.Push(newQuestionForm(v.Area, v.meetingID, p)) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true},
+			func() { v.openQuestionForm(v.meetingID, p) }))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 // ownQuestionPanel shows one of the user's unanswered questions.
@@ -65,7 +64,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	if q.State == floor.CalledForAnswer {
 		state = "question.called"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
 	if q.CanWithdraw {
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonTinted, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
@@ -74,38 +73,19 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
-// questionForm is the screen for writing a question.
-type questionForm struct {
-	shell.BaseView
-	shell.TextFieldWithDraft
-	*Area
-	meetingID string
-	recipient device.PersonRow
-	scroll    *widget.Scroll
-}
-
-func newQuestionForm(a *Area, meetingID string, recipient device.PersonRow) *questionForm {
-	return &questionForm{Area: a, meetingID: meetingID, recipient: recipient, scroll: pane.NewScroll()}
-}
-
-func (v *questionForm) Model() any { return i18n.CurrentLanguage() }
-
-func (v *questionForm) Title() string { return i18n.T("question.title") }
-
-func (v *questionForm) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "question/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 640,
-		widget.NewText(i18n.T("question.to", v.recipient.Name), widget.StyleHeading), widget.NewText(v.recipient.FullPosition(), widget.StyleSecondary), v.Field,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, v.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send))), nil)
-}
-
-func (v *questionForm) send() {
-	if !v.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.meetingID, v.recipient.ID, text) }) {
-		v.scroll.Refresh() // the error text under the field changes the layout
-		return
+func (a *Area) openQuestionForm(meetingID string, to device.PersonRow) {
+	var question shell.TextFieldWithDraft
+	question.EnsureField(a.Shell, "question/"+meetingID+"/"+string(to.ID), func() *input.TextField {
+		return input.NewTextArea(i18n.T("question.text"), "", 5)
+	})
+	submit := func() bool {
+		if !question.SubmitText(floor.MaxQuestionText, func(text string) error { return a.Speakers.AskQuestion(meetingID, to.ID, text) }) {
+			return false
+		}
+		question.Draft.Discard()
+		a.Shell.ShowSent(a.Agenda.Meeting(meetingID).Status, "question.thanks")
+		return true
 	}
-	v.Draft.Discard()
-	v.Shell.Pop()
-	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
+	a.Shell.ShowForm(shell.FormDialog{Title: i18n.T("question.to", to.Name), SubmitLabel: i18n.T("common.send"), Submit: submit,
+		Objects: []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary), question.Field}})
 }

@@ -46,9 +46,9 @@ func (v *raisedHandsPage) Title() string { return i18n.T("floor.enter") }
 func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.WaitingCount), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true}, func() { v.addToSpeakerQueue(p) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: p.FullPosition()}, func() { v.addToSpeakerQueue(p) }))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {

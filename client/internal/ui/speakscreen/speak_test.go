@@ -48,7 +48,7 @@ func TestFloorScreenshots(t *testing.T) {
 		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(40 * time.Second)) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
 			toMeeting(s)
-			s.Tap(i18n.T("floor.turn", 3))
+			s.Tap(i18n.T("floor.turn_short", 3))
 		}},
 	} {
 		t.Run(p.Name, func(t *testing.T) {
@@ -67,17 +67,17 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("floor.ask"))
+	s.Tap(i18n.T("floor.ask_short"))
 	if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint}) {
 		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
 	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
 	s.Update()
-	s.Tap(i18n.T("floor.turn", 3))
+	s.Tap(i18n.T("floor.turn_short", 3))
 	if s.HasRecordedCommand("drop speak new_point") {
 		t.Fatal("a single tap withdrew the request")
 	}
-	s.TapDialogButton(i18n.T("floor.withdraw"))
+	s.Tap(i18n.T("floor.withdraw"))
 	if !s.HasRecordedCommand("drop speak new_point") {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
@@ -103,7 +103,7 @@ func TestQuestionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	whom := func(s *screentest.Harness) { areaUnderTest(s).OpenQuestions("m") }
 	form := func(s *screentest.Harness) {
-		s.Push(newQuestionForm(areaUnderTest(s), "m", screentest.SamplePeople()[0]))
+		areaUnderTest(s).openQuestionForm("m", screentest.SamplePeople()[0])
 	}
 	for _, p := range []screentest.Case{
 		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
@@ -129,17 +129,17 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	s.Tap(screentest.SamplePeople()[1].Name)
-	form := s.TopView().(*questionForm)
-	form.send()
-	form.Field.SetText("Vì sao chậm?")
+	field := s.DialogFields()[0]
+	s.Tap(i18n.T("common.send"))
+	field.SetText("Vì sao chậm?")
 	f.CommandErr = device.NewError("bad_state")
-	form.send()
-	if s.TopView() != form || form.Field.Text() == "" {
+	s.Tap(i18n.T("common.send"))
+	if s.DialogFields() == nil || field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
 	f.CommandErr, f.RecordedCommands = nil, nil
-	form.send()
-	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.TopView() == form {
+	s.Tap(i18n.T("common.send"))
+	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.DialogFields() != nil {
 		t.Errorf("commands after sending: %q", f.RecordedCommands)
 	}
 }

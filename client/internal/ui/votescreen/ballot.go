@@ -301,6 +301,9 @@ func (b *Ballot) castBallot() {
 // changeBallot shows the choices again, so that the user can change a ballot.
 func (b *Ballot) changeBallot() {
 	b.step, b.selection, b.remarkField = stepChoosing, nil, nil
+	if own := b.view.OwnBallot; b.view.IsWrittenOpinion && own != nil && own.Remark != "" {
+		b.createRemarkField(own.Remark)
+	}
 	b.Refresh()
 }
 

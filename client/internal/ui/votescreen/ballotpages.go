@@ -362,6 +362,9 @@ func (b *Ballot) statusPage() *overlayPage {
 		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
+		if v.IsWrittenOpinion {
+			return b.messagePage(icons.Check, theme.PositiveColor, i18n.T("vote.ahead.answered"), "")
+		}
 		help := ""
 		if !v.CountedAt.IsZero() {
 			help = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
@@ -392,6 +395,9 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	objects = append(objects, b.withOrigin(widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)), fyne.TextAlignCenter))
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.BallotState != votes.BallotCounted) {
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
+		if v.IsWrittenOpinion && v.OwnBallot.Remark != "" {
+			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))
+		}
 	}
 	if v.State == meeting.AcceptingBallots && v.VoterCount > 0 && v.BallotState != votes.BallotWaitingForConnection { // while offline, the turnout is only this device's prediction
 		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.VotedCount, v.VoterCount), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor))
@@ -401,7 +407,11 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	back := widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChangeBallot {
-		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.ButtonTinted, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
+		label := i18n.T("vote.change")
+		if v.IsWrittenOpinion {
+			label = i18n.T("consultation.change_answer")
+		}
+		buttons = []fyne.CanvasObject{widget.NewButton(label, widget.ButtonTinted, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
 	}
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
 }

@@ -79,6 +79,16 @@ func (f *Fake) Notes(offset int, done func(library.NoteList, error)) {
 	done(f.NotesByOffset[offset], f.Err)
 }
 
+// MeetingNotes returns a meeting's part of the first batch of notes.
+func (f *Fake) MeetingNotes(meetingID string) []protocol.NotedPage {
+	for _, m := range f.NotesByOffset[0].Meetings {
+		if m.Meeting.ID == meetingID {
+			return m.Pages
+		}
+	}
+	return nil
+}
+
 // AddFolder records the action.
 func (f *Fake) AddFolder(shelfID string, parent meeting.ItemID, title string, a library.Audience) (meeting.ItemID, error) {
 	return "new", f.record("add %q to %s/%s %v", title, shelfID, parent, a)

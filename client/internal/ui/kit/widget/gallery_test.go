@@ -80,7 +80,7 @@ func rowsGallery() fyne.CanvasObject {
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipPositive),
-			widget.NewChip(i18n.N("state.loaded", 16), widget.ChipNeutral).WithIcon(icons.Check)),
+			widget.NewChip(i18n.T("agenda.done"), widget.ChipNeutral).WithIcon(icons.Check)),
 		widget.WithPadding(galleryGap, galleryGap, widget.Column(10,
 			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
 			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("state.reading_alone"), i18n.T("reader.back_to_presenter", 12), tap),

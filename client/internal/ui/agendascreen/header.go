@@ -1,0 +1,171 @@
+package agendascreen
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+)
+
+// step is something that the page may ask the user to do next. Its value is the translation key of its label.
+type step string
+
+const (
+	stepNone    step = ""
+	stepAnswer  step = "rsvp.title"
+	stepCheckIn step = "attendance.i_am_here"
+	stepFollow  step = "agenda.enter_presented"
+	stepChair   step = "chair.title"
+	stepPrepare step = "desk.title"
+)
+
+// nextStep chooses the page's one filled button.
+func nextStep(m agenda.MeetingView) step {
+	presides := m.IsChair && !m.IsDeputyChair
+	switch {
+	case m.Phase == meeting.Draft && m.IsSecretary:
+		return stepPrepare
+	case m.Phase == meeting.Draft, m.Phase == meeting.Closed:
+		return stepNone
+	case presides && agenda.IsSittingInProgress(m.Phase):
+		return stepChair
+	case m.CheckIn.NeedsCheckIn():
+		return stepCheckIn
+	case canAnswerInvitation(m) && m.Invitation.NeedsAnswer():
+		return stepAnswer
+	case presides:
+		return stepChair
+	case hasPresentedPage(m):
+		return stepFollow
+	}
+	return stepNone
+}
+
+func canAnswerInvitation(m agenda.MeetingView) bool {
+	return (m.Phase == meeting.Published || m.Phase == meeting.Adjourned) && m.Invitation.CanAnswer && m.CheckIn.Presence == ""
+}
+
+func hasPresentedPage(m agenda.MeetingView) bool {
+	return !m.Presenting.Position.IsZero() && !m.CurrentItemHidden
+}
+
+// menu returns everything that the user can do, including the actions that get a button.
+func (v *Page) menu() (out []widget.MenuItem) {
+	add := func(isOffered bool, icon icons.Name, key step, open func(meetingID string)) {
+		if isOffered && open != nil {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(string(key)), Run: func() { open(v.MeetingID) }})
+		}
+	}
+	for _, t := range tabs {
+		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func(string) { v.ShowTab(t.id) })
+	}
+	m, calls := v.view, v.Requests.AssistanceRequests(v.MeetingID)
+	add(m.Status.TotalDocuments > 0, icons.Search, "search.title", v.OpenSearch)
+	add(canAnswerInvitation(m) && m.Invitation.NeedsAnswer(), icons.Calendar, stepAnswer, v.OpenInvitationReply)
+	add(canAnswerInvitation(m) && !m.Invitation.NeedsAnswer(), icons.Calendar, "rsvp.change", v.OpenInvitationReply)
+	add(m.CheckIn.NeedsCheckIn(), icons.UserCheck, stepCheckIn, v.checkIn)
+	add(hasPresentedPage(m), icons.BookOpen, stepFollow, v.OpenPresentedPage)
+	add(v.Speakers.Questions(v.MeetingID).CanAsk, icons.Send, "question.ask", v.OpenQuestions)
+	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", v.OpenServiceCalls)
+	add(m.IsChair, icons.LayoutGrid, stepChair, v.OpenChairConsole)
+	add(m.IsSecretary, icons.List, stepPrepare, v.OpenSecretaryConsole)
+	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
+	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
+	add(!m.IsProjector, icons.Download, "export.title", v.OpenExports)
+	return out
+}
+
+func (v *Page) checkIn(meetingID string) {
+	v.checkedInAt = time.Now()
+	err := v.RollCall.CheckIn(meetingID)
+	if v.Shell.ShowCommandResult(err); err == nil {
+		v.Shell.ShowSent(v.view.Status, "attendance.noted", datefmt.Time(v.view.Now.Local()))
+	}
+}
+
+// buildActions returns the buttons, with the next step last, and the rest of the menu.
+func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuItem) {
+	menu = v.menu()
+	take := func(s step, kind widget.ButtonKind) {
+		if at := slices.IndexFunc(menu, func(i widget.MenuItem) bool { return i.Label == i18n.T(string(s)) }); at >= 0 {
+			buttons = append(buttons, v.actionButton(menu[at], kind))
+			menu = slices.Delete(menu, at, at+1)
+		}
+	}
+	if next := nextStep(v.view); next != stepNone {
+		take(next, widget.ButtonFilled)
+	}
+	if speak := v.floorControls.Action(); speak.Run != nil {
+		buttons = append(buttons, v.actionButton(speak, widget.ButtonTinted).WithIcon(speak.Icon))
+	}
+	if len(buttons) < 2 || !v.Shell.IsCompact() {
+		take(stepPrepare, widget.ButtonTinted)
+	}
+	slices.Reverse(buttons)
+	return buttons, menu
+}
+
+// actionButton returns a button that ignores the second tap of a double tap on the check-in, whose place it may take.
+func (v *Page) actionButton(action widget.MenuItem, kind widget.ButtonKind) *widget.Button {
+	return widget.NewButton(action.Label, kind, func() {
+		if time.Since(v.checkedInAt) >= widget.DoubleTapGuardDelay {
+			action.Run()
+		}
+	})
+}
+
+// Widths at 100 % scale.
+const (
+	// buttonSlotWidth is reserved for each button that a header may get, so that the title keeps its lines.
+	buttonSlotWidth = 195
+	// minWidthBesideButtons is what the navigation, the title and the menu need.
+	minWidthBesideButtons = 620
+)
+
+// buildBars returns the header, and a bar with the buttons if they do not fit beside the title.
+func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
+	buttons, menu := v.buildActions()
+	h := widget.PageHeader{Title: v.view.Title, Menu: menu}
+	if v.hasStepBack() {
+		h.OnBack = v.Shell.GoBack
+	}
+	v.addTabs(&h)
+	reserved := float32(2 * buttonSlotWidth)
+	if v.view.IsSecretary && agenda.IsSittingInProgress(v.view.Phase) {
+		reserved += buttonSlotWidth
+	}
+	switch {
+	case v.isWiderThan(minWidthBesideButtons + reserved):
+		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
+	case len(buttons) > 0:
+		footer = widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(10, 10, widget.EqualColumnsOrStack(10, 150, buttons...))))
+	}
+	return v.Shell.Header(h), footer
+}
+
+// scheduleText returns the date and place, and a second line if the meeting was moved or cancelled.
+func scheduleText(m agenda.MeetingView) string {
+	phase, change := "", ""
+	switch moved := m.Rescheduled; {
+	case m.CancellationReason != "":
+		change = i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason)
+	case moved.At.IsZero(), moved.Starts.IsZero() && moved.Reason == "":
+		if m.Phase != meeting.Published && !agenda.IsSittingInProgress(m.Phase) {
+			phase = i18n.T(m.PhaseTranslationKey)
+		}
+	case m.Starts.IsZero():
+		change = i18n.Join(": ", i18n.T("schedule.postponed"), moved.Reason)
+	default:
+		change = i18n.Join(": ", i18n.T("schedule.moved"), moved.Reason)
+	}
+	return i18n.Join("\n", display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, phase), change)
+}

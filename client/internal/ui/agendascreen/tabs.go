@@ -1,0 +1,120 @@
+package agendascreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// Tab names a tab of the Page in an address.
+type Tab string
+
+// The tabs.
+const (
+	TabAgenda    Tab = ""
+	TabPeople    Tab = "people"
+	TabNotes     Tab = "notes"
+	TabDocuments Tab = "documents"
+)
+
+var tabs = []struct {
+	id       Tab
+	icon     icons.Name
+	labelKey string
+}{
+	{TabAgenda, icons.List, "agenda.title"},
+	{TabPeople, icons.Users, "agenda.people"},
+	{TabNotes, icons.Pencil, "ink.my_notes"},
+	{TabDocuments, icons.FileText, "place.documents"},
+}
+
+// Tab returns the tab that is shown.
+func (v *Page) Tab() Tab { return v.tab }
+
+// ShowTab selects a tab. It ignores an unknown one.
+func (v *Page) ShowTab(id Tab) {
+	for _, t := range tabs {
+		if t.id == id {
+			v.tab, v.showsItem = id, false
+			v.scroll.ScrollToTop()
+			v.Shell.Refresh()
+			v.Shell.ScheduleUpdate() // for the address
+		}
+	}
+}
+
+// addTabs adds the date and the tabs to a header. A phone has them in the list and in the menu.
+func (v *Page) addTabs(h *widget.PageHeader) {
+	var labels []string
+	for i, t := range tabs {
+		if labels = append(labels, i18n.T(t.labelKey)); t.id == v.tab {
+			h.SelectedTab = i
+		}
+	}
+	if !v.Shell.IsCompact() {
+		h.Subtitle, h.Tabs, h.OnTab = scheduleText(v.view), labels, func(i int) { v.ShowTab(tabs[i].id) }
+	} else if v.tab != TabAgenda {
+		h.Title = labels[h.SelectedTab]
+	}
+}
+
+func (v *Page) tabSection() display.Section {
+	switch v.tab {
+	case TabPeople:
+		return v.peopleTab()
+	case TabNotes:
+		return v.NotesSection(v.MeetingID)
+	case TabDocuments:
+		return v.documentsTab()
+	default:
+		return v.DebateSection(v.MeetingID, v.SelectedItem().ID)
+	}
+}
+
+func (v *Page) peopleTab() display.Section {
+	m, people, quorum := v.view, v.PeopleSection(v.MeetingID), ""
+	seesRollCall := (m.IsSecretary || m.IsChair) && m.Phase != meeting.Draft
+	if seesRollCall {
+		q := v.RollCall.Attendance(v.MeetingID).Quorum
+		quorum = i18n.FormatQuorum(q.Present, q.Members, q.Needed)
+	}
+	return display.Section{Model: []any{people.Model, quorum}, Draw: func() (out []fyne.CanvasObject) {
+		own := invitationReplyText(m.Invitation.Answer)
+		if in := m.CheckIn; in.Presence == attendance.Present && !in.Since.IsZero() {
+			own = i18n.T("attendance.noted", datefmt.Time(in.Since.Local()))
+		}
+		if own != "" {
+			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: own}, nil))
+		}
+		if seesRollCall {
+			out = append(out, v.linkCard(icons.UserCheck, "attendance.title", quorum, v.OpenAttendance))
+		}
+		return append(out, people.Draw()...)
+	}}
+}
+
+func (v *Page) documentsTab() display.Section {
+	m, issued := v.view, v.OfficialSection(v.view)
+	return display.Section{Model: issued.Model, Draw: func() []fyne.CanvasObject {
+		out := issued.Draw()
+		wasHeld := m.Phase == meeting.Paused || m.Phase == meeting.Adjourned || m.Phase == meeting.Closed
+		if wasHeld && m.CancellationReason == "" && (m.IsSecretary || m.IsChair) && v.Shell.Options.SaveFile != nil {
+			out = append(out, v.linkCard(icons.FileText, "reports.title", i18n.T("reports.which"), v.OpenReports))
+		}
+		if len(out) == 0 {
+			out = append(out, widget.EmptyState(icons.FileText, i18n.T("agenda.no_official"), i18n.T("agenda.no_official_help"), nil))
+		}
+		return out
+	}}
+}
+
+func (v *Page) linkCard(icon icons.Name, titleKey, subtitle string, open func(meetingID string)) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(titleKey), Subtitle: subtitle, ShowChevron: true}
+	return widget.NewCard(data, func() { open(v.MeetingID) })
+}
