@@ -25,6 +25,7 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/votescreen"
 )
 
 // deskConsoles returns the factories for the secretary's and administrator's screens.
@@ -45,7 +46,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				return screen
 			}
 			desk := deskscreen.New(nav.Stack, deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
-				Votes: newItemPanel(ctrl, newVotePanel(ctrl, files, "")), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
+				Votes: newItemPanel(ctrl, votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save)), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
 				OpenErasures: erasefiles.Opener(ctrl.RoomAdmin)})
 			target := &fileDropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })

@@ -35,7 +35,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}
-	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.ConsoleView(m.id).NextStep))
+	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.ConsoleView(m.id).Alternative))
 	secretary.waitFor("it has begun", func() bool {
 		v := secretary.Chair.ConsoleView(m.id)
 		return v.Status.PendingCommands == 0 && v.CurrentItem != m.item
@@ -55,7 +55,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.LatestEntry(reporter).As == attendance.Present
 	})
 	other.waitFor("back on the other device", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
-	if next := secretary.Chair.ConsoleView(m.id).NextStep; next.Kind != chair.StepNextItem {
+	if next := secretary.Chair.ConsoleView(m.id).Alternative; next.Kind != chair.StepNextItem {
 		t.Errorf("the item started by mistake is not offered again: %+v", next)
 	}
 	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {

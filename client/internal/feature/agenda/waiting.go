@@ -17,6 +17,9 @@ type WaitingForChair struct {
 	NextSpeaker                    string
 	// Questions counts the unanswered questions, and PresenterRequests the requests to present.
 	Questions, PresenterRequests int
+	// DraftConclusions counts the unapproved conclusions of all items. Guests counts the running item's guests who have
+	// not been called in.
+	DraftConclusions, Guests int
 	// VoteOpen is true while a vote on the running item accepts ballots. VotedCount of VoterCount people have voted.
 	VoteOpen               bool
 	VotedCount, VoterCount int
@@ -34,6 +37,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 		return WaitingForChair{}
 	}
 	out := WaitingForChair{Meeting: c.ID}
+	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
 	if s.Current == "" {
 		return out
 	}
@@ -47,6 +51,11 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	for _, r := range queue {
 		if r.Kind == floor.PointOfOrder {
 			out.PointsOfOrder++
+		}
+	}
+	for _, who := range s.GuestsOf(s.Current) {
+		if s.Items[s.Current].Guests.LatestEntry(who).As == "" {
+			out.Guests++
 		}
 	}
 	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
@@ -90,4 +99,15 @@ func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool)
 		}
 	}
 	return false
+}
+
+// ItemsWithDraftConclusion returns, in agenda order, the items with a conclusion that the user can approve.
+func (c MeetingContext) ItemsWithDraftConclusion() (items []meeting.ItemID) {
+	for _, id := range c.State.Agenda {
+		_, number := c.State.Contents[id].Conclusion()
+		if number > 0 && c.WouldCommandChangeState(meeting.ApproveConclusion{Item: id, Number: number}) {
+			items = append(items, id)
+		}
+	}
+	return items
 }

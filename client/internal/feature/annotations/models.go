@@ -14,7 +14,6 @@ type Tool string
 const (
 	ToolPen                = Tool(ink.Pen)
 	ToolHighlighter        = Tool(ink.Highlighter)
-	ToolTextHighlight      = Tool(ink.TextHighlight)
 	ToolLine               = Tool(ink.Line)
 	ToolArrow              = Tool(ink.Arrow)
 	ToolRect               = Tool(ink.Rect)
@@ -35,7 +34,7 @@ func (t Tool) InkTool() (tool ink.Tool, ok bool) {
 	return ink.Tool(t), true
 }
 
-var allTools = []Tool{ToolPen, ToolHighlighter, ToolTextHighlight, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
+var allTools = []Tool{ToolPen, ToolHighlighter, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
 
 // PenSettings is the selected tool and its style. It is saved per device.
 type PenSettings struct {

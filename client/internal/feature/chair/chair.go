@@ -21,7 +21,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	s := c.State
 	c.fillActingSecretary(&out)
-	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
+	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
+	out.Quorum, out.Guests = rollcall.QuorumForAttendanceList(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
 	}
@@ -54,11 +55,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanUndoSittingOpening = c.WouldCommandChangeState(meeting.EndSitting{Undo: true})
 	out.CanCloseMeeting = c.WouldCommandChangeState(meeting.Close{})
 	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAcceptCommand(meeting.SetProjectorView{}), s.Seating.Shape != seating.NoSeatingPlan
-	_, number := s.Contents[s.Current].Conclusion()
-	out.CanApproveConclusion = c.WouldCommandChangeState(meeting.ApproveConclusion{Item: s.Current, Number: number})
-	out.CanReturnAllToPresenter = s.Current != "" && c.WouldCommandChangeState(meeting.RecallFollowers{Item: s.Current})
-	out.ReadingAheadForbidden = s.Current != "" && s.Contents[s.Current].FollowersHeld
-	out.CanForbidReadingAhead = s.Current != "" && c.WouldCommandChangeState(meeting.HoldFollowers{Item: s.Current, On: !out.ReadingAheadForbidden})
+	out.DraftConclusions = c.ItemsWithDraftConclusion()
 	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
 	return out
@@ -88,16 +85,6 @@ func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
 	return true
 }
 
-// nextStep returns the chair's next step (open the sitting, start an item, go to the next, end the last, close) and
-// whether it is enabled.
-func (c meetingContext) nextStep() Step {
-	st := c.nextStepForPhase()
-	if st.command != nil {
-		st.Enabled = !st.AwaitingServerAnswer && c.WouldAcceptCommand(st.command)
-	}
-	return st
-}
-
 func (c meetingContext) nextStepForPhase() Step {
 	s := c.State
 	switch s.Phase {
@@ -113,16 +100,13 @@ func (c meetingContext) nextStepForPhase() Step {
 	case meeting.Paused:
 		return Step{Kind: StepEndBreak, LabelTranslationKey: "chair.resume", command: meeting.ResumeSitting{}}
 	case meeting.Open:
-		return c.nextStepDuringSitting()
+		return c.nextAgendaStep()
 	}
 	return Step{}
 }
 
-func (c meetingContext) nextStepDuringSitting() Step {
+func (c meetingContext) nextAgendaStep() Step {
 	cur := c.State.Current
-	if st := c.nextVoteStep(cur); st.Kind != "" {
-		return st
-	}
 	to := c.itemAfter(cur)
 	switch {
 	case cur == "" && to == "":
@@ -172,7 +156,6 @@ func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 	if item := svc.undoableItem(v, meetingID); item != "" {
 		out.ItemToReturnTo = ItemToReturnTo{item, v.Meetings[meetingID].ItemNumber(item)}
 	}
-	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, out.CurrentItem)
 	return out
 }
 
@@ -187,13 +170,14 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 		case v.Plan.InAdvance:
 			continue
 		case v.State == meeting.AcceptingBallots:
-			st.Kind, st.LabelTranslationKey, st.NeedsConfirmation, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey, st.command = StepCloseVote, "vote.chair.close", meeting.CloseVote{Item: item, Vote: v.ID}
+			st.NeedsConfirmation = v.Voted.Len() < len(v.Roll.Voters)
 			return st
 		case v.State == meeting.PollClosed:
 			st.Kind, st.LabelTranslationKey = StepCountingBallots, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.LabelTranslationKey, st.NeedsConfirmation, st.command = StepAnnounceResult, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelTranslationKey, st.command = StepAnnounceResult, "vote.chair.announce", meeting.AnnounceVote{Item: item, Vote: v.ID}
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue

@@ -8,8 +8,11 @@ import (
 // PerformStep performs a step returned by ConsoleView. It fails with the code bad_state if the meeting's state has
 // changed so that the step no longer applies.
 func (svc *Service) PerformStep(meetingID string, step Step) error {
-	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).nextStepForPhase()
-	if step.command == nil || now.Kind != step.Kind || now.Item != step.Item || now.Vote != step.Vote {
+	now, alternative, _ := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).nextSteps()
+	if step.Is(alternative) {
+		now = alternative
+	}
+	if step.command == nil || !step.Is(now) {
 		return device.NewError(meeting.BadState)
 	}
 	if now.AwaitingServerAnswer {

@@ -18,7 +18,8 @@ type Step struct {
 	LabelTranslationKey string
 	LabelArgs           []string
 	Item                meeting.ItemID
-	Vote                meeting.VoteID // set for vote steps
+	Vote                meeting.VoteID   // set for vote steps
+	Person              meeting.PersonID // set for the steps of the discussion
 	NeedsConfirmation   bool
 	// Enabled means that the server would accept the step now.
 	Enabled bool
@@ -40,6 +41,11 @@ const (
 	StepNextItem       StepKind = "next"  // end the running item and start the next
 	StepEndLastItem    StepKind = "end"   // end the last item
 	StepCloseMeeting   StepKind = "close"
+
+	// The console performs these three steps with other services. PerformStep refuses them.
+	StepCallSpeaker      StepKind = "call"
+	StepEndSpeech        StepKind = "end_speech"
+	StepReviewConclusion StepKind = "conclusion"
 
 	StepShowVoteQuestion StepKind = "pose"     // show a question to the room
 	StepOpenVote         StepKind = "poll"     // start accepting ballots
@@ -72,7 +78,10 @@ type ConsoleView struct {
 	UserActsForChairWithoutConsent bool
 	SecretaryActingWithoutConsent  device.PersonRow
 	NextStep                       Step
-	CanUndoSittingOpening          bool
+	// Alternative is the step that the chair may take to skip NextStep. Its Kind is "" if there is none.
+	Alternative           Step
+	Stage                 Stage
+	CanUndoSittingOpening bool
 	// ItemToReturnTo is the agenda item that the user has just moved on from and can still return to with
 	// ReturnToItem.
 	ItemToReturnTo ItemToReturnTo
@@ -91,16 +100,13 @@ type ConsoleView struct {
 	PresenterCandidates                                        []device.PersonRow
 	CanStartBreak, CanEndBreak, CanEndSitting, CanCloseMeeting bool
 	CanExtendBreak                                             bool
-	CanReturnAllToPresenter, CanHandOverChair                  bool
+	CanHandOverChair                                           bool
 	// ProjectorMode is what the chair chose to show on the projectors.
 	ProjectorMode       meeting.ProjectorView
 	CanSetProjectorMode bool
-	// CanApproveConclusion means that the running item has an unapproved conclusion that the user can approve.
-	CanApproveConclusion bool
-	HasSeats             bool
-	// ReadingAheadForbidden means that readers may not go ahead of the presenter. CanForbidReadingAhead means that the
-	// user can toggle this.
-	ReadingAheadForbidden, CanForbidReadingAhead bool
+	// DraftConclusions lists the items with a conclusion that the user can approve.
+	DraftConclusions []meeting.ItemID
+	HasSeats         bool
 	// ActingSecretaries lists the secretaries who may act for the chair. Secretaries lists all secretaries of the
 	// meeting.
 	ActingSecretaries []meeting.PersonID
@@ -108,8 +114,6 @@ type ConsoleView struct {
 	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
 	// restricted.
 	HiddenFromProjector bool
-	// UserPresentedInCurrentItem means that the user has presented in the running item.
-	UserPresentedInCurrentItem bool
 	// TotalPlannedTime excludes postponed and withdrawn items. TotalUsedTime covers all items.
 	TotalPlannedTime, TotalUsedTime time.Duration
 }

@@ -1,8 +1,6 @@
 package reader
 
 import (
-	"slices"
-
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
@@ -108,29 +106,3 @@ func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 // enlarges such a page to the full screen width, so that it is legible from the back row. Landscape pages are shown
 // whole.
 const ProjectorViewportHeight = 0.35
-
-// IsPresentedPagePortrait reports whether the presented page is taller than it is wide. A page of unknown size counts
-// as portrait.
-func (svc *Service) IsPresentedPagePortrait(meetingID string) bool {
-	pos := svc.View(meetingID).Presenting.Position
-	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
-	i := slices.IndexFunc(d.Versions, func(v meeting.Version) bool { return v.Number == pos.Place.Version })
-	if !ok || i < 0 {
-		return !pos.IsZero()
-	}
-	doc, _ := svc.Document(meetingID, pos.Item, d.Versions[i].Hash)
-	if doc == nil {
-		return true
-	}
-	w, h := doc.PageSize(pos.Place.Page)
-	return h > w
-}
-
-// ScrollProjector scrolls the page on the projector. The top argument is the new upper edge, as a fraction of the page
-// height. The method is for presenters who do not have the page on their device's screen.
-func (svc *Service) ScrollProjector(meetingID string, top float64) {
-	p := svc.View(meetingID).Presenting
-	if login := svc.device.CurrentLogin(); login != nil && p.UserIsPresenter && !p.Position.IsZero() {
-		login.Session.SendViewport(meetingID, p.Position.Item, session.Viewport{Page: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
-	}
-}

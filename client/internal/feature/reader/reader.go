@@ -11,7 +11,7 @@ import (
 func readerView(v session.View, meetingID string, f PresenterFollowState, deviceTime time.Time) View {
 	c := newMeetingContext(v, meetingID, deviceTime)
 	out := View{Status: c.Status(), Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(), Presenting: c.CurrentPresentation()}
-	out.Phase = c.State.Phase
+	out.Phase, out.Waiting = c.State.Phase, c.WaitingForChair()
 	c.fillPresenterActions(&out)
 	c.fillReadAheadLimit(meetingID, &out)
 	out.Followers, out.HasFollowerCounts = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.hasFollowerCounts()
@@ -48,7 +48,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})
 	out.CanReturnAllToPresenter = c.WouldCommandChangeState(meeting.RecallFollowers{Item: cur})
-	out.ReturnToPresenterCount, out.Waiting = c.State.Contents[cur].RecallCount, c.WaitingForChair()
+	out.ReturnToPresenterCount = c.State.Contents[cur].RecallCount
 }
 
 func (c meetingContext) hasFollowerCounts() bool {

@@ -52,8 +52,10 @@ type BallotView struct {
 	// UserInOtherSitting is true while the user attends a sitting of another meeting, which this vote must not
 	// interrupt.
 	UserInOtherSitting bool
-	Item               agenda.ItemRow
-	Question           string
+	// UserRunsSitting is true for the chair, and for a secretary who acts for the chair.
+	UserRunsSitting bool
+	Item            agenda.ItemRow
+	Question        string
 	// SubjectPage is the page that the vote is about. Its Item is "" if there is none.
 	SubjectPage  agenda.Position
 	SubjectTitle string

@@ -60,6 +60,7 @@ type App struct {
 	reader ReaderService
 
 	autoOpenedMeetingID string                     // ID of the meeting that was opened automatically
+	consoleCheckedFor   string                     // the autoOpenedMeetingID that autoOpenChairConsole has handled
 	servedMeetingID     string                     // ID of the meeting in session that the user has open as its secretary
 	skipAutoOpen        bool                       // an address has opened a meeting, so going back must stop at the meeting list
 	pendingSearchHit    *selectedSearchHit         // search hit or address waiting for its data, or nil
@@ -76,6 +77,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
 	a.connectConsoleCallbacks()
+	a.connectChairConsole(services.Console)
 	a.connectConsultations(services.Consultations)
 	a.Agenda.AddAbsentChairPrompt()
 	a.Attendance.AddGuestCallPrompt()
@@ -129,7 +131,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 
 // FirstView implements shell.Router.
 func (a *App) FirstView(stage device.SignInStage) shell.View {
-	a.autoOpenedMeetingID = ""
+	a.autoOpenedMeetingID, a.consoleCheckedFor = "", ""
 	a.Covers.Clear()
 	if stage == device.StageLocked {
 		a.routeLoaded, a.isAgendaRestored = false, false // unlocking reopens the meeting and the page
@@ -158,6 +160,7 @@ func (a *App) BeforeDraw() {
 	a.openRequestedAddress()
 	a.restoreRoute()
 	a.autoOpenMeeting()
+	a.autoOpenChairConsole()
 	a.openPendingSearchHit()
 	a.openReportsAfterClosing()
 	a.Settings.ShowPINResetNotices()

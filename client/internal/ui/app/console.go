@@ -13,22 +13,7 @@ import (
 // unavailable console stays nil, which hides its button.
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
-	if consoles.Chair != nil {
-		open := func(id string) {
-			if !isChairConsole(a.Shell.TopView()) {
-				a.Shell.PushConsole(chairTitleTranslationKey, func() shell.Console { return consoles.Chair(id, window, links) })
-			}
-		}
-		a.Agenda.OpenChairConsole = open
-		a.Reader.ShowChairConsole = func(id string) {
-			if views := a.Shell.Views(); len(views) > 1 && isChairConsole(views[len(views)-2]) {
-				a.Shell.Pop()
-				return
-			}
-			open(id)
-		}
-	}
+	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole}
 	if consoles.Secretary != nil {
 		open := func(id string) {
 			a.Shell.PushConsole("role.secretary", func() shell.Console { return consoles.Secretary(id, window, links) })
@@ -115,12 +100,4 @@ func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc
 	default:
 		a.Agenda.OpenItem(meetingID, item)
 	}
-}
-
-// chairTitleTranslationKey is the translation key of the title of the chair's console.
-const chairTitleTranslationKey = "role.chair"
-
-func isChairConsole(v shell.View) bool {
-	c, ok := v.(*shell.ConsoleView)
-	return ok && c.TitleKey == chairTitleTranslationKey
 }

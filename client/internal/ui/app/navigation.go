@@ -52,7 +52,7 @@ func (a *App) openReportsAfterClosing() {
 	case !slices.Contains(m.Roles, meeting.Secretary):
 	case agenda.IsSittingInProgress(m.Phase):
 		a.servedMeetingID = page.MeetingID
-	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isChairConsole(top)):
+	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isConsoleOf(top, page.MeetingID)):
 		a.servedMeetingID = ""
 		a.Reports.Open(page.MeetingID)
 	}

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/attendancescreen"
+	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/comparescreen"
 	"phonghop/client/internal/ui/consultationscreen"
 	"phonghop/client/internal/ui/cover"
@@ -50,6 +51,8 @@ type Services struct {
 	Signing           signscreen.Services
 	Library           libraryscreen.Services
 	Consultations     consultationscreen.Services
+
+	Console *chairscreen.Services // without it, the chair gets the members' reader
 
 	Device    DeviceService
 	Meetings  AgendaService
@@ -111,6 +114,8 @@ func ServicesFromController(c *controller.Controller) Services {
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Commands: c.Device, Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks, LoadDocument: loadTaskDocument},
+		Console: &chairscreen.Services{Commands: c.Device, Chair: c.Chair, Speakers: c.Speakers, Votes: c.Votes,
+			Announcements: c.Requests, Scripts: c.Chair},
 		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader, Covers: c.Reader,
 	}
 }

@@ -3,23 +3,14 @@ package app_test
 import (
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/app"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/waitingbar"
 )
 
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
-	opened := ""
 	o := screentest.VietnameseOptions(1)
-	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.NavigationCallbacks) shell.Console {
-		opened = id
-		return screentest.FakeConsole{CanvasObject: widget.Column(0)}
-	}
 	f := screentest.FakeWithAttendance(false)
 	f.ReaderView.Waiting, f.AnnouncementRows = screentest.SampleWaiting(), []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
 	s := screentest.New(t, f, o, screentest.PhoneSize)
@@ -32,7 +23,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 		}
 	}
 	s.AssertScreenshot("waiting-item-phone")
-	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); opened != "m" {
+	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Error("a tap does not open the console")
 	}
 }

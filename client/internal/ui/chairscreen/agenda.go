@@ -43,24 +43,13 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 	return r
 }
 
-func (s *Screen) agendaModel() any {
-	rows := make([]agendaRow, 0, len(s.view.Items))
-	for _, i := range s.view.Items {
-		rows = append(rows, newAgendaRow(i))
-	}
-	return []any{rows, wholeMinutes(s.view.TotalUsedTime), wholeMinutes(s.view.TotalPlannedTime), s.view.Exists}
-}
-
-func (s *Screen) buildAgenda() fyne.CanvasObject {
+// openAgenda lists the items in a sheet.
+func (s *Screen) openAgenda() {
 	v := s.view
-	if !v.Exists {
-		return nil
-	}
 	head := i18n.T("agenda.title")
 	if total := wholeMinutes(v.TotalPlannedTime); total > 0 {
 		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.TotalUsedTime), total))
 	}
-	s.currentItemCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.empty"), widget.StyleSecondary))
@@ -68,27 +57,15 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
 		data := widget.CardData{Badge: widget.Badge{Text: r.Number, IsCurrent: r.IsCurrent, ShowsCheckMark: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.IsCurrent, Compact: true}
+			Selected: r.IsCurrent, Compact: true, ClampsTitle: true}
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)}
 		}
-		var card fyne.CanvasObject = widget.NewCard(data, func() { s.openItem(r.ID) })
+		var card fyne.CanvasObject = widget.NewCard(data, s.closingSheet(func() { s.openItem(r.ID) }))
 		if r.IsSubItem {
 			card = widget.Indent(20, card)
 		}
-		if r.IsCurrent {
-			s.currentItemCard = card
-		}
 		objects = append(objects, card)
 	}
-	return widget.Column(6, objects...)
-}
-
-// scrollToCurrentItem scrolls the agenda list to the item in progress. It scrolls only once for each item.
-func (s *Screen) scrollToCurrentItem() {
-	if s.lastAutoScrolledItem == s.view.CurrentItem || s.currentItemCard == nil || s.content.Size().Width < theme.Scaled(minThreeColumnWidth) {
-		return
-	}
-	s.lastAutoScrolledItem = s.view.CurrentItem
-	s.columns.ScrollColumnTo(0, s.currentItemCard.Position().Y)
+	s.showSheet(widget.Column(2, objects...))
 }

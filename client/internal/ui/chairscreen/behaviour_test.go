@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -62,11 +63,20 @@ func findButton(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 	return nil
 }
 
-// pressButton waits until the button's double-tap protection has ended, and then taps the button.
+// pressButton waits until the double-tap guard has ended, and taps the control with the given label. It looks in the
+// console's menu if the screen has none.
 func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
 	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
-	test.Tap(findButton(t, c, label))
+	if !uitest.TapText(c, label) && !(uitest.TapText(c, i18n.T("common.more")) && uitest.TapText(c, label)) {
+		t.Fatalf("no control says %q", label)
+	}
+}
+
+func openItemPage(t *testing.T, c fyne.Canvas, title string) {
+	t.Helper()
+	pressButton(t, c, i18n.T("chair.item_of", 2, 6))
+	openCard(t, c, title)
 }
 
 func openCard(t *testing.T, c fyne.Canvas, title string) {
@@ -83,15 +93,9 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 // runWithConsole calls run with a console on a test canvas, inside a synctest bubble.
 func runWithConsole(t *testing.T, view chair.ConsoleView, run func(t *testing.T, actions *fakeConsoleServices, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
-		uitest.App(theme.Options{Mode: theme.Light})
 		r := &fakeConsoleServices{view: view}
-		s := New(fakeServices(r), "m", Options{})
-		defer s.Close()
-		w := test.NewWindow(s.Object())
-		defer w.Close()
-		w.SetPadded(false)
-		w.Resize(fyne.NewSize(1280, 800))
-		run(t, r, s, w.Canvas())
+		s, c := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
+		run(t, r, s, c)
 	})
 }
 
@@ -112,20 +116,25 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, forSitting(meeting.EndSitting{Undo: true})},
 		{"undo", viewAfterMovingToNextItem(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
 		{"take the chair", viewOfDeputyChair(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) },
-			meeting.RecallFollowers{Item: "i2"}},
-		{"take", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) },
-			meeting.GivePresenter{Item: "i2", To: "minh"}},
-		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) },
+		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
+			pressButton(t, c, i18n.T("chair.wishes", 2))
+			pressButton(t, c, i18n.T("chair.invite"))
+		},
 			meeting.GivePresenter{Item: "i2", To: "bao"}},
-		{"decline", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) },
+		{"decline", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
+			pressButton(t, c, i18n.T("chair.wishes", 2))
+			pressButton(t, c, i18n.T("chair.decline"))
+		},
 			meeting.CancelPresenterRequest{Item: "i2", Person: "bao"}},
+		{"roll call", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.present", 17, 19)) }, "roll call"},
+		{"document", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
+			openItemPage(t, c, third)
+			openCard(t, c, "Tờ trình")
+		}, "document d1"},
 		{"give", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
 		}, meeting.GivePresenter{Item: "i2", To: "bao"}},
-		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.next")) }, pageTurn(5)},
-		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.previous")) }, pageTurn(3)},
 		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.stop_acting")) },
 			meeting.AllowActing{Person: "lan"}},
 		{"pause", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
@@ -137,7 +146,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 			openCard(t, c, i18n.T("chair.pause_minutes", 15, datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
 		}, forSitting(meeting.PauseSitting{Until: roundedBreakEndTime(viewOfMeetingInProgress().Now, 15)})},
 		{"prolong", viewDuringBreak(), func(t *testing.T, c fyne.Canvas) {
-			pressButton(t, c, i18n.T("chair.prolong_short"))
+			pressButton(t, c, i18n.T("chair.prolong"))
 			openCard(t, c, i18n.T("chair.prolong_until", datefmt.Time(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
 		}, forSitting(meeting.PauseSitting{Until: roundedBreakEndTime(viewOfMeetingInProgress().Now, 15)})},
 		{"wall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
@@ -151,15 +160,15 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 			openCard(t, c, i18n.T("chair.wall_seats"))
 		}, meeting.SetProjectorView{Show: meeting.ProjectorSeats}},
 		{"jump", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, third)
+			openItemPage(t, c, third)
 			pressButton(t, c, i18n.T("chair.start_item", 3))
 		}, withUndo(meeting.SetItemState{Item: "i3", To: meeting.Running})},
 		{"suspend", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
+			openItemPage(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.suspend_item"))
 		}, withUndo(meeting.SetItemState{Item: "i2", To: meeting.Suspended})},
 		{"end item", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
+			openItemPage(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.end_item", 2))
 		}, withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done})},
 		{"end sitting", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
@@ -180,6 +189,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		}, "pass chair to tuan"},
 		{"allow", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
+			pressButton(t, c, i18n.T("chair.secretaries"))
 			findAll[*input.Choice](c)[0].OnSelected(1)
 		}, meeting.AllowActing{Person: "lan", On: true}},
 	} {
@@ -197,7 +207,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 // If the command is refused, the form keeps the typed reason and shows the error.
 func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		openCard(t, c, longTitle)
+		openItemPage(t, c, longTitle)
 		pressButton(t, c, i18n.T("chair.withdraw"))
 		pressButton(t, c, i18n.T("chair.withdraw"))
 		if len(r.recordedCommands) != 0 || s.pageStack.Depth() != 2 {
@@ -225,7 +235,7 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.next_item", 3))
 		r.view.NextStep.LabelArgs, r.view.NextStep.Item = []string{"4"}, "i4"
-		s.Refresh()
+		s.shell.Update()
 		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
 		if len(r.recordedCommands) != 1 {
 			t.Errorf("a press right after the change was taken: %q", r.recordedCommands)
@@ -257,76 +267,50 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 func TestRefusedCommandShowsError(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.err = device.NewError("conflict")
-		pressButton(t, c, i18n.T("presenter.bring_back"))
+		pressButton(t, c, i18n.T("chair.next_item", 3))
 		if n := len(findAll[*widget.Banner](c)); n != 1 {
 			t.Errorf("%d banners", n)
-		}
-		pressButton(t, c, i18n.T("common.close"))
-		if n := len(findAll[*widget.Banner](c)); n != 0 {
-			t.Error("the refusal stays after it was closed")
 		}
 	})
 }
 
-// Transient banners appear and disappear while the console is open.
-func TestBannersUpdateWithView(t *testing.T) {
-	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		for name, now := range map[string]chair.ConsoleView{"opened": viewAfterOpeningMeeting(), "left": viewAfterMovingToNextItem()} {
-			for _, v := range []chair.ConsoleView{now, viewOfMeetingInProgress()} {
-				r.view = v
-				s.Refresh()
-				want := map[bool]int{true: 1}[v.CanUndoSittingOpening || v.ItemToReturnTo.ID != ""]
-				if n := len(findAll[*widget.Banner](c)); n != want {
-					t.Errorf("%s: %d notices, want %d", name, n, want)
-				}
+func TestUndoIsOfferedInAMessage(t *testing.T) {
+	for _, after := range []chair.ConsoleView{viewAfterOpeningMeeting(), viewAfterMovingToNextItem()} {
+		runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+			r.view = after
+			for _, problem := range uitest.MessageProblems(c, s.shell.Update) {
+				t.Error(problem)
 			}
-		}
-	})
+			if findButton(t, c, i18n.T("chair.undo")).Tapped(nil); len(r.recordedCommands) != 1 {
+				t.Errorf("commands: %q", r.recordedCommands)
+			}
+		})
+	}
 }
 
 // A page that is open in the chair's console closes when the user presses Back, or when the page's agenda item is
 // removed.
 func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		openCard(t, c, longTitle)
-		if !s.Back() || s.Back() {
+		openItemPage(t, c, longTitle)
+		if s.shell.GoBack(); s.pageStack.Depth() != 0 || !hasExactText(c, i18n.T("common.more")) {
 			t.Error("the way back is not there, or twice")
 		}
-		openCard(t, c, longTitle)
+		openItemPage(t, c, longTitle)
 		r.view.Items = r.view.Items[:2]
-		s.Refresh()
+		s.shell.Update()
 		if s.pageStack.Depth() != 0 {
 			t.Error("the page of an item that is gone stays")
 		}
 	})
 }
 
-func TestNavigationCallbacks(t *testing.T) {
-	uitest.App(theme.Options{})
-	left, read := 0, meeting.ItemID("")
-	s := New(fakeServices(&fakeConsoleServices{view: viewOfMeetingInProgress()}), "m", Options{OnLeave: func() { left++ }, OnOpenDocuments: func(i meeting.ItemID) { read = i }})
-	defer s.Close()
-	w := test.NewTempWindow(t, s.Object())
-	w.Resize(fyne.NewSize(1280, 800))
-	test.Tap(findButton(t, w.Canvas(), i18n.T("chair.read")))
-	test.Tap(findAll[*widget.IconButton](w.Canvas())[0])
-	if left != 1 || read != "i2" {
-		t.Errorf("left %d times, read %q", left, read)
-	}
-}
-
 func TestRefreshUpdatesElapsedTimes(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.view.Items[1].UsedTime += 7 * time.Minute
-		s.Refresh()
-		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == "25" }) {
+		s.shell.Update()
+		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == i18n.T("agenda.minutes_used", 25, 30) }) {
 			t.Error("the used time stands still")
 		}
 	})
-}
-
-// pageTurn returns the command that shows another page of the document that is presented in actingSecretaryView.
-func pageTurn(page int) meeting.ShowPage {
-	at := actingSecretaryView().Presenting.Position
-	return meeting.ShowPage{Item: at.Item, PageRef: meeting.PageRef{Document: "d1", Version: at.Place.Version, Page: page}}
 }

@@ -42,7 +42,7 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 			"Kết luận còn là dự thảo:\n1. Báo cáo tình hình kinh tế…\n\n"},
 	} {
 		c.view.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
-		for button, open := range map[string]func(*Screen){"main button": func(s *Screen) { s.footer.runNextStep() }, "more actions": (*Screen).confirmCloseMeeting} {
+		for button, open := range map[string]func(*Screen){"main button": runNextStep, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
 				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {
 					open(s)

@@ -51,7 +51,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		then  func(*Screen)
 	}{
 		{"sitting", 200, func(*Screen) {}},
-		{"refused", 9, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
+		{"refused", 9, func(s *Screen) { s.shell.ShowCommandResult(device.NewError("conflict")) }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
 		{"reason", 9, func(s *Screen) {
 			i, _ := s.findItem("i3")
@@ -65,9 +65,9 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)
 				defer i18n.SetLanguage(i18n.Vietnamese)
-				s, c := showConsole(t, &fakeConsoleServices{view: viewWithLongestTexts(p.items)}, Options{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
+				s, c := showConsole(t, &fakeConsoleServices{view: viewWithLongestTexts(p.items)}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
-				d.CheckLayout(t, c, s.Refresh)
+				d.CheckLayout(t, c, s.shell.Update)
 			})
 		}
 	}

@@ -11,7 +11,11 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/floorscreen"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
@@ -20,19 +24,21 @@ import (
 
 // fakeConsoleServices is a fake controller. It returns a fixed view, records commands and answers with a preset error.
 type fakeConsoleServices struct {
-	uitest.FakeDraftStore
+	floorscreen.SpeakerQueueService
+	votescreen.ChairActions
 	view             chair.ConsoleView
 	recordedCommands []string
 	err              error
-	// pageIsPortrait is true if the presented page is in portrait orientation. The projector then shows only a part of
-	// the page at a time.
-	pageIsPortrait bool
-	announcements  []requests.Announcement
-	scripts        map[meeting.ItemID]string // nil if the user may not write scripts
+	harness          *screentest.Harness
+	floor            speakers.SpeakerQueueView
+	questions        speakers.QuestionsView
+	votes            votes.VoteListView
+	announcements    []requests.Announcement
+	scripts          map[meeting.ItemID]string // nil if the user may not write scripts
 }
 
 func fakeServices(r *fakeConsoleServices) Services {
-	return Services{Commands: r, Chair: r, Reader: r, Announcements: r, Scripts: r, Drafts: r}
+	return Services{Commands: r, Chair: r, Speakers: r, Votes: r, Announcements: r, Scripts: r}
 }
 
 func (f *fakeConsoleServices) Announcements(string) []requests.Announcement { return f.announcements }
@@ -78,10 +84,14 @@ func (f *fakeConsoleServices) PerformStep(_ string, step chair.Step) error {
 func (f *fakeConsoleServices) HandOverChair(_ string, newChair meeting.PersonID) error {
 	return f.record("pass chair to %s", newChair)
 }
-func (f *fakeConsoleServices) ReturnToItem(string) error           { return f.record("go back") }
-func (f *fakeConsoleServices) IsPresentedPagePortrait(string) bool { return f.pageIsPortrait }
-func (f *fakeConsoleServices) ScrollProjector(_ string, offsetFraction float64) {
-	f.record("wall from %.2f", offsetFraction)
+func (f *fakeConsoleServices) ReturnToItem(string) error               { return f.record("go back") }
+func (f *fakeConsoleServices) Floor(string) speakers.SpeakerQueueView  { return f.floor }
+func (f *fakeConsoleServices) Questions(string) speakers.QuestionsView { return f.questions }
+func (f *fakeConsoleServices) ListVotes(string) votes.VoteListView     { return f.votes }
+func (f *fakeConsoleServices) RefreshVoteStatus(agenda.VoteRef)        {}
+
+func (f *fakeConsoleServices) GiveFloor(_ string, who meeting.PersonID, _ bool) error {
+	return f.record("call %s", who)
 }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
@@ -122,7 +132,7 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.ChairCandidates = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.PresenterCandidates = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true, true
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true
 	v.TotalPlannedTime, v.TotalUsedTime = 140*time.Minute, 60*time.Minute
 	return v
 }
@@ -147,7 +157,7 @@ func viewOfPublishedMeeting() chair.ConsoleView {
 		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateTranslationKey, v.Items[i].ReasonPostponedOrWithdrawn = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
 	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelTranslationKey: "chair.open_meeting", Enabled: true}
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair = false, false, false, false, false
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanHandOverChair = false, false, false, false
 	return v
 }
 
@@ -179,7 +189,7 @@ func viewOfDeputyChair() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanHandOverChair = true, false
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanSetProjectorMode, v.NextStep.Enabled, v.PresenterCandidates = false, false, false, false, false, false, nil
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanSetProjectorMode, v.NextStep.Enabled, v.PresenterCandidates = false, false, false, false, false, nil
 	return v
 }
 

@@ -47,10 +47,7 @@ func presenceGroupOfGuest(g rollcall.GuestRow) attendance.Presence {
 // inside the room. Each group has one action button.
 func (s *Screen) buildGuestsPanel() fyne.CanvasObject {
 	v := s.view.Guests
-	if len(v.Rows) == 0 {
-		return nil
-	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.ItemNumber), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	var objects []fyne.CanvasObject
 	for _, group := range []attendance.Presence{"", attendance.CalledIntoRoom, attendance.Present} {
 		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return presenceGroupOfGuest(g) != group })
 		if len(in) == 0 {
@@ -77,7 +74,7 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 	}
 	item := s.view.Guests.Item
 	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonTinted, func() {
-		s.showCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
+		s.shell.ShowCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
 	}).WithIcon(step.icon)
 	return widget.NewWrappingRow(theme.Gap, button)
 }

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -35,6 +36,7 @@ func viewWithGuests() chair.ConsoleView {
 
 func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 	runWithConsole(t, viewWithGuests(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		pressButton(t, c, i18n.T("guests.title", 2))
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
@@ -45,14 +47,14 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })
 		}
 		r.view.Guests.CanCallIn = false
-		s.Refresh()
+		s.shell.Update()
 		if says("Mời vào") || !says("Vũ Thị Mời") {
 			t.Error("who may not call guests in is offered to, or sees none")
 		}
 		for n := range 300 {
 			r.view.Guests.Rows = append(r.view.Guests.Rows, guestRow(fmt.Sprint(n), "Trần Thị Bích", "", ""))
 		}
-		s.Refresh()
+		s.shell.Update()
 		if !says("và 294 đại biểu khác") {
 			t.Error("hundreds of names fill the console")
 		}

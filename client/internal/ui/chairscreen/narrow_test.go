@@ -21,7 +21,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 				t.Run(name, func(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
-					s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
+					s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.openPage != nil {
 						p.openPage(s)
 					}

@@ -23,12 +23,17 @@ func (s *Screen) pushPage(model func() (any, bool), build func() fyne.CanvasObje
 	s.pageStack.PushPageWithModel(model, build)
 }
 
+// pushSection opens a page with a title and one object.
+func (s *Screen) pushSection(title string, model func() (any, bool), build func() fyne.CanvasObject) {
+	s.pushPage(model, func() fyne.CanvasObject { return pane.FormLayout(title, s.closeTopPage, nil, build()) })
+}
+
 func (s *Screen) closeTopPage() { s.pageStack.Back() }
 
 // closePagesAndShowResult closes all pages and shows the result of a command on the console.
 func (s *Screen) closePagesAndShowResult(err error) {
 	s.pageStack.Clear()
-	s.showCommandResult(err)
+	s.shell.ShowCommandResult(err)
 }
 
 func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
@@ -58,7 +63,13 @@ func (s *Screen) openItem(id meeting.ItemID) {
 			}
 		}
 		objects = append(objects, s.itemButtons(i)...)
-		if script := s.scriptPanel.Build(s.meetingID, i, s.Refresh); script != nil {
+		for _, d := range i.Documents {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, ShowChevron: true}, func() {
+				s.pageStack.Clear()
+				s.links.OpenDocument(s.meetingID, d)
+			}))
+		}
+		if script := s.scriptPanel.Build(s.meetingID, i, s.shell.Refresh); script != nil {
 			objects = append(objects, script)
 		}
 		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, nil, objects...)
@@ -77,9 +88,6 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(label string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
-	}
-	if i.CanReadDocuments && len(i.Documents) > 0 {
-		add(i18n.T("chair.read"), widget.ButtonTinted, icons.BookOpen, func() { s.openDocuments(i.ID) })
 	}
 	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
@@ -129,7 +137,7 @@ func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bo
 // the command is refused, the form keeps the typed reason.
 func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string, to meeting.ItemState) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
-	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
+	typed := pane.NewDraft(s.shell.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
@@ -157,56 +165,18 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	s.pageStack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
 }
 
-func hasMoreActions(v chair.ConsoleView) bool {
-	return v.Exists && (v.CanHandOverChair || v.CanEndSitting || v.CanCloseMeeting || canChooseActingSecretaries(v))
-}
-
 // canChooseActingSecretaries reports whether the user may choose which secretaries act for the chair.
 func canChooseActingSecretaries(v chair.ConsoleView) bool {
 	return v.IsChair && v.RepresentedChairName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
-// openMoreActions opens the page with the rarely used actions.
-func (s *Screen) openMoreActions() {
-	s.pushPage(func() (any, bool) {
-		v := s.view
-		return []any{v.CanHandOverChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanCloseMeeting, v.Secretaries, v.ActingSecretaries, v.RepresentedChairName, v.Phase, v.PresidingName}, hasMoreActions(v)
-	}, func() fyne.CanvasObject {
-		v := s.view
-		var objects []fyne.CanvasObject
-		if v.PresidingName != "" {
-			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
-		}
-		if v.CanHandOverChair {
-			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.ButtonTinted, s.pickNewChair).WithIcon(icons.UserCheck))
-		}
-		if v.CanSetProjectorMode {
-			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.ButtonTinted, s.pickProjectorMode).WithIcon(icons.Presentation))
-		}
-		if canChooseActingSecretaries(v) {
-			objects = append(objects, s.buildActingSecretaryList())
-		}
-		if v.CanEndSitting {
-			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.ButtonTinted, s.confirmEndSitting).WithIcon(icons.Clock))
-		}
-		if v.CanCloseMeeting {
-			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.ButtonDestructive, s.confirmCloseMeeting).WithIcon(icons.Square))
-		}
-		if v.CanEndSitting && v.CanCloseMeeting {
-			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
-		}
-		return pane.FormLayout(i18n.T("chair.title"), s.closeTopPage, nil, objects...)
-	})
-}
-
 // buildActingSecretaryList lists the secretaries, each with a switch that lets them act for the chair.
 func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries"), widget.StyleStrong),
-		widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.ActingSecretaries, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.showCommandResult(s.submit(meeting.AllowActing{Person: p.ID, On: i == 1}))
+			s.shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: p.ID, On: i == 1}))
 		})
 		objects = append(objects, widget.Divider(), widget.NewWrappingRow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
@@ -215,14 +185,14 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 }
 
 func (s *Screen) confirmEndSitting() {
-	s.confirm(s.withWaitingPeople(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}),
+	s.shell.Confirm(s.withWaitingPeople(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}),
 		func() {
 			s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{}))
 		})
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
+	s.shell.Confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
 }
 
 func (s *Screen) pickPresenter() {
@@ -242,7 +212,7 @@ func (s *Screen) pickNewChair() {
 		if at < 0 {
 			return
 		}
-		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
+		s.shell.Confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
 			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) })
 	})
 }

@@ -41,9 +41,10 @@ func projectorModeLabel(mode meeting.ProjectorView) string {
 // pickProjectorMode opens a page for choosing what the projector shows.
 func (s *Screen) pickProjectorMode() {
 	s.pushPage(func() (any, bool) {
-		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Revision > 0}, s.view.CanSetProjectorMode
+		v := s.view
+		return []any{v.ProjectorMode, v.HasSeats, s.currentConclusion().Revision > 0, v.Presenting, v.Followers, s.projectorText()}, v.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
-		var objects []fyne.CanvasObject
+		objects := []fyne.CanvasObject{s.buildPresentationPanel()}
 		for _, c := range projectorModeOptions {
 			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
 				continue

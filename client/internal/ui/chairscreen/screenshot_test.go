@@ -1,29 +1,45 @@
 package chairscreen
 
 import (
+	"cmp"
 	"testing"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
 
-func showConsole(t *testing.T, r *fakeConsoleServices, options Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
+// showConsole opens the reader with a console on r, which also records the use of the links.
+func showConsole(t *testing.T, r *fakeConsoleServices, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
-	uitest.App(o)
-	s := New(fakeServices(r), "m", options)
-	t.Cleanup(s.Close)
-	w := test.NewTempWindow(t, s.Object())
-	w.SetPadded(false)
-	w.Resize(size)
-	return s, w.Canvas()
+	f, options := screentest.SignedInFake(), screentest.VietnameseOptions(cmp.Or(o.Scale, 1))
+	options.Preferences.Mode, options.Preferences.Language = o.Mode, i18n.CurrentLanguage()
+	if f.ReaderView.Waiting, f.AnnouncementRows = r.view.Waiting, r.announcements; r.view.CurrentItem == "" {
+		f.ReaderView = reader.View{}
+	}
+	h := screentest.New(t, f, options, size)
+	s := New(h.Shell, fakeServices(r), Links{
+		OpenAttendance: func(string) { r.record("roll call") },
+		OpenConclusion: func(_ string, item meeting.ItemID) { r.record("conclusion %s", item) },
+		OpenDocument:   func(_ string, d agenda.DocumentRow) { r.record("document %s", d.ID) },
+	}, "m")
+	area := screentest.ScreensOf[*readerscreen.Area](h)
+	area.NewConsole = func(string) readerscreen.Console { return s }
+	area.OpenConsole("m")
+	r.harness = h
+	return s, h.Window.Canvas()
 }
+
+func runNextStep(s *Screen) { s.runStep(s.view.NextStep) }
 
 // The golden images in testdata have been reviewed by a person.
 func TestScreenshots(t *testing.T) {
@@ -45,7 +61,7 @@ func TestScreenshots(t *testing.T) {
 		{"sitting-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, nil},
 		{"before", viewOfPublishedMeeting, tablet, i18n.Vietnamese, light, nil},
 		{"few", noQuorumView, tablet, i18n.Vietnamese, light, nil},
-		{"few-asks-phone", noQuorumView, phone, i18n.Vietnamese, light, func(s *Screen) { s.footer.runNextStep() }},
+		{"few-asks-phone", noQuorumView, phone, i18n.Vietnamese, light, runNextStep},
 		{"overfull", longAgendaView, tablet, i18n.Vietnamese, light, nil},
 		{"overfull-upright-en", longAgendaView, upright, i18n.English, light, nil},
 		{"behalf", actingSecretaryView, tablet, i18n.Vietnamese, light, nil},
@@ -58,12 +74,11 @@ func TestScreenshots(t *testing.T) {
 		}},
 		{"more", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
 		{"more-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},
-		{"guests", viewWithGuests, tablet, i18n.Vietnamese, light, nil},
-		{"guests-phone-en-dark", viewWithGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"guests", viewWithGuests, tablet, i18n.Vietnamese, light, (*Screen).openGuests},
+		{"guests-phone-en-dark", viewWithGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, (*Screen).openGuests},
 		{"guests-each-200", viewWithGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuestListPage},
 		{"guests-each-phone", viewWithGuests, phone, i18n.Vietnamese, light, (*Screen).openGuestListPage},
-		{"left", viewAfterMovingToNextItem, tablet, i18n.Vietnamese, light, nil},
-		{"left-phone-en", viewAfterMovingToNextItem, phone, i18n.English, light, nil},
+		{"agenda", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).openAgenda},
 		{"deputy", viewOfDeputyChair, tablet, i18n.Vietnamese, light, nil},
 		{"item-postponed", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
 		{"conclusion", viewWithConclusion, tablet, i18n.Vietnamese, light, nil},
@@ -75,17 +90,18 @@ func TestScreenshots(t *testing.T) {
 		{"in-break-phone", viewDuringBreak, phone, i18n.Vietnamese, light, nil},
 		{"prolong-phone", viewDuringBreak, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
 		{"presenter", viewOfMeetingInProgress, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
-		{"refused", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
+		{"refused", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.shell.ShowCommandResult(device.NewError("conflict")) }},
 		{"close-open-phone", viewWithUnfinishedItems, phone, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
 		{"close-open-phone-en-200", viewWithUnfinishedItems, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmCloseMeeting},
 		{"close", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
 	} {
-		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, Options{OnOpenAttendance: func() {}}, o, size)
-			if p.then != nil {
+		t.Run(p.name, func(t *testing.T) {
+			i18n.SetLanguage(p.language)
+			r := &fakeConsoleServices{view: p.view()}
+			if s, _ := showConsole(t, r, p.options, p.size); p.then != nil {
 				p.then(s)
 			}
-			return c
+			r.harness.AssertScreenshot(p.name)
 		})
 	}
 }

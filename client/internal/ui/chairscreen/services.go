@@ -4,8 +4,9 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
-	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/scriptview"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 )
@@ -14,10 +15,10 @@ import (
 type Services struct {
 	Commands      device.Submitter
 	Chair         ChairService
-	Reader        ReaderService
+	Speakers      floorscreen.SpeakerQueueService
+	Votes         votescreen.ChairActions
 	Announcements AnnouncementService
 	Scripts       scriptview.Service
-	Drafts        pane.DraftStore
 }
 
 // ChairService runs the sitting and its agenda.
@@ -31,14 +32,6 @@ type ChairService interface {
 	HandOverChair(meetingID string, newChair meeting.PersonID) error
 	// ReturnToItem goes back to the previous agenda item, after this device has moved the meeting to the next one.
 	ReturnToItem(meetingID string) error
-}
-
-// ReaderService controls which part of the presented page the projector shows.
-type ReaderService interface {
-	// IsPresentedPagePortrait reports whether the presented page is in portrait orientation. The projector shows only a
-	// part of such a page, and ScrollProjector sets where that part starts.
-	IsPresentedPagePortrait(meetingID string) bool
-	ScrollProjector(meetingID string, offsetFraction float64)
 }
 
 // AnnouncementService provides the announcements that the user has not dismissed.

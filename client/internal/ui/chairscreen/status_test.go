@@ -7,10 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 )
 
 func containsText(c fyne.Canvas, text string) bool {
@@ -23,6 +21,7 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.Items[1].Restricted, v.HiddenFromProjector = true, true
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		s.pickProjectorMode()
 		what := i18n.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
 		if !containsText(c, i18n.T("state.restricted_now")) || !containsText(c, i18n.T("chair.audience_sees", what)) {
 			t.Error("the panel does not tell what the screen shows, or what those inside see")
@@ -45,13 +44,21 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 	})
 }
 
-func TestFormerPresenterCanBecomePresenterAgain(t *testing.T) {
-	v := viewOfMeetingInProgress()
-	v.UserPresentedInCurrentItem = true
-	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		pressButton(t, c, i18n.T("presenter.take_back"))
-		if !slices.Equal(r.recordedCommands, devicetest.Calls(meeting.GivePresenter{Item: "i2", To: "minh"})) {
-			t.Errorf("asked for %q", r.recordedCommands)
+func TestChairPresentsAndWritesInTheConsole(t *testing.T) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		f := r.harness.Fake
+		f.ReaderView.CanTakePresenterRole, f.ReaderView.UserPresentedInCurrentItem, f.ReaderView.CanReturnAllToPresenter = true, true, true
+		s.shell.Update()
+		for _, key := range []string{"presenter.take_back", "presenter.bring_back"} {
+			f.RecordedCommands = nil
+			pressButton(t, c, i18n.T("reader.presenting"))
+			if pressButton(t, c, i18n.T(key)); len(f.RecordedCommands) != 1 {
+				t.Errorf("%s: %q", key, f.RecordedCommands)
+			}
+		}
+		pressButton(t, c, i18n.T("reader.pen"))
+		if !hasExactText(c, i18n.T("reader.eraser")) || !hasExactText(c, i18n.T("chair.next_item", 3)) {
+			t.Error("the pen's tools and the big button are not shown together")
 		}
 	})
 }
@@ -64,38 +71,6 @@ func TestPresenterListMarksReporter(t *testing.T) {
 		for _, card := range findAll[*widget.Card](c) {
 			if marked := len(card.Data().Chips) == 1; marked != (card.Data().Title == "Nguyễn Quốc Bảo") {
 				t.Errorf("%s: marked %t", card.Data().Title, marked)
-			}
-		}
-	})
-}
-
-func TestEndSittingAndCloseAreExplained(t *testing.T) {
-	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		pressButton(t, c, i18n.T("common.more"))
-		if !containsText(c, i18n.T("chair.end_or_close")) {
-			t.Error("the difference is not told")
-		}
-	})
-}
-
-// A user who presents from the console can scroll the projector to the end of the page.
-func TestConsoleScrollsProjector(t *testing.T) {
-	v := viewOfMeetingInProgress()
-	v.Presenting.UserIsPresenter = true
-	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		r.pageIsPortrait = true
-		s.Refresh()
-		for _, key := range []string{"chair.wall_down", "chair.wall_down", "chair.wall_down", "chair.wall_top"} {
-			pressButton(t, c, i18n.T(key))
-		}
-		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.recordedCommands, want) {
-			t.Errorf("%q, want %q", r.recordedCommands, want)
-		}
-		r.pageIsPortrait = false // slides fit without scrolling
-		s.Refresh()
-		for _, b := range findAll[*widget.Button](c) {
-			if b.Label() == i18n.T("chair.wall_down") {
-				t.Error("a button that does nothing")
 			}
 		}
 	})

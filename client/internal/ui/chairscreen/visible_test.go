@@ -5,71 +5,49 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/votescreen"
 	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
-// busyFloor has four requests to speak and three questions, as in screentest.SampleWaiting.
-type busyFloor struct {
-	floorscreen.SpeakerQueueService
-}
-
-var waitingNames = []string{"Phạm Thị Ngọc Ánh", "Nguyễn Quốc Bảo", "Hoàng Văn Dũng", "Vũ Đức Thành"}
-
-func (busyFloor) Floor(string) speakers.SpeakerQueueView {
-	v := speakers.SpeakerQueueView{Item: "i2", QueueLength: len(waitingNames), CanGiveFloor: true, CanAddSpeakers: true}
-	for _, name := range waitingNames {
-		v.Queue = append(v.Queue, speakers.WaitingSpeaker{PersonRow: device.PersonRow{ID: meeting.PersonID(name), Name: name, Position: "Giám đốc Sở"}, Kind: floor.NewPoint, FormOfAddress: meeting.Comrade})
-	}
-	v.Queue[0].Topic = "Vốn cho trạm y tế xã"
-	return v
-}
-
-func (busyFloor) Questions(string) speakers.QuestionsView {
-	v := speakers.QuestionsView{Enabled: true}
-	for _, name := range waitingNames[1:] {
-		v.Rows = append(v.Rows, speakers.QuestionRow{ID: floor.QuestionID(name), CanStartAnswer: true, Asker: device.PersonRow{ID: meeting.PersonID(name), Name: name},
-			Addressee: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"}, Text: "Vì sao giải ngân chậm?"})
-	}
-	return v
-}
-
-// openVote has one vote that accepts ballots.
-type openVote struct{ votescreen.ChairActions }
-
-func (openVote) ListVotes(string) votes.VoteListView {
-	return votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: "Thông qua kế hoạch vốn?",
-		Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 12, VoterCount: 19, CanClose: true}}}
-}
-
-func (openVote) RefreshVoteStatus(agenda.VoteRef) {}
-
-// showBusyConsole shows the console with its real sections while every kind of thing waits for the chair.
-func showBusyConsole(t *testing.T, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
-	uitest.App(o)
-	r := &fakeConsoleServices{view: viewOfMeetingInProgress(), scripts: map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
+// busySitting has a long queue, long titles, and every kind of thing that can wait for the chair.
+func busySitting() *fakeConsoleServices {
+	r := &fakeConsoleServices{view: viewWithGuests(), scripts: map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
 		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}}}
-	r.view.Waiting = screentest.SampleWaiting()
-	s, c := showConsole(t, r, Options{SpeakerQueue: floorscreen.NewSection(busyFloor{}, r, "m"), Votes: votescreen.NewChairPanel(openVote{}, r, r, "m", nil)}, o, size)
-	s.Refresh()
-	return s, c
+	v := &r.view
+	v.Items[1].Title, v.Waiting, v.DraftConclusions, v.Stage = longTitle, screentest.SampleWaiting(), []meeting.ItemID{"i1"}, chair.StageDiscussion
+	v.Waiting.RequestsToSpeak, v.Waiting.Guests, v.Alternative = 20, 4, v.NextStep
+	v.NextStep = chair.Step{Kind: chair.StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: "i2", Person: "0", Enabled: true}
+	r.floor = speakers.SpeakerQueueView{Item: "i2", QueueLength: 20, CanGiveFloor: true, CanAddSpeakers: true, Speaker: speakers.Speaker{
+		PersonRow: device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"}, Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true}}
+	for n := range 20 {
+		who := device.PersonRow{ID: meeting.PersonID(fmt.Sprint(n)), Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Nông nghiệp và Môi trường"}
+		r.floor.Queue = append(r.floor.Queue, speakers.WaitingSpeaker{PersonRow: who, Kind: floor.NewPoint})
+	}
+	r.questions.Rows = []speakers.QuestionRow{{ID: "q", Text: "Vì sao giải ngân chậm?"}}
+	r.votes = votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
+		Question: "Thông qua kế hoạch vốn?", Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, VotedCount: 12, VoterCount: 19,
+		NotYetVoted: []votes.VoterRow{{Name: "An", ConnectionKnown: true}}}}}
+	return r
 }
 
 func isTextInView(c fyne.Canvas, part string) bool {
@@ -77,56 +55,112 @@ func isTextInView(c fyne.Canvas, part string) bool {
 }
 
 func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
-	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 800, Height: 1280}, {Width: 360, Height: 640}, {Width: 640, Height: 360}, {Width: 1280, Height: 800}} {
-		for _, scale := range []float32{1, 2} {
-			t.Run(fmt.Sprint(size, scale), func(t *testing.T) {
-				s, c := showBusyConsole(t, theme.Options{Mode: theme.Light, Scale: scale}, size)
+	for _, size := range uitest.ReferenceSizes {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			s, c := showConsole(t, busySitting(), theme.Options{Mode: theme.Light}, size)
+			if uitest.AssertAccessible(t, c); !s.hasSidePanel() {
 				screentest.AssertWaitingIsVisible(t, c)
-				s.openItem("i3")
-				screentest.AssertWaitingIsVisible(t, c)
-			})
-		}
-	}
-}
-
-func TestTakingThePresenterRoleNeedsNoScrolling(t *testing.T) {
-	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 800, Height: 1280}, {Width: 1280, Height: 800}} {
-		if _, c := showBusyConsole(t, theme.Options{Mode: theme.Light}, size); !isTextInView(c, i18n.T("presenter.take")) {
-			t.Errorf("%v: the button is not in view", size)
-		}
-	}
-}
-
-func TestTapOnTheWaitingBarShowsTheDetails(t *testing.T) {
-	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 800, Height: 1280}, {Width: 360, Height: 640}} {
-		s, c := showBusyConsole(t, theme.Options{Mode: theme.Light}, size)
-		if !isTextInView(c, "Khách đã đến.") {
-			t.Errorf("%v: the announcement is not in view", size)
-		}
-		for kind, text := range map[waitingbar.Kind]string{waitingbar.RequestsToSpeak: i18n.T("floor.waiting", 4), waitingbar.Questions: "giải ngân chậm", waitingbar.Vote: "kế hoạch vốn"} {
-			s.openItem("i3")
-			s.showWaiting(kind)
-			if !isTextInView(c, text) {
-				t.Errorf("%v: %q is not in view", size, text)
+				test.Tap(findAll[*waitingbar.Bar](c)[0])
 			}
+			for _, text := range []string{"Lê Bá Khoát", "3:20", i18n.T("floor.waiting", 20), "Ngọc Ánh", i18n.T("chair.drafts"),
+				i18n.T("question.waiting", 3), i18n.T("chair.wishes", 2), i18n.T("waiting.guests", 4), i18n.T("waiting.notices", 1),
+				i18n.T("vote.turnout", 12, 19), i18n.T("script.title")} {
+				if !isTextInView(c, text) {
+					t.Errorf("%q is not in view", text)
+				}
+			}
+			s.closingSheet(func() { s.openItem("i3") })()
+			screentest.AssertWaitingIsVisible(t, c)
+		})
+	}
+}
+
+func TestEachRowOpensItsDetails(t *testing.T) {
+	for row, detail := range map[string]string{i18n.T("floor.waiting", 20): i18n.T("floor.extend", 2), i18n.T("question.waiting", 3): "giải ngân",
+		i18n.T("waiting.guests", 4): "Vũ Thị Mời", i18n.T("waiting.notices", 1): "Khách đã đến.", i18n.T("vote.turnout", 12, 19): "kế hoạch vốn"} {
+		t.Run(row, func(t *testing.T) {
+			s, c := showConsole(t, busySitting(), theme.Options{}, screentest.PhoneSize)
+			s.panel.openSheet()
+			if openCard(t, c, row); !isTextInView(c, detail) {
+				t.Errorf("%q is not in view", detail)
+			}
+		})
+	}
+}
+
+func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			r := busySitting()
+			s, c := showConsole(t, r, theme.Options{}, size)
+			layout := func() []any {
+				big, page := s.footer.next.button, screentest.FindAll[*pageview.PageView](r.harness)[0]
+				return []any{r.harness.LastDrawnObject(), page.Size(), big.Size(), fyne.CurrentApp().Driver().AbsolutePositionForObject(big)}
+			}
+			before, controls := layout(), findAll[fyne.Widget](c)
+			r.floor.Speaker.Remaining -= time.Second
+			if s.shell.Update(); !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {
+				t.Error("the clock is not updated in place")
+			}
+			r.view, r.floor, r.announcements = viewOfMeetingInProgress(), speakers.SpeakerQueueView{}, nil
+			if s.shell.Update(); !slices.Equal(before, layout()) {
+				t.Errorf("the layout changes from %v to %v", before, layout())
+			}
+		})
+	}
+}
+
+// Two people have the same name, so only the step changes, and not the label.
+func TestKeyboardCallsOnlyTheSpeakerWhoWasShown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := busySitting()
+		s, c := showConsole(t, r, theme.Options{}, screentest.TabletSize)
+		for n := 0; n < 40 && !s.footer.next.button.HasFocus; n++ {
+			c.FocusNext()
 		}
+		enter := func() { c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn}) }
+		time.Sleep(widget.DoubleTapGuardDelay)
+		enter()
+		r.floor.Queue, r.view.NextStep.Person, r.view.Alternative = r.floor.Queue[1:], "1", chair.Step{}
+		s.shell.Update()
+		enter()
+		time.Sleep(widget.DoubleTapGuardDelay)
+		if enter(); !slices.Equal(r.recordedCommands, []string{"call 0", "call 1"}) {
+			t.Errorf("commands: %q", r.recordedCommands)
+		}
+	})
+}
+
+func TestBusyConsoleIsNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	for _, d := range uitest.Devices {
+		t.Run(d.String(), func(t *testing.T) {
+			i18n.SetLanguage(d.Language)
+			r := busySitting()
+			s, c := showConsole(t, r, theme.Options{Scale: d.Scale}, d.Sizes[0])
+			d.CheckLayout(t, c, s.shell.Update)
+			r.harness.TypeText("p") // the pen
+			d.CheckLayout(t, c, s.shell.Update)
+		})
 	}
 }
 
 func TestBusyConsoleScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name    string
 		size    fyne.Size
 		options theme.Options
 	}{
 		{"busy-1024", fyne.NewSize(1024, 768), theme.Options{Mode: theme.Light}},
-		{"busy-upright-dark", fyne.NewSize(800, 1280), theme.Options{Mode: theme.Dark}},
-		{"busy-phone", fyne.NewSize(360, 640), theme.Options{Mode: theme.Light}},
-		{"busy-phone-200", fyne.NewSize(360, 640), theme.Options{Mode: theme.Light, Scale: 2}},
+		{"busy-upright-dark", fyne.NewSize(768, 1024), theme.Options{Mode: theme.Dark}},
+		{"busy-phone", screentest.PhoneSize, theme.Options{Mode: theme.Light}},
+		{"busy-phone-200", screentest.PhoneSize, theme.Options{Mode: theme.Light, Scale: 2}},
 	} {
-		uitest.AssertScreenshot(t, p.name, i18n.Vietnamese, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			_, c := showBusyConsole(t, o, size)
-			return c
+		t.Run(p.name, func(t *testing.T) {
+			r := busySitting()
+			showConsole(t, r, p.options, p.size)
+			r.harness.AssertScreenshot(p.name)
 		})
 	}
 }

@@ -1,72 +1,94 @@
 package chairscreen
 
 import (
-	"fyne.io/fyne/v2"
+	"cmp"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/client/internal/ui/waitingbar"
 )
 
-func (s *Screen) waitingEntries() []waitingbar.Entry {
-	return waitingbar.Entries(s.view.Waiting, len(s.announcements))
-}
-
-func (s *Screen) buildWaitingBar() fyne.CanvasObject {
-	return waitingbar.Row(s.waitingEntries(), s.showWaiting)
-}
-
-// refreshWaitingBarBelowPage keeps what waits in view while a page covers the console.
-func (s *Screen) refreshWaitingBarBelowPage() {
-	var entries []waitingbar.Entry
-	if s.pageStack.Depth() > 0 {
-		entries = s.waitingEntries()
+// rows returns the panel's rows below the queue, and what each opens: one amber row for each kind of thing that waits,
+// the vote, the script, and who runs the sitting.
+func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
+	add := func(isShown, isWaiting bool, icon icons.Name, title string, action func()) {
+		if isShown {
+			rows = append(rows, widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, IsWaiting: isWaiting, ShowChevron: true})
+			actions = append(actions, s.closingSheet(action))
+		}
 	}
-	if s.waitingBarBelowPage.RebuildIfChanged(entries, func() fyne.CanvasObject { return waitingbar.Row(entries, s.showWaiting) }) {
-		s.root.Refresh()
-	}
+	v, w, vote := s.view, s.view.Waiting, s.voteStatus()
+	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, i18n.T("chair.drafts"), s.openDraftConclusions)
+	add(w.Questions > 0, true, icons.MessageSquareText, i18n.T("question.waiting", w.Questions), s.openQuestions)
+	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
+	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
+	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
+	add(vote.Text != "", false, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
+	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
+		item, _ := s.currentItem()
+		s.scriptPanel.OpenWholeText(s.meetingID, item)
+	})
+	text, label, action := s.chairRole()
+	add(action != nil, v.SecretaryActingWithoutConsent.ID != "", icons.UserCheck, text, func() {
+		s.shell.Confirm(widget.Confirmation{Title: label + "?", HelpText: text, YesLabel: label, NoLabel: i18n.T("common.close")}, action)
+	})
+	return rows, actions
 }
 
-// showWaiting brings the details of an entry of the waiting bar into view.
-func (s *Screen) showWaiting(kind waitingbar.Kind) {
-	panel := s.presenterRequestsPanel.Object()
-	switch {
-	case kind == waitingbar.Announcements:
-		n := s.announcements[0]
-		s.confirm(widget.Confirmation{Title: i18n.T("announcement.heading"), HelpText: display.AnnouncementText(n), YesLabel: i18n.T("announcement.read"), NoLabel: i18n.T("common.close")},
-			func() { s.dismissAnnouncement(n) })
+func (s *Screen) voteStatus() votescreen.Status {
+	return s.votes.Status(cmp.Or(s.view.NextStep.Vote, s.view.Alternative.Vote))
+}
+
+// openDraftConclusions opens the conclusion that waits, or a menu if there are several.
+func (s *Screen) openDraftConclusions() {
+	var items []widget.MenuItem
+	for _, id := range s.view.DraftConclusions {
+		item, _ := s.findItem(id)
+		items = append(items, widget.MenuItem{Icon: icons.FilePenLine, Label: briefItemName(item), Run: func() { s.links.OpenConclusion(s.meetingID, id) }})
+	}
+	if len(items) == 1 {
+		items[0].Run()
 		return
-	case kind == waitingbar.Vote && s.options.Votes != nil:
-		panel = s.options.Votes.Object()
-	case kind == waitingbar.RequestsToSpeak && s.options.SpeakerQueue != nil:
-		panel = s.options.SpeakerQueue.Object()
-	case kind == waitingbar.Questions && s.options.SpeakerQueue != nil:
-		panel = s.options.SpeakerQueue.QuestionsObject()
 	}
-	s.pageStack.Clear()
-	if scroll := s.columns.ScrollFor(panel); scroll != nil {
-		scroll.ScrollIntoView(panel)
-	}
+	widget.ShowMenu(s.shell.Window.Canvas(), items...)
 }
 
-// minHeightForAnnouncement is the console's height at 100 % scale below which a banner would leave no room for the item.
-const minHeightForAnnouncement = 480
-
-// showsAnnouncementText reports whether the oldest announcement is shown in a banner. In a low console, the waiting bar
-// only counts it.
-func (s *Screen) showsAnnouncementText() bool {
-	height := s.root.Size().Height
-	isLow := height > 0 && height < theme.Scaled(minHeightForAnnouncement)
-	return len(s.announcements) > 0 && (!isLow || s.view.Waiting.Meeting == "")
+func (s *Screen) openQueue() {
+	s.pushSection(i18n.T("floor.title"), func() (any, bool) { return nil, s.floor.Object().Visible() }, s.floor.Object)
 }
 
-func (s *Screen) dismissAnnouncement(n requests.Announcement) {
-	s.services.Announcements.DismissAnnouncement(s.meetingID, n.ID)
-	s.Refresh()
+func (s *Screen) openQuestions() {
+	s.pushSection(i18n.T("question.title"), func() (any, bool) { return nil, s.floor.QuestionsObject().Visible() }, s.floor.QuestionsObject)
+}
+
+func (s *Screen) openPresenterRequests() {
+	s.pushSection(i18n.T("presenter.ask"), func() (any, bool) {
+		return s.view.PresenterRequests, len(s.view.PresenterRequests) > 0
+	}, s.buildPresenterRequests)
+}
+
+func (s *Screen) openGuests() {
+	s.pushSection(i18n.T("guests.title", s.view.Guests.ItemNumber), func() (any, bool) {
+		return s.view.Guests, len(s.view.Guests.Rows) > 0
+	}, s.buildGuestsPanel)
+}
+
+// openAnnouncement shows the oldest unread announcement.
+func (s *Screen) openAnnouncement() {
+	if len(s.announcements) == 0 {
+		return
+	}
+	n := s.announcements[0]
+	s.shell.Confirm(widget.Confirmation{Title: i18n.T("announcement.heading"), HelpText: display.AnnouncementText(n),
+		YesLabel: i18n.T("announcement.read"), NoLabel: i18n.T("common.close")}, func() {
+		s.services.Announcements.DismissAnnouncement(s.meetingID, n.ID)
+		s.shell.Update()
+	})
 }
 
 // waitingPeopleText lists the people who still wait in the running item, or returns "" if nobody does.
@@ -77,7 +99,7 @@ func (s *Screen) waitingPeopleText() string {
 	}
 	lines := []string{i18n.T("waiting.in_item", w.ItemNumber)}
 	for _, e := range waitingbar.Entries(w, 0) {
-		if e.Kind != waitingbar.Vote {
+		if e.Kind <= waitingbar.PresenterRequests {
 			lines = append(lines, e.Label())
 		}
 	}
@@ -98,7 +120,7 @@ func (s *Screen) confirmLeavingItem(action string, leave func()) {
 		leave()
 		return
 	}
-	s.confirm(s.withWaitingPeople(widget.Confirmation{Title: action + "?", YesLabel: action, NoLabel: i18n.T("waiting.stay")}), leave)
+	s.shell.Confirm(s.withWaitingPeople(widget.Confirmation{Title: action + "?", YesLabel: action, NoLabel: i18n.T("waiting.stay")}), leave)
 }
 
 // includesRunningItem reports whether the item is running or is the parent of the running item.

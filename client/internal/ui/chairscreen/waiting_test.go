@@ -45,7 +45,7 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 		t.Run(c.command, func(t *testing.T) {
 			runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 				if c.card != "" {
-					openCard(t, on, c.card)
+					openItemPage(t, on, c.card)
 				} else if c.menu != "" {
 					pressButton(t, on, c.menu)
 				}
@@ -78,8 +78,9 @@ func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
 		}
 		r.err = nil
 		pressButton(t, c, i18n.T("common.save"))
-		s.Back()
-		if s.pageStack.Depth() != 0 || !hasExactText(c, script) {
+		s.shell.GoBack()
+		pressButton(t, c, i18n.T("script.title"))
+		if !hasExactText(c, script) {
 			t.Error("the console does not show the script of the running item")
 		}
 	})

@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// addressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
-func addressedName(form meeting.FormOfAddress, p device.PersonRow) string {
+// AddressedName returns a person's name with the form of address, such as "đồng chí Lê Đức Thắng".
+func AddressedName(form meeting.FormOfAddress, p device.PersonRow) string {
 	switch form {
 	case meeting.SirMadam:
 		if p.Honorific == roster.NoHonorific {

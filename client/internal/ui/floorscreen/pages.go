@@ -31,8 +31,8 @@ func (c *Section) findInQueue(person meeting.PersonID, kind floor.Kind) (speaker
 	return c.view.Queue[at], at
 }
 
-// openWaitingSpeakerActions opens the page with the actions for a waiting speaker.
-func (c *Section) openWaitingSpeakerActions(person meeting.PersonID, kind floor.Kind) {
+// OpenWaitingSpeaker opens the page with the actions for a waiting speaker.
+func (c *Section) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
 	c.pushPage(func() (any, bool) {
 		w, at := c.findInQueue(person, kind)
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0

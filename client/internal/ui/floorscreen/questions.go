@@ -63,7 +63,7 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", addressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", AddressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
 			widget.NewButton(i18n.T("question.settle"), settle, func() {

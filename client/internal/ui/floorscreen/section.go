@@ -1,5 +1,5 @@
 // Package floorscreen implements the chair's view of the speaker queue: the current speaker, the people waiting, and
-// the written questions. The chair's control screen (console) shows this view as one of its sections.
+// the written questions. The chair's console opens them from its side panel.
 package floorscreen
 
 import (
@@ -34,9 +34,6 @@ type SpeakerQueueService interface {
 // speechTimeExtension is the extra time that one tap gives the speaker.
 const speechTimeExtension = 2 * time.Minute
 
-// collapsedQueueLength is how many waiting speakers are listed until the list is expanded.
-const collapsedQueueLength = 5
-
 // Section is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
 type Section struct {
 	service       SpeakerQueueService
@@ -47,16 +44,16 @@ type Section struct {
 	questions     *pane.Component
 	view          speakers.SpeakerQueueView
 	questionsView speakers.QuestionsView
-	lastErr       error
-	queueExpanded bool // list the whole queue
+	onResult      func(error)
 	// speakerTimerChip shows the current speaker's time. It is updated in place, because rebuilding the section every
 	// second would cancel a tap in progress.
 	speakerTimerChip *widget.Chip
 }
 
-// NewSection creates the speaker queue section for a meeting.
-func NewSection(actions SpeakerQueueService, commands device.Submitter, meetingID string) *Section {
-	return &Section{service: actions, commands: commands, meetingID: meetingID, component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+// NewSection creates the speaker queue section for a meeting. onResult receives the result of each command.
+func NewSection(actions SpeakerQueueService, commands device.Submitter, meetingID string, onResult func(error)) *Section {
+	return &Section{service: actions, commands: commands, meetingID: meetingID, onResult: onResult,
+		component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 func (c *Section) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
@@ -70,15 +67,15 @@ func (c *Section) Object() fyne.CanvasObject { return c.component.Object() }
 // QuestionsObject returns the list of unanswered questions, which the console places separately.
 func (c *Section) QuestionsObject() fyne.CanvasObject { return c.questions.Object() }
 
-// Close does nothing; the section holds no resources.
-func (c *Section) Close() {}
+// View returns the queue as of the last Refresh.
+func (c *Section) View() speakers.SpeakerQueueView { return c.view }
 
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
 	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
 	c.speakerTimerChip.Set(display.SpeakerTime(c.view.Speaker))
 	changed := c.questions.RebuildIfChanged([]any{c.questionsView, c.view.CanGiveFloor}, c.buildQuestions)
-	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view), device.ErrorCode(c.lastErr), c.queueExpanded}, c.build) || changed
+	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view)}, c.build) || changed
 }
 
 func withoutSpeakerTimes(v speakers.SpeakerQueueView) speakers.SpeakerQueueView {
@@ -87,7 +84,7 @@ func withoutSpeakerTimes(v speakers.SpeakerQueueView) speakers.SpeakerQueueView 
 }
 
 func (c *Section) showCommandResult(err error) {
-	c.lastErr = err
+	c.onResult(err)
 	c.Refresh()
 	c.pageStack.Refresh()
 }
@@ -104,9 +101,6 @@ func (c *Section) build() fyne.CanvasObject {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
-	if c.lastErr != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
-	}
 	objects = append(objects, c.buildCurrentSpeaker()...)
 	objects = append(objects, c.buildQueue()...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
@@ -147,18 +141,11 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
-		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", AddressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
 			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
-	rows := v.Queue
-	if !c.queueExpanded && len(rows) > collapsedQueueLength+1 {
-		rows = rows[:collapsedQueueLength]
-	}
-	for i, w := range rows {
-		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openWaitingSpeakerActions(w.ID, w.Kind) }))
-	}
-	if n := len(v.Queue) - len(rows); n > 0 {
-		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.ButtonPlain, func() { c.queueExpanded = true; c.Refresh() }))
+	for i, w := range v.Queue {
+		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.OpenWaitingSpeaker(w.ID, w.Kind) }))
 	}
 	return out
 }

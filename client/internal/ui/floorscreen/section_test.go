@@ -119,7 +119,7 @@ func emptyQueueView() speakers.SpeakerQueueView {
 func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	c := NewSection(r, r, "m")
+	c := NewSection(r, r, "m", func(error) {})
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, c.Object(), c.QuestionsObject()))))
 	c.Attach(stack)
 	c.Refresh()
@@ -148,7 +148,7 @@ func TestScreenshots(t *testing.T) {
 		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
 		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
 		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openWaitingSpeakerActions("anh", floor.NewPoint) }},
+		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.OpenWaitingSpeaker("anh", floor.NewPoint) }},
 		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeakerPage},
 		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openQueueOptions},
 	} {

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/protocol"
 )
 
 // gesture is one pointer interaction, from the Down event to the Up event. It uses the tool and the page that were
@@ -100,7 +101,14 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 		return l
 	case annotations.ToolNote:
 		return &noteGesture{v, to, p}
-	case annotations.ToolPen, annotations.ToolHighlighter:
+	case annotations.ToolHighlighter:
+		if text, ok := v.textAt(p); ok {
+			stroke := v.newStroke()
+			stroke.Tool = ink.TextHighlight
+			return &shapeGesture{v, to, v.startLiveStroke(stroke), p, text}
+		}
+		return newFreehandGesture(v, to, p)
+	case annotations.ToolPen:
 		return newFreehandGesture(v, to, p)
 	}
 	return newShapeGesture(v, to, p)
@@ -245,11 +253,12 @@ type shapeGesture struct {
 	target     annotations.StrokeDestination
 	liveStroke *liveStroke
 	startPoint ink.Point
+	text       protocol.PageText // to which a text highlight snaps
 }
 
 func newShapeGesture(v *View, target annotations.StrokeDestination, p ink.Point) *shapeGesture {
 	p.Millis, p.Pressure = 0, 0
-	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p}
+	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p, protocol.PageText{}}
 }
 
 // shapePointsEndingAt returns the points of the shape from its start to p.
@@ -258,25 +267,7 @@ func (s *shapeGesture) shapePointsEndingAt(p ink.Point) []ink.Point {
 	if s.liveStroke.stroke.Tool != ink.TextHighlight {
 		return []ink.Point{s.startPoint, p}
 	}
-	if s.view.callbacks.PageText != nil {
-		if words, ok := s.view.callbacks.PageText(); ok {
-			if marked := snapToWords(words, s.startPoint, p); marked != nil {
-				return marked
-			}
-		}
-	}
-	return straightHighlightPoints(s.startPoint, p)
-}
-
-// straightHighlightPoints returns a highlight rectangle from a to b. It is used on pages that have no word positions to
-// align the highlight with, such as scanned pages.
-func straightHighlightPoints(a, b ink.Point) []ink.Point {
-	const half = 6.5 // in points
-	y := (a.Y + b.Y) / 2
-	if math.Abs(a.Y-b.Y) > 2*half {
-		return []ink.Point{{X: min(a.X, b.X), Y: min(a.Y, b.Y)}, {X: max(a.X, b.X), Y: max(a.Y, b.Y)}}
-	}
-	return []ink.Point{{X: min(a.X, b.X), Y: y - half}, {X: max(a.X, b.X), Y: y + half}}
+	return snapToWords(s.text, s.startPoint, p)
 }
 
 func (s *shapeGesture) move(p ink.Point) {

@@ -2,6 +2,7 @@ package inkview
 
 import (
 	"math"
+	"slices"
 
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/shared/domain/ink"
@@ -97,4 +98,18 @@ func NewTextHighlight(settings annotations.PenSettings, target annotations.Strok
 		return s, err
 	}
 	return s.Normalize()
+}
+
+// snapDistance is how near to a word, in points, the highlighter must start to snap to the text.
+const snapDistance = 4
+
+// textAt returns the text of the page, and reports whether p is on one of its words.
+func (v *View) textAt(p ink.Point) (protocol.PageText, bool) {
+	if v.callbacks.PageText == nil {
+		return protocol.PageText{}, false
+	}
+	text, ok := v.callbacks.PageText()
+	return text, ok && slices.ContainsFunc(slices.Concat(wordBoxes(text)...), func(w ink.Box) bool {
+		return max(distanceToRange(p.X, w.MinX, w.MaxX), distanceToRange(p.Y, w.MinY, w.MaxY)) <= snapDistance
+	})
 }

@@ -206,7 +206,6 @@ func (f *fixture) drawWithEveryTool() {
 	f.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
 	f.selectTool(annotations.ToolHighlighter)
 	f.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
-	f.selectTool(annotations.ToolTextHighlight)
 	f.model.Pen.HighlighterColour = 3
 	f.Show(f.model)
 	f.pageText = protocol.PageText{Lines: []protocol.TextLine{

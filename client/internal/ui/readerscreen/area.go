@@ -33,7 +33,7 @@ type Area struct {
 	OpenServiceCalls      func(meetingID string)
 	OpenOfficial          func(meetingID string, ref meeting.OfficialRef, page int)
 	OpenHelp              func()
-	ShowChairConsole      func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
+	NewConsole            func(meetingID string) Console // nil if there is no console
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
 	NewFloorControls      func(meetingID string) display.RequestToSpeakControls
 

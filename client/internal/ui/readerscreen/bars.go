@@ -33,9 +33,9 @@ func (r *Page) topBar() fyne.CanvasObject {
 	middle := r.tabs.buildStrip()
 	switch {
 	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)), r.waitingForChair())
+		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)))
 	case r.annotator.usesPenBars():
-		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, append(r.annotator.topBarItems(), r.waitingForChair())...).WithLeadingItems(2)
+		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":
 	case r.isNarrowReader():
 		middle = bar.NewTitle(r.readerView.Document.Title, r.barTitle())
@@ -48,12 +48,12 @@ func (r *Page) topBar() fyne.CanvasObject {
 	for _, o := range r.statusChips() {
 		items = append(items, bar.NewItem(o))
 	}
-	return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, middle, append(items, r.waitingForChair())...)
+	return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, middle, items...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
 func (r *Page) panelCoversPage() bool {
-	return r.openSidePanel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
+	return r.openSidePanel != noPanel && r.pages.coversPage()
 }
 
 // minHeightForPanelAndBackButton is a height limit at 100 % scale. If less height is available and an open panel
@@ -122,60 +122,58 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
 
-// footer builds the bottom toolbar and a message line above it. There is at most one message line, to leave space for
-// the page. The message stays visible when the user hides the toolbars.
+// footer builds the bottom toolbar, or returns nil while the bars are hidden.
 func (r *Page) footer() fyne.CanvasObject {
-	var rows []fyne.CanvasObject
-	if line := r.buildFooterMessage(); line != nil {
-		rows = append(rows, line)
-	}
 	switch {
 	case r.barsHidden:
-	case r.annotator.usesCompactToolbar():
-		rows = append(rows, widget.Divider(), r.annotator.compactToolbar())
-	case r.annotator.usesPenBars():
-		rows = append(rows, r.annotator.toolbar())
-	default:
-		rows = append(rows, r.toolbar())
-	}
-	if len(rows) == 0 {
 		return nil
+	case r.IsConsole():
+		return r.consoleToolbar()
+	case r.annotator.usesCompactToolbar():
+		return widget.Column(0, widget.Divider(), r.annotator.compactToolbar())
+	case r.annotator.usesPenBars():
+		return r.annotator.toolbar()
 	}
-	return widget.Column(0, rows...)
+	return r.toolbar()
 }
 
-// buildFooterMessage returns the most important line for the footer, or nil. The order is: speaking turn,
+// barsHaveBackButton reports whether one of the bars has room for the button that returns to the presented page.
+func (r *Page) barsHaveBackButton() bool {
+	return !r.barsHidden && !r.IsConsole() && (r.annotator.usesPenBars() || r.toolbarLayout().hasBackButton())
+}
+
+// buildNotice returns the most important notice, or nil. The order is: speaking turn,
 // announcement, search hits, meeting ended, back to presenter, newer version, everybody locked to one page,
 // signatures.
-func (r *Page) buildFooterMessage() fyne.CanvasObject {
+func (r *Page) buildNotice() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
 	if mine := r.speakerControls.Banner(); mine != nil {
-		return widget.WithPadding(12, 4, mine)
+		return mine
 	}
-	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.IsDrawingEnabled() { // the layout must not shift while the user annotates
-		return widget.WithPadding(12, 4, n)
+	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.IsConsole() && !r.annotator.view.IsDrawingEnabled() { // it must not get under the pen
+		return n
 	}
 	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
-		return widget.Column(0, widget.Divider(), widget.WithPadding(12, 0, widget.MaxWidth(760, hits)))
+		return widget.NewTightPanel(hits)
 	}
 	return r.buildPageMessage(r.isTinyWindow || window.Height < theme.Scaled(minHeightForPanelAndBackButton))
 }
 
-// buildPageMessage returns the footer's line about the meeting or the page, or nil. low is true in a short window.
+// buildPageMessage returns the notice about the meeting or the page, or nil. low is true in a short window.
 func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
 	notice := func(key, action string, do func()) fyne.CanvasObject {
-		return widget.WithPadding(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
+		return widget.NewBanner(widget.BannerInfo, key, action, do)
 	}
 	switch {
 	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
 		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
-	case r.readerView.IsAwayFromPresentedPage && !r.barsHidden && (r.annotator.usesPenBars() || r.toolbarLayout().hasBackButton()):
+	case r.readerView.IsAwayFromPresentedPage && r.barsHaveBackButton():
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over:
 	case r.readerView.HasNewerVersion && !r.barsHidden:
-		return widget.WithPadding(12, 4, r.newVersionBanner())
+		return r.newVersionBanner()
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
 	}
@@ -185,7 +183,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 // buildBackToPresenterButton builds the row with the button that returns to the presented page. The button has the
 // longest label that fits on one line.
 func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
-	const maxWidth, margin = 720, 8
+	const maxWidth, margin = 640, 8
 	width := min(r.Shell.Window.Canvas().Size().Width-theme.Scaled(2*margin), theme.Scaled(maxWidth))
 	long, short := r.backToPresenterLabels()
 	labels := []string{long, short}
@@ -198,14 +196,14 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 			break
 		}
 	}
-	if r.isNarrowReader() {
-		return widget.WithPadding(margin, 0, back)
-	}
-	return widget.WithPadding(margin, 6, widget.MaxWidth(maxWidth, back))
+	return back
 }
 
 func (r *Page) newBackToPresenterButton(label string) *widget.Button {
 	back := widget.NewButton(label, widget.ButtonFilled, r.backToPresenter)
+	if r.IsConsole() {
+		back.SetKind(widget.ButtonTinted)
+	}
 	if !r.isTinyWindow {
 		back.SetIcon(icons.CornerUpLeft)
 	}
@@ -255,7 +253,7 @@ func (r *Page) openNewestVersion() {
 func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 	side := widget.NewTopMiddleBottomLayout(r.panelHeader(), r.panelBody(), nil)
 	return pane.NewResponsive(func(wide bool) fyne.CanvasObject {
-		if wide {
+		if wide && !r.IsConsole() {
 			return pane.WithSidebar(page, side, pane.SidebarWidth)
 		}
 		return side
@@ -263,7 +261,7 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[sidePanelKind]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
+	key := map[sidePanelKind]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
@@ -285,7 +283,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 	case presentPanel:
 		objects = r.presenterPanelContent()
 	case morePanel:
-		objects = r.toolsPanelContent()
+		objects = r.displayPanelContent()
 	case signaturesPanel:
 		objects = r.signaturePanelContent()
 	}
@@ -295,11 +293,11 @@ func (r *Page) panelBody() fyne.CanvasObject {
 
 // presenterPanelContent shows who is presenting and the presenter actions available to the user.
 func (r *Page) presenterPanelContent() []fyne.CanvasObject {
-	v, a, id := r.readerView, r.Area, r.meetingID
+	v := r.readerView
 	var out []fyne.CanvasObject
 	switch {
 	case v.Presenting.UserIsPresenter:
-		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, presenterStatusText(v), "", nil))
 	case v.Presenting.PresenterName != "":
 		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.PresenterName), widget.StyleStrong))
 	default:
@@ -309,7 +307,16 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
 	if v.CanTurnPageForAll {
-		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
+		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary))
+	}
+	return append(out, r.presenterButtons()...)
+}
+
+// presenterButtons returns the presenter actions available to the user.
+func (r *Page) presenterButtons() (out []fyne.CanvasObject) {
+	v, a, id := r.readerView, r.Area, r.meetingID
+	if v.CanTurnPageForAll {
+		out = append(out, r.shareViewportButton())
 	}
 	submit := func(cmd meeting.Command) func(string) error {
 		return func(id string) error { return a.Commands.Submit(id, cmd) }
@@ -324,7 +331,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		icon icons.Name
 		do   func(string) error
 	}{
-		{v.CanPresentCurrentPage && !v.CanTurnPageForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
+		{v.CanPresentCurrentPage && (!v.CanTurnPageForAll || v.Presenting.Position.IsZero()), "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
 		{v.CanTakePresenterRole && !v.Presenting.UserIsPresenter, take, icons.UserCheck, a.Chair.TakePresenterRole},
 		{v.CanReturnAllToPresenter, "presenter.bring_back", icons.CornerUpLeft, submit(meeting.RecallFollowers{Item: v.CurrentItem})},
 		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, submit(meeting.HoldFollowers{Item: v.CurrentItem, On: true})},

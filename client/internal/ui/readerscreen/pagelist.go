@@ -127,9 +127,9 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 	return out
 }
 
-// coversPage reports whether the window is so narrow that the panel replaces the page.
+// coversPage reports whether the panel replaces the page, as in the console and in a narrow window.
 func (l *pageList) coversPage() bool {
-	return l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
+	return l.reader.IsConsole() || l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
 }
 
 func (l *pageList) goToPage(page int) {

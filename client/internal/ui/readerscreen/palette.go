@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"image/color"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -33,7 +34,6 @@ var penTools = []penTool{
 	{annotations.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
 	{annotations.ToolEraser, icons.Eraser, "reader.eraser"},
 	{annotations.ToolNote, icons.Type, "ink.note"},
-	{annotations.ToolTextHighlight, icons.ScanText, "ink.mark"},
 	{annotations.ToolLaser, icons.Crosshair, "ink.laser"},
 	{annotations.ToolArrow, icons.MoveUpRight, "ink.arrow"},
 	{annotations.ToolEllipse, icons.Circle, "ink.ellipse"},
@@ -110,7 +110,7 @@ func (p *annotator) toolButtons(limit int) []fyne.CanvasObject {
 }
 
 // styleSwatches returns the colour and width choices of the selected tool, and the names of the chosen ones. An eraser
-// has only widths, a text highlight only colours, and the lasso and the laser have neither.
+// has only widths, and the lasso and the laser have neither.
 func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, caption string) {
 	h := p.inkState.Pen
 	tool, draws := h.Tool.InkTool()
@@ -129,12 +129,10 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 		}
 		caption = i18n.T(names[colour])
 	}
-	if tool != ink.TextHighlight {
-		for i, r := range []float32{3, 6, 10} {
-			widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).WithName(i18n.T(penWidthLabelKeys[i])))
-		}
-		caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
+	for i, r := range []float32{3, 6, 10} {
+		widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).WithName(i18n.T(penWidthLabelKeys[i])))
 	}
+	caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
 	return colours, widths, caption
 }
 
@@ -195,6 +193,9 @@ func (p *annotator) usesCompactToolbar() bool {
 // panelContent returns all tools and the less frequently used annotation actions.
 func (p *annotator) panelContent() []fyne.CanvasObject {
 	out := append([]fyne.CanvasObject{p.layerHint()}, p.toolControls()...)
+	if p.reader.IsConsole() {
+		out = slices.Insert(out, 0, p.layerSelector())
+	}
 	out = append(out, widget.Divider())
 	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
@@ -285,7 +286,7 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 		}
 		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.readerView.Position}
 		out = append(out, widget.NewCard(data, func() {
-			if r.isNarrowReader() {
+			if r.panelCoversPage() {
 				r.openSidePanel = noPanel
 			}
 			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))

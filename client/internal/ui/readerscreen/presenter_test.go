@@ -9,32 +9,9 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/meeting"
 )
-
-func TestChairSeesPresenterRequestsInReader(t *testing.T) {
-	opened := ""
-	o := screentest.VietnameseOptions(1)
-	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.NavigationCallbacks) shell.Console {
-		opened = id
-		return screentest.FakeConsole{CanvasObject: widget.Column(0)}
-	}
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, o, screentest.TabletSize)
-	s.OpenReader("m")
-	if len(screentest.FindAll[*waitingbar.Bar](s)) > 0 {
-		t.Fatal("the button is shown without any request")
-	}
-	f.ReaderView.Waiting = screentest.SampleWaiting()
-	s.Update()
-	if screentest.FindAll[*waitingbar.Bar](s)[0].Tapped(nil); opened != "m" {
-		t.Error("one tap does not open the chair's console")
-	}
-}
 
 func TestPendingPresenterRequestIsShown(t *testing.T) {
 	f := screentest.SignedInFake()

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -30,7 +31,11 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
-	a.Shell.Push(newPage(a, meetingID))
+	if r, ok := a.Shell.TopView().(*Page); ok && r.IsConsole() && r.meetingID == meetingID {
+		r.togglePanel(noPanel)
+	} else {
+		a.Open(meetingID)
+	}
 	if d.HasUnreadVersion() {
 		a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
 	}
@@ -62,6 +67,7 @@ const shortWindowHeight = 480
 // Page is the document reader. A tap on the page hides or shows the toolbars.
 type Page struct {
 	*Area
+	shell.FullWindowView
 	meetingID  string
 	readerView reader.View
 	pageView   *pageview.PageView
@@ -69,6 +75,7 @@ type Page struct {
 	reflow     *reflowView
 	textLayer  *textLayer
 	tabs       *tabStrip
+	console    Console // nil unless the user runs the meeting
 
 	doc                display.Document
 	documentHash       string           // hash of doc
@@ -142,6 +149,7 @@ type readerModel struct {
 	Announcements                  []requests.Announcement
 	ShowsSignature                 bool // the signers are shown
 	Signatures                     []protocol.Signature
+	IsConsole                      bool
 }
 
 // Model implements shell.View.
@@ -149,21 +157,21 @@ func (r *Page) Model() any {
 	if r.Shell.NeedsFullRedraw() {
 		r.cachedToolbars = toolbarCache{} // the language, scale or theme may have changed
 	}
-	r.readerView = r.Reader.View(r.meetingID)
+	r.loadView()
 	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight), r.Shell.IsTinyWidth()
 	r.meetingChanges.observe(r)
 	r.loadDocument()
 	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
 	m.ItemRow.UsedTime, m.ItemRow.ExceedsPlannedTime = 0, false
-	m.Viewport = nil
+	m.Viewport, m.Waiting = nil, agenda.WaitingForChair{}
 	if r.openSidePanel != pagesPanel {
 		m.ItemRow.Documents = nil
 	}
 	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil}
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil, r.IsConsole()}
 	if r.doc != nil {
 		r.lastModel.Signatures = r.doc.Signatures()
 	}
@@ -200,8 +208,8 @@ func (r *Page) retry() {
 	r.Shell.Redraw()
 }
 
-// ShowsTimer implements shell.TimerReporter. The only timer is the user's own speaking time.
-func (r *Page) ShowsTimer() bool { return r.speakerControls.IsSpeaking() }
+// ShowsTimer implements shell.TimerReporter. A member's only timer is their own speaking time.
+func (r *Page) ShowsTimer() bool { return r.IsConsole() || r.speakerControls.IsSpeaking() }
 
 // Title implements shell.View.
 func (r *Page) Title() string { return r.readerView.Document.Title }
@@ -209,6 +217,7 @@ func (r *Page) Title() string { return r.readerView.Document.Title }
 // Close implements shell.View.
 func (r *Page) Close() {
 	r.Reader.LeaveReader(r.meetingID)
+	r.closeConsole()
 	r.pages.close()
 	r.documentFinder.Close()
 	r.tabs.saveViewState()
@@ -300,7 +309,7 @@ func (r *Page) togglePanel(p sidePanelKind) {
 // Draw implements shell.View.
 func (r *Page) Draw() fyne.CanvasObject {
 	r.showPage()
-	top, bottom := r.drawBars() // first, because the tools panel offers what the toolbar omits
+	top, bottom := r.drawBars()
 	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.Position.IsZero():
@@ -317,11 +326,14 @@ func (r *Page) Draw() fyne.CanvasObject {
 	}
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
-	} else if r.barsHidden {
+	} else if r.barsHidden && !r.IsConsole() {
 		middle = pane.WithCornerObjects(middle, r.cornerIndicators()...)
 	}
 	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView)
-	return widget.NewTopMiddleBottomLayout(top, middle, bottom)
+	if r.IsConsole() {
+		return r.console.Frame(r.consolePageArea(middle, bottom))
+	}
+	return widget.NewTopMiddleBottomLayout(top, r.withOverlays(middle, nil), bottom)
 }
 
 // showPage updates the page view to the current document and page.
@@ -365,6 +377,9 @@ func (r *Page) chooseInitialFitMode() {
 }
 
 func (r *Page) emptyState() fyne.CanvasObject {
+	if r.IsConsole() {
+		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, r.console.Placeholder())
+	}
 	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
 		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
@@ -387,9 +402,6 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	}
 	if r.meetingChanges.hasMeetingEnded(r.readerView.Phase) {
 		out = append(out, widget.NewChip(meetingEndedLabel(r.readerView.Phase), widget.ChipNeutral))
-	}
-	if forms := r.waitingForChair(); forms[0] != nil {
-		out = append(out, forms[len(forms)-1])
 	}
 	return out
 }

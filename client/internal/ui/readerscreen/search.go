@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 )
@@ -81,7 +80,7 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 		a.OpenOfficial(r.meetingID, h.Official, h.Position.Place.Page)
 		return
 	}
-	if r.openSidePanel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar) {
+	if r.openSidePanel == searchPanel && r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
 	r.reflow.enabled = false // hits are highlighted only on the page image

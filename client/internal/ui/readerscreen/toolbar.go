@@ -23,7 +23,7 @@ func (r *Page) hasHeightForFooterLine() bool {
 // toolbarLayout describes one variant of the bottom toolbar.
 type toolbarLayout struct {
 	backLabel       string // label of the back-to-presenter button; "" if there is none
-	allTools        bool   // otherwise some tools are only in the tools panel
+	allTools        bool   // otherwise some tools are only in the tools menu
 	withSpeakButton bool   // also without allTools
 	withArrowLabels bool
 	noPen           bool
@@ -35,7 +35,7 @@ type toolbarLayout struct {
 func (l toolbarLayout) hasBackButton() bool { return l.backLabel != "" }
 
 // toolbarLayouts returns the variants from widest to narrowest. Each omits one more thing: first the labels of the
-// page-turn buttons, then the tools that the tools panel also offers, then the icon labels, and last the page number.
+// page-turn buttons, then the tools that the tools menu also offers, then the icon labels, and last the page number.
 func (r *Page) toolbarLayouts() []toolbarLayout {
 	if r.isTinyWindow { // only three buttons fit
 		return []toolbarLayout{{noPen: true, noLabels: true, noPageNumber: true}, {noPen: true, noLabels: true, noPageNumber: true, narrowMargins: true}}
@@ -73,8 +73,8 @@ func (r *Page) toolbarLayout() toolbarLayout {
 	return r.cachedToolbars.layouts[index]
 }
 
-// hasToolsThatDoNotFit reports whether some tools do not fit in the toolbar and must go in the panel.
-func (r *Page) hasToolsThatDoNotFit() bool { return !r.toolbarLayout().allTools }
+// hasToolsThatDoNotFit reports whether some tools do not fit in the toolbar and must go in the menu.
+func (r *Page) hasToolsThatDoNotFit() bool { return r.IsConsole() || !r.toolbarLayout().allTools }
 
 func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	var buttons []*widget.IconButton
@@ -90,7 +90,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 		}
 	}
 	var tools []fyne.CanvasObject
-	for _, b := range append(buttons, r.panelButton(icons.Ellipsis, "reader.tools", morePanel)) {
+	for _, b := range append(buttons, widget.NewIconButton(icons.Ellipsis, i18n.T("reader.tools"), r.showToolsMenu)) {
 		if l.noLabels {
 			b = b.WithoutLabel()
 		}
@@ -147,6 +147,9 @@ func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObje
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
 		t.pageNumberButton = widget.NewButton("", widget.ButtonTinted, func() { r.togglePanel(pagesPanel) })
+		if r.IsConsole() {
+			t.pageNumberButton.SetKind(widget.ButtonPlain)
+		}
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
 	t.update(r)

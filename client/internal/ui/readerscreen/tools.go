@@ -55,7 +55,7 @@ func (r *Page) signatureFooter(noSpace bool) fyne.CanvasObject {
 	if !r.lastModel.ShowsSignature || !r.showsSignersBelowPage() || r.barsHidden || noSpace {
 		return nil
 	}
-	return widget.WithPadding(12, 0, r.signatureButton())
+	return widget.NewTightPanel(r.signatureButton())
 }
 
 // signatureButton returns a button that names the signers and opens the details, or nil for an unsigned document.
@@ -90,51 +90,53 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	return append(pane.SignatureDetails(all), original)
 }
 
-// toolsPanelContent returns the less frequently used tools, plus those that do not fit in the toolbar.
-func (r *Page) toolsPanelContent() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	if title := r.barTitle(); r.Shell.IsPhoneWidth() && title != "" {
-		out = append(out, widget.NewText(title, widget.StyleStrong))
+// menuItems returns a menu entry for each enabled button. It skips nil objects.
+func menuItems(buttons ...fyne.CanvasObject) (items []widget.MenuItem) {
+	for _, o := range buttons {
+		if b, ok := o.(*widget.Button); ok && b.Enabled() {
+			items = append(items, widget.MenuItem{Icon: b.Icon(), Label: b.Label(), Run: b.OnTapped})
+		}
 	}
-	if r.isTinyWindow {
-		out = append(out, widget.NewWrappingRow(8, r.annotator.buildAnnotateToggleButton().WithLabelBeside()))
+	return items
+}
+
+func (r *Page) showToolsMenu() { widget.ShowMenu(r.Shell.Window.Canvas(), r.toolsMenu()...) }
+
+// toolsMenu returns the less frequently used tools, plus those that do not fit in the toolbar.
+func (r *Page) toolsMenu() (items []widget.MenuItem) {
+	add := func(isOffered bool, icon icons.Name, key string, run func()) {
+		if isOffered {
+			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
+		}
 	}
-	if speak := r.speakerControls.Button(); speak != nil && r.hasToolsThatDoNotFit() {
-		out = append(out, speak)
+	open := func(p sidePanelKind) func() { return func() { r.togglePanel(p) } }
+	v, isShort := r.readerView, r.hasToolsThatDoNotFit()
+	add(r.isTinyWindow, icons.Pencil, "ink.write", r.annotator.toggleDrawing)
+	if isShort {
+		items = append(items, menuItems(r.speakerControls.Button())...)
 	}
-	if line := r.signatureButton(); line != nil {
-		out = append(out, line)
-	}
-	out = append(out, r.tabs.buildTabList()...)
-	out = append(out, r.reflow.toggleButton())
-	if !r.readerView.Position.IsZero() && r.readerView.LastAllowedPage == 0 && !r.isTinyWindow {
-		out = append(out, widget.NewButton(i18n.T("compare.side_by_side"), widget.ButtonTinted, func() {
-			r.openSidePanel = noPanel
-			r.OpenSideBySide(r.meetingID, r.readerView.Position)
-		}).WithIcon(icons.PanelRight))
-	}
-	if b := r.compareVersionsButton(); b != nil {
-		out = append(out, b)
-	}
-	short := r.hasToolsThatDoNotFit()
-	if short {
-		out = append(out,
-			widget.NewButton(i18n.T("reader.pages"), widget.ButtonTinted, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
-			widget.NewButton(i18n.T("reader.search"), widget.ButtonTinted, r.StartSearch).WithIcon(icons.Search),
-			r.fitModeButton())
-	}
-	if r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance {
-		out = append(out, widget.NewButton(i18n.T("service.title"), widget.ButtonTinted, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
-	}
-	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
-	out = append(out, r.historyButtons()...)
-	out = append(out, r.layoutSelector(), r.rotateButton(), pane.WithLabelAbove("reader.paper", r.colourModeSelector()),
-		widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, r.OpenHelp).WithIcon(icons.Info))
-	if short {
-		out = append(out, widget.WithPadding(0, 8, widget.Divider()))
-		out = append(out, r.presenterPanelContent()...)
-	}
-	return out
+	items = append(items, menuItems(r.reflow.toggleButton(), r.bookmarkButton())...)
+	add(true, icons.NotebookPen, "ink.my_notes", open(notesPanel))
+	add(!v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
+		func() { r.OpenSideBySide(r.meetingID, v.Position) })
+	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)
+	add(len(r.tabs.shownTabs) > 1, icons.Files, "reader.open_documents", open(morePanel))
+	add(isShort, icons.LayoutGrid, "reader.pages", open(pagesPanel))
+	add(isShort, icons.Search, "reader.search", r.StartSearch)
+	add(isShort, icons.Presentation, "reader.presenting", open(presentPanel))
+	add(r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance, icons.Bell, "service.title",
+		func() { r.OpenServiceCalls(r.meetingID) })
+	add(v.CanGoBack, icons.Undo2, "reader.go_back", r.goBack)
+	add(v.CanGoForward, icons.Redo2, "reader.go_forward", r.goForward)
+	add(true, icons.Settings, "reader.display", open(morePanel))
+	add(true, icons.Info, "help.inside", r.OpenHelp)
+	return items
+}
+
+// displayPanelContent returns the open documents and the choices of how pages are shown.
+func (r *Page) displayPanelContent() []fyne.CanvasObject {
+	return append(r.tabs.buildTabList(), r.fitModeButton(), r.layoutSelector(), r.rotateButton(),
+		pane.WithLabelAbove("reader.paper", r.colourModeSelector()))
 }
 
 func (r *Page) fitModeButton() fyne.CanvasObject {
@@ -162,18 +164,6 @@ func (r *Page) bookmarkButton() fyne.CanvasObject {
 func (r *Page) toggleBookmark() {
 	r.Shell.ShowCommandResult(r.Reader.ToggleBookmark(r.meetingID))
 	r.Shell.Redraw()
-}
-
-// historyButtons returns the back and forward buttons of the reading history.
-func (r *Page) historyButtons() []fyne.CanvasObject {
-	if !r.readerView.CanGoBack && !r.readerView.CanGoForward {
-		return nil
-	}
-	back := widget.NewButton(i18n.T("reader.go_back"), widget.ButtonTinted, r.goBack).WithIcon(icons.Undo2)
-	back.SetEnabled(r.readerView.CanGoBack)
-	on := widget.NewButton(i18n.T("reader.go_forward"), widget.ButtonTinted, r.goForward).WithIcon(icons.Redo2)
-	on.SetEnabled(r.readerView.CanGoForward)
-	return []fyne.CanvasObject{widget.NewWrappingRow(8, back, on)}
 }
 
 func (r *Page) goBack() { r.Shell.ShowCommandResult(r.Reader.GoBack(r.meetingID)) }

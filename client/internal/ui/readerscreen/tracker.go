@@ -1,9 +1,7 @@
 package readerscreen
 
 import (
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -51,18 +49,4 @@ func meetingEndedLabel(p meeting.Phase) string {
 		return i18n.T("chair.adjourned")
 	}
 	return ""
-}
-
-// waitingForChair returns the forms of the bar that shows what waits for the chair and opens the console.
-func (r *Page) waitingForChair() bar.Item {
-	if r.ShowChairConsole == nil {
-		return bar.Item{nil}
-	}
-	return waitingbar.HeaderItem(waitingbar.Entries(r.readerView.Waiting, len(r.lastModel.Announcements)), r.goToChairConsole)
-}
-
-// goToChairConsole opens the chair's console, or returns to it if the reader was opened from there.
-func (r *Page) goToChairConsole() {
-	r.openSidePanel = noPanel
-	r.ShowChairConsole(r.meetingID)
 }

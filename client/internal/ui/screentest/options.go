@@ -76,6 +76,5 @@ func StubPickFiles(fyne.Window, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
 var StubConsoles = shell.ConsoleConstructors{
-	Chair:     func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil },
 	Secretary: func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil },
 }

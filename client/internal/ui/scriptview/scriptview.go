@@ -34,8 +34,6 @@ type Panel struct {
 	drafts    pane.DraftStore
 	stack     *pane.Stack
 	component *pane.Component
-	// HideIfEmpty hides the panel while the item has no script, instead of offering to write one.
-	HideIfEmpty bool
 }
 
 // NewPanel creates an empty panel.
@@ -56,9 +54,6 @@ func (p *Panel) Close() {}
 func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	script, canEdit := p.service.Script(meetingID, item.ID)
 	return p.component.RebuildIfChanged([]any{meetingID, item.ID, item.Number, item.Title, script, canEdit}, func() fyne.CanvasObject {
-		if script == "" && p.HideIfEmpty {
-			return nil
-		}
 		return p.Build(meetingID, item, func() { p.Refresh(meetingID, item) })
 	})
 }
@@ -76,7 +71,7 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 	}
 	var buttons []fyne.CanvasObject
 	if utf8.RuneCountInString(script) > maxPreviewRunes {
-		buttons = append(buttons, widget.NewButton(i18n.T("script.read"), widget.ButtonTinted, func() { p.openWholeText(meetingID, item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("script.read"), widget.ButtonTinted, func() { p.OpenWholeText(meetingID, item) }).WithIcon(icons.BookOpen))
 	}
 	if canEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("script.edit"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
@@ -91,8 +86,8 @@ func itemHeading(item agenda.ItemRow) fyne.CanvasObject {
 
 func (p *Panel) closePage() { p.stack.Back() }
 
-// openWholeText shows the script in type that is large enough to read aloud from.
-func (p *Panel) openWholeText(meetingID string, item agenda.ItemRow) {
+// OpenWholeText shows the script in type that is large enough to read aloud from.
+func (p *Panel) OpenWholeText(meetingID string, item agenda.ItemRow) {
 	var script string
 	p.stack.PushPageWithModel(func() (any, bool) {
 		script, _ = p.service.Script(meetingID, item.ID)

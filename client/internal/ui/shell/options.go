@@ -57,7 +57,7 @@ type QRCodeTarget struct {
 	OpenEvenIfEnded bool
 }
 
-// Console is a control screen for the people who run or prepare a meeting. Its constructor sets the base page
+// Console is a control screen for the people who prepare a meeting. Its constructor sets the base page
 // of NavigationCallbacks.Stack.
 type Console interface {
 	// Refresh is called when the models, the language or the theme may have changed.
@@ -75,15 +75,10 @@ type NavigationCallbacks struct {
 	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's
 	// document list.
 	OpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
-	// OpenAttendance opens the attendance list of a meeting.
-	OpenAttendance func(meetingID string)
-	// OpenConclusion opens the conclusion of an agenda item.
-	OpenConclusion func(meetingID string, item meeting.ItemID)
 }
 
 // ConsoleConstructors holds the console constructors. A nil function means that the console is not available.
 type ConsoleConstructors struct {
-	Chair func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
 	// Secretary creates the secretary's console. meetingID is "" if none is selected yet.
 	Secretary func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
 	// ServerStatus creates the administration page for the server and the devices.

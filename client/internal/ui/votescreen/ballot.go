@@ -232,6 +232,10 @@ func (b *Ballot) setView(v votes.BallotView) {
 	if v.BallotState != votes.BallotNone && b.step != stepBallotSent && before.BallotState != v.BallotState {
 		b.step = stepBallotSent
 	}
+	if v.UserRunsSitting && !v.IsWrittenOpinion && before.VoteRef == v.VoteRef && v.BallotState == votes.BallotCounted &&
+		before.BallotState != v.BallotState {
+		b.minimized = true // the receipt must not cover the console
+	}
 	if v.MayVote && !before.MayVote && before.VoteRef == v.VoteRef && b.step == stepBallotSent {
 		b.step = stepChoosing // the ballot was refused while the user did not hold the seat
 	}

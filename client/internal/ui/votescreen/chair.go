@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
@@ -51,7 +50,6 @@ type ChairPanel struct {
 	saveFile                     FileSaver // nil if saving is not supported
 	lifecycle                    *pane.Lifecycle
 	stack                        *pane.Stack
-	component                    *pane.Component
 	view                         votes.VoteListView
 	lastErr                      error
 	successMessageTranslationKey string // i18n key of the last success message
@@ -66,15 +64,12 @@ type ChairPanel struct {
 
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
 func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
-	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
+	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(),
 		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
 }
 
 // Attach sets the stack on which the panel opens its pages.
 func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
-
-// Object returns the panel, for use in the chair's console.
-func (c *ChairPanel) Object() fyne.CanvasObject { return c.component.Object() }
 
 // Close releases the panel and ignores later server replies.
 func (c *ChairPanel) Close() { c.lifecycle.End() }
@@ -84,20 +79,14 @@ func (c *ChairPanel) currentVotes() []votes.VoteRow {
 	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.CurrentItem })
 }
 
-// Refresh shows the controller's current state and reports whether anything was rebuilt.
-func (c *ChairPanel) Refresh() bool {
+// Refresh loads the votes for the panel's pages and for Status.
+func (c *ChairPanel) Refresh() {
 	c.view = c.actions.ListVotes(c.meetingID)
-	rows := c.currentVotes()
-	for _, r := range rows {
+	for _, r := range c.currentVotes() {
 		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
-	still := make([]votes.VoteRow, len(rows))
-	for i, r := range rows {
-		still[i] = truncateTimeLeft(r)
-	}
-	return c.component.RebuildIfChanged([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
 }
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
@@ -118,20 +107,6 @@ func (c *ChairPanel) confirm(confirmation widget.Confirmation, onConfirm func())
 	if on := pane.CanvasOf(c.stack.Object()); on != nil {
 		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(on)
 	}
-}
-
-func (c *ChairPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
-	if len(c.view.Votes) == 0 {
-		return nil
-	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
-	for _, r := range rows {
-		objects = append(objects, voteCard(r, func() { c.openVotePage(r.VoteRef) }))
-	}
-	if len(rows) < len(c.view.Votes) || len(rows) > 1 {
-		objects = append(objects, c.allVotesButton())
-	}
-	return widget.Column(theme.Gap, append(objects, c.statusBanners()...)...)
 }
 
 // statusBanners returns banners with the result of the last command. They are placed where they do not shift any
@@ -209,8 +184,8 @@ func (c *ChairPanel) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
 	return c.view.Votes[i], true
 }
 
-// openVotePage opens the page of one vote on top of the console.
-func (c *ChairPanel) openVotePage(vote agenda.VoteRef) {
+// OpenVotePage opens the page of one vote on top of the console.
+func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(vote)

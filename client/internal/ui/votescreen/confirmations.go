@@ -33,8 +33,8 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	return widget.Confirmation{Title: i18n.T(key) + "?", HelpText: help, YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel")}
 }
 
-// StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted or the
-// result to be announced. ok is false if none is needed.
+// StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted.
+// ok is false if none is needed.
 func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
 	c.view = c.actions.ListVotes(c.meetingID)
 	for _, r := range c.view.Votes {
@@ -43,11 +43,8 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 			continue
 		case r.State == meeting.QuestionDisplayed && !r.CannotPassReason.Empty():
 			return openVoteConfirmation(r), true
-		case r.State == meeting.AcceptingBallots:
+		case r.State == meeting.AcceptingBallots && (len(r.NotYetVoted) > 0 || r.VotedCount < r.VoterCount):
 			return closeVoteConfirmation(r), true
-		case r.State == meeting.Tallied && r.Result != nil:
-			yes := i18n.T("vote.chair.announce")
-			return widget.Confirmation{Title: yes + "?", HelpText: translatePhrase(r.Result.Sentence), YesLabel: yes, NoLabel: i18n.T("common.cancel")}, true
 		}
 	}
 	return widget.Confirmation{}, false

@@ -25,7 +25,7 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 	}{
 		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
 		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_disconnected", "An")},
-		"to be told":     {talliedVoteRow(), translatePhrase(talliedVoteRow().Result.Sentence)},
+		"to be told":     {talliedVoteRow(), ""},
 		"nothing to ask": {sure, ""},
 	} {
 		o := &fakeVotePanelActions{view: votesView(p.row)}

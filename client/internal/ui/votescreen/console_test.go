@@ -36,7 +36,7 @@ func showChairPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Optio
 
 // chairWindow shows the panel in a test window.
 func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
-	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, c.Object()))))
+	stack := pane.NewStack(widget.Column(0))
 	c.Attach(stack)
 	w := test.NewTempWindow(t, stack.Object())
 	w.SetPadded(false)
@@ -62,7 +62,7 @@ func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.O
 func TestConsoleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	at := preparedVoteRow().VoteRef
-	open := func(c *ChairPanel) { c.openVotePage(at) }
+	open := func(c *ChairPanel) { c.OpenVotePage(at) }
 	for _, p := range []struct {
 		name     string
 		rows     []votes.VoteRow
@@ -71,8 +71,6 @@ func TestConsoleScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*ChairPanel)
 	}{
-		{"chair-list", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, portraitSize, i18n.Vietnamese, lightTheme, nil},
-		{"chair-list-phone-en", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, phoneSize, i18n.English, lightTheme, nil},
 		{"chair-round", []votes.VoteRow{electionRoundRow()}, portraitSize, i18n.Vietnamese, lightTheme, open},
 		{"chair-tellers", nil, phoneSize, i18n.Vietnamese, lightTheme, func(c *ChairPanel) { c.openTellersForm(electionRoundRow()) }},
 		{"chair-ready", []votes.VoteRow{preparedVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
@@ -183,7 +181,7 @@ func TestChairRunsAVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(preparedVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openVotePage(preparedVoteRow().VoteRef)
+		c.OpenVotePage(preparedVoteRow().VoteRef)
 		step := func(key string, next votes.VoteRow) {
 			t.Helper()
 			time.Sleep(widget.DoubleTapGuardDelay)
@@ -222,7 +220,7 @@ func TestChairRunsAVote(t *testing.T) {
 func TestChairCancelsWithAReason(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(openVoteRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	c.openVotePage(openVoteRow().VoteRef)
+	c.OpenVotePage(openVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.cancel")
 	tapButton(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls)
@@ -238,7 +236,7 @@ func TestChairDownloadsVoteRecord(t *testing.T) {
 		saved = append(saved, name+" "+string(data))
 		done(nil)
 	})
-	c.openVotePage(announcedVoteRow().VoteRef)
+	c.OpenVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.paper")
 	tapButton(t, canvas, "vote.chair.word")
 	wantCalls(t, saved, "v1/report?format=pdf data", "v1/report?format=docx data")
@@ -362,7 +360,7 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(openVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openVotePage(openVoteRow().VoteRef)
+		c.OpenVotePage(openVoteRow().VoteRef)
 		for range 10 {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			o.view = votesView(voteRow(func(r *votes.VoteRow) {

@@ -116,7 +116,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	return widget.Column(10, objects...)
 }
 
-func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.openVotePage(vote.VoteRef) }
+func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.OpenVotePage(vote.VoteRef) }
 
 func (d *SecretaryPanel) confirmRemove(vote votes.VoteRow) {
 	d.chairPanel.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},

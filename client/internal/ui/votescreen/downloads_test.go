@@ -51,7 +51,7 @@ func (s *fakeFileSaver) save(name string, data []byte, done func(error)) {
 func TestDownloadOpinionDocuments(t *testing.T) {
 	o, stored := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}, &fakeFileSaver{}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, stored.save)
-	c.openVotePage(talliedOpinionRow().VoteRef)
+	c.OpenVotePage(talliedOpinionRow().VoteRef)
 	tapButton(t, canvas, "vote.ahead.summary")
 	tapButton(t, canvas, "vote.ahead.forms")
 	for _, card := range findAll[*widget.Card](canvas) {
@@ -78,7 +78,7 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
 	r.UserManagesVote, r.ResultIsPublic, r.State = false, true, meeting.Announced
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeFileSaver{}).save)
-	c.openVotePage(r.VoteRef)
+	c.OpenVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
 	}
@@ -139,7 +139,7 @@ func largeResultRow(n int) votes.VoteRow {
 
 func TestLongNameListIsPaged(t *testing.T) {
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(largeResultRow(1000))}, lightTheme, tabletSize, nil)
-	c.openVotePage(largeResultRow(1).VoteRef)
+	c.OpenVotePage(largeResultRow(1).VoteRef)
 	shows := func(want, not string) {
 		t.Helper()
 		if !showsText(canvas, want) || showsText(canvas, not) {
@@ -184,7 +184,7 @@ func TestDownloadScreenshots(t *testing.T) {
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.row)}, o, size, (&fakeFileSaver{}).save)
-			c.openVotePage(p.row.VoteRef)
+			c.OpenVotePage(p.row.VoteRef)
 			scrollDown(canvas, p.down)
 			return canvas
 		})
@@ -216,7 +216,7 @@ func BenchmarkThousandNames(b *testing.B) {
 		w := chairWindow(b, c, tabletSize)
 		w.Canvas().Capture() // exclude the console's own first render
 		at := time.Now()
-		c.openVotePage(row.VoteRef)
+		c.OpenVotePage(row.VoteRef)
 		show = append(show, time.Since(at))
 		for range 5 {
 			at = time.Now()

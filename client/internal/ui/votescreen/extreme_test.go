@@ -52,7 +52,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		"result":    ballot(newlyOpenedBallot(), switchToView(modifiedCopy(announcedBallot(approvalResult(12, 3, 2), votes.BallotMissingFromList), func(v *votes.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(over)}, o, size, nil)
-			c.openVotePage(over.VoteRef)
+			c.OpenVotePage(over.VoteRef)
 			return canvas
 		},
 		"list of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

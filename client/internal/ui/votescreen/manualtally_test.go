@@ -109,7 +109,7 @@ func TestManualTallyValidation(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: c.view}
 			chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-			chair.openVotePage(manualTallyRow().VoteRef)
+			chair.OpenVotePage(manualTallyRow().VoteRef)
 			tapButton(t, canvas, "vote.figures.enter")
 			fillFields(canvas, c.texts...)
 			tapButton(t, canvas, "common.save")
@@ -126,7 +126,7 @@ func TestManualTallyValidation(t *testing.T) {
 func TestManualTallyAsksForChairmanVoteOnTie(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	chair.openVotePage(manualTallyRow().VoteRef)
+	chair.OpenVotePage(manualTallyRow().VoteRef)
 	tapButton(t, canvas, "vote.figures.enter")
 	fillFields(canvas, "9", "8", "0")
 	if showsText(canvas, i18n.T("vote.figures.chairman")) {
@@ -166,7 +166,7 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	view.IsCorrection, view.CurrentTally = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &fakeVotePanelActions{view: votesView(correctedTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	chair.openVotePage(correctedTallyRow().VoteRef)
+	chair.OpenVotePage(correctedTallyRow().VoteRef)
 	if chips := findAll[*widget.Chip](canvas); len(chips) != 3 {
 		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
 	}

@@ -127,7 +127,7 @@ func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 	}
 	c.view = c.actions.ListVotes(c.meetingID)
 	c.stack.Back()
-	c.openVotePage(again)
+	c.OpenVotePage(again)
 	c.Refresh()
 }
 

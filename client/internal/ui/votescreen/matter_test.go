@@ -21,7 +21,7 @@ func electionRoundRow() votes.VoteRow {
 func TestChairAppointsTellersAnnulsAndStartsTheNextRound(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(electionRoundRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	c.openVotePage(electionRoundRow().VoteRef)
+	c.OpenVotePage(electionRoundRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.tellers")
 	tapCard(t, canvas, sampleNames[0])
 	tapCard(t, canvas, sampleNames[2])
@@ -70,7 +70,7 @@ func TestChairSeesTheCandidatesAndTheRecusedBeforeARound(t *testing.T) {
 	r.State, r.Result, r.RecusedNames = meeting.Prepared, nil, []string{"Phan Thị Hiền"}
 	r.Method, r.Choices = poll.ChooseMany, electionBallot().Choices[:1]
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, nil)
-	c.openVotePage(r.VoteRef)
+	c.OpenVotePage(r.VoteRef)
 	candidates := i18n.T("vote.desk.options") + ": " + translatePhrase(r.Choices[0].Label)
 	for _, want := range []string{candidates, i18n.T("vote.chair.recused", "Phan Thị Hiền")} {
 		if !showsText(canvas, want) {

@@ -155,7 +155,7 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Deadline, r.CanOpen = true, opinionDeadline, true })
 		o := &fakeVotePanelActions{view: votesView(before)}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openVotePage(before.VoteRef)
+		c.OpenVotePage(before.VoteRef)
 		if showsText(canvas, i18n.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
@@ -230,7 +230,7 @@ func TestOpinionScreenshots(t *testing.T) {
 	}
 	t.Run("opinion-sent-out", func(t *testing.T) {
 		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(sentOpinionRow())}, lightTheme, tabletSize, nil)
-		c.openVotePage(sentOpinionRow().VoteRef)
+		c.OpenVotePage(sentOpinionRow().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-sent-out", canvas, nil)
 	})
 	t.Run("opinion-form", func(t *testing.T) {

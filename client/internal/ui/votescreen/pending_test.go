@@ -16,7 +16,7 @@ func TestNextStepButtonIsDisabledUntilServerResponds(t *testing.T) {
 			r.HasPendingCommand = true
 			o := &fakeVotePanelActions{view: votesView(r)}
 			c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-			c.openVotePage(r.VoteRef)
+			c.OpenVotePage(r.VoteRef)
 			time.Sleep(widget.DoubleTapGuardDelay)
 			tapButton(t, canvas, "chair.under_way")
 			wantCalls(t, o.calls)

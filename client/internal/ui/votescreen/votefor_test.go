@@ -28,7 +28,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(oralVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openVotePage(o.view.Votes[0].VoteRef)
+		c.OpenVotePage(o.view.Votes[0].VoteRef)
 		who := o.view.Votes[0].NotYetVoted[0]
 		tapCard(t, canvas, who.Name)
 		tapLabel(t, canvas, translatePhrase(sampleStandardChoices()[1].Label))
@@ -56,7 +56,7 @@ func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openVotePage(o.view.Votes[0].VoteRef)
+		c.OpenVotePage(o.view.Votes[0].VoteRef)
 		tapCard(t, canvas, o.view.Votes[0].NotYetVoted[0].Name)
 		tapLabel(t, canvas, translatePhrase(sampleStandardChoices()[1].Label))
 		time.Sleep(widget.DoubleTapGuardDelay)

@@ -25,11 +25,11 @@ func (c *ChairPanel) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonTinted, c.openAllVotes).WithIcon(icons.List))
+	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonTinted, c.OpenAllVotes).WithIcon(icons.List))
 }
 
-// openAllVotes opens the list of all votes of the meeting on top of the console.
-func (c *ChairPanel) openAllVotes() {
+// OpenAllVotes opens the list of all votes of the meeting on top of the console.
+func (c *ChairPanel) OpenAllVotes() {
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
 		rows := make([]votes.VoteRow, len(c.view.Votes))
@@ -82,7 +82,7 @@ func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 // buildVoteListRow builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
 func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
-	card := voteCard(vote, func() { c.openVotePage(vote.VoteRef) })
+	card := voteCard(vote, func() { c.OpenVotePage(vote.VoteRef) })
 	if !canStartVote(vote) {
 		return card
 	}

@@ -44,7 +44,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		if showsText(canvas, "Giới thiệu nhân sự bổ nhiệm") {
 			t.Error("another item's vote stands among those of the running one")
 		}
-		c.openAllVotes()
+		c.OpenAllVotes()
 		for _, r := range meetingVotes() {
 			if !slices.ContainsFunc(findAll[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) || !showsText(canvas, r.ItemTitle) {
 				t.Errorf("%s is not in the list", r.Question)
@@ -79,7 +79,7 @@ func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 			r.State, r.CanOpen, r.CannotPassReason = meeting.QuestionDisplayed, true, poll.LiteralPhrase("too few")
 		}))}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openAllVotes()
+		c.OpenAllVotes()
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		if len(o.calls) > 0 || !showsText(canvas, i18n.T("vote.chair.open_anyway")) {
@@ -127,7 +127,7 @@ func TestVoteListScreenshots(t *testing.T) {
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(meetingVotes()...)}, o, size, nil)
-			c.openAllVotes()
+			c.OpenAllVotes()
 			return canvas
 		})
 	}
@@ -141,7 +141,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 		running.Vote = "v0"
 		o := &fakeVotePanelActions{view: votesView(running, preparedVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-		c.openAllVotes()
+		c.OpenAllVotes()
 		for range 10 {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			running.VotedCount++
@@ -159,7 +159,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 func TestRepeatVoteShowsNewVote(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(announcedVoteRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	c.openVotePage(announcedVoteRow().VoteRef)
+	c.OpenVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.repeat")
 	wantCalls(t, o.calls, "repeat v1 false")
 	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
@@ -167,7 +167,7 @@ func TestRepeatVoteShowsNewVote(t *testing.T) {
 	}
 	o.err = device.NewError("bad_state")
 	o.view = votesView(announcedVoteRow())
-	c.openVotePage(announcedVoteRow().VoteRef)
+	c.OpenVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.repeat")
 	if !showsText(canvas, i18n.Refusal("bad_state")) {
 		t.Error("a refusal is not told")

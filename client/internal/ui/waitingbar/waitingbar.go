@@ -1,17 +1,16 @@
-// Package waitingbar shows the chair what waits for them: requests to speak and to present, questions, announcements
-// and the progress of a vote. Entries builds the list, and Bar shows it in one touch target's height at any width.
+// Package waitingbar shows the chair what waits for them: requests to speak and to present, questions, draft
+// conclusions, guests, announcements and the progress of a vote.
+// Entries builds the list, and Bar shows it in one touch target's height at any width.
 package waitingbar
 
 import (
 	"fmt"
-	"math"
 	"strconv"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -26,6 +25,8 @@ const (
 	RequestsToSpeak Kind = iota
 	Questions
 	PresenterRequests
+	DraftConclusions
+	Guests
 	Announcements
 	Vote
 )
@@ -65,8 +66,10 @@ func Entries(w agenda.WaitingForChair, announcements int) (out []Entry) {
 	} else if w.RequestsToSpeak > 0 {
 		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), w.NextSpeaker)
 	}
-	add(Questions, icons.Send, "waiting.questions", strconv.Itoa(w.Questions))
+	add(Questions, icons.MessageSquareText, "waiting.questions", strconv.Itoa(w.Questions))
 	add(PresenterRequests, icons.Presentation, "waiting.presenters", strconv.Itoa(w.PresenterRequests))
+	add(DraftConclusions, icons.FilePenLine, "waiting.conclusions", strconv.Itoa(w.DraftConclusions))
+	add(Guests, icons.LogIn, "waiting.guests", strconv.Itoa(w.Guests))
 	add(Announcements, icons.Bell, "waiting.notices", strconv.Itoa(announcements))
 	if w.VoteOpen {
 		add(Vote, icons.Vote, "waiting.vote", fmt.Sprintf("%d/%d", w.VotedCount, w.VoterCount))
@@ -85,49 +88,26 @@ const (
 )
 
 var labelStyles = [...]widget.Style{
-	withNames:  {Size: theme.SecondaryTextSize, Bold: true, Color: theme.NoticeColor},
-	withWords:  {Size: theme.SmallTextSize, Bold: true, Color: theme.NoticeColor},
-	countsOnly: {Size: theme.SmallTextSize, Bold: true, Color: theme.NoticeColor},
+	withNames:  {Size: theme.SecondaryTextSize, Color: theme.NoticeColor},
+	withWords:  {Size: theme.SmallTextSize, Color: theme.NoticeColor},
+	countsOnly: {Size: theme.SmallTextSize, Color: theme.NoticeColor},
 }
 
 // Bar shows entries in one or two lines. It uses the most detailed labels that fit its width.
 type Bar struct {
 	widget.Pressable
 	entries []Entry
-	onTap   func(Kind)
-	// naturalDetail and naturalLines determine NaturalWidth.
-	naturalDetail detail
-	naturalLines  int
 }
 
-// New creates a bar for at least one entry. onTap receives the kind of the entry nearest to the tap.
-func New(entries []Entry, onTap func(Kind)) *Bar {
-	b := &Bar{entries: entries, onTap: onTap, naturalDetail: countsOnly, naturalLines: 2}
-	b.OnPress = func() { onTap(entries[0].Kind) }
-	b.ExtendBaseWidget(b)
-	return b
-}
-
-// Row returns a full-width bar with margins, or nil if there are no entries.
-func Row(entries []Entry, onTap func(Kind)) fyne.CanvasObject {
+// New creates a bar, or returns nil if there are no entries.
+func New(entries []Entry, onTap func()) fyne.CanvasObject {
 	if len(entries) == 0 {
 		return nil
 	}
-	return widget.WithPadding(4, 2, New(entries, onTap))
-}
-
-// HeaderItem returns the forms of the bar for a bar.Header, from widest to narrowest. Without entries, the item is
-// empty.
-func HeaderItem(entries []Entry, onTap func()) bar.Item {
-	if len(entries) == 0 {
-		return bar.Item{nil}
-	}
-	form := func(d detail, lines int) fyne.CanvasObject {
-		b := New(entries, func(Kind) { onTap() })
-		b.naturalDetail, b.naturalLines = d, lines
-		return b
-	}
-	return bar.Item{form(withWords, 1), form(withWords, 2), form(countsOnly, 2)}
+	b := &Bar{entries: entries}
+	b.OnPress = onTap
+	b.ExtendBaseWidget(b)
+	return b
 }
 
 // cell is the place of an entry: its line, and its offset and width in that line.
@@ -170,29 +150,6 @@ func (b *Bar) fit(width float32) (d detail, cells []cell) {
 func (b *Bar) lineTop(cells []cell, line int) float32 {
 	lines := cells[len(cells)-1].line + 1
 	return b.Size().Height/2 + theme.Scaled(lineHeight)*(float32(line)-float32(lines)/2)
-}
-
-// NaturalWidth returns the width that the bar asks for in a header or a corner.
-func (b *Bar) NaturalWidth() float32 {
-	_, width := b.arrange(b.naturalDetail, b.naturalLines)
-	return width
-}
-
-// Tapped implements fyne.Tappable.
-func (b *Bar) Tapped(e *fyne.PointEvent) {
-	nearest := 0
-	if e != nil {
-		_, cells := b.fit(b.Size().Width)
-		best := math.Inf(1)
-		for i, c := range cells {
-			dx := max(c.x-e.Position.X, e.Position.X-c.x-c.width, 0)
-			dy := e.Position.Y - b.lineTop(cells, c.line) - theme.Scaled(lineHeight)/2
-			if distance := math.Hypot(float64(dx), float64(dy)); distance < best {
-				best, nearest = distance, i
-			}
-		}
-	}
-	b.onTap(b.entries[nearest].Kind)
 }
 
 // CreateRenderer implements fyne.Widget.

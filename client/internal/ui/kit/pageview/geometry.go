@@ -14,6 +14,7 @@ type pageGeometry struct {
 	viewWidth, viewHeight float32
 	pageWidth, pageHeight float32
 	margin                float32 // free space around the page
+	coveredHeight         float32 // see PageView.SetCoveredHeight
 	// These fields say how far the adjacent pages extend on each side of the current page, in the current page's
 	// points.
 	adjacentPagesWidthLeft, adjacentPagesWidthRight, adjacentPagesHeightAbove, adjacentPagesHeightBelow float32
@@ -77,7 +78,11 @@ func (g *pageGeometry) clampZoomAndOffset() {
 		g.offsetX = (t.from+t.to)/2*g.zoom - g.viewWidth/2
 	}
 	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.adjacentPagesWidthRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
-	g.offsetY = clampOffset(g.offsetY+above, g.height()+above+g.adjacentPagesHeightBelow*g.zoom, g.viewHeight, g.marginFor(g.viewHeight)) - above
+	wanted, height := g.offsetY, g.height()+g.adjacentPagesHeightBelow*g.zoom
+	g.offsetY = clampOffset(wanted+above, height+above, g.viewHeight, g.marginFor(g.viewHeight)) - above
+	if g.coveredHeight > 0 {
+		g.offsetY = max(g.offsetY, min(wanted, height-g.viewHeight+g.coveredHeight))
+	}
 }
 
 // clampOffset centres content that is smaller than the view, and stops larger content from scrolling out of it.

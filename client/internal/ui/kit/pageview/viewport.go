@@ -29,3 +29,7 @@ func (v *PageView) RestoreViewport(s ViewportState) {
 	}
 	v.geometryChanged(true)
 }
+
+// SetCoveredHeight tells the view how much of its lower end lies under other objects. The page does not move, but the
+// user can scroll its last lines above them.
+func (v *PageView) SetCoveredHeight(height float32) { v.geometry.coveredHeight = height }

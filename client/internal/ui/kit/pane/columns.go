@@ -96,18 +96,6 @@ func (c *Columns) hasContent(column int) bool {
 	return slices.ContainsFunc(c.breakpoints[c.activeBreakpointIndex].Columns[column], fyne.CanvasObject.Visible)
 }
 
-// ScrollColumnTo scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
-func (c *Columns) ScrollColumnTo(column int, y float32) {
-	if c.activeBreakpointIndex < 0 || c.IsNarrowest() {
-		return
-	}
-	s := c.scrolls[column]
-	most := max(s.Content.MinSize().Height-s.Size().Height, 0)
-	s.Offset.Y = min(max(y-s.Size().Height/4, 0), most)
-	s.Refresh()
-	c.notifyScrolled()
-}
-
 // Parts returns the columns.
 func (c *Columns) Parts() []fyne.CanvasObject {
 	out := make([]fyne.CanvasObject, len(c.scrolls))

@@ -169,6 +169,13 @@ func NewPanel(content fyne.CanvasObject) *Panel {
 	return p
 }
 
+// NewTightPanel is like NewPanel with almost no padding, for controls that have their own.
+func NewTightPanel(content fyne.CanvasObject) *Panel {
+	p := NewPanel(content)
+	p.content = WithPadding(4, 2, content)
+	return p
+}
+
 // NewBar draws content on a card background without padding, border or round corners, for an edge of the window.
 func NewBar(content fyne.CanvasObject) *Panel {
 	p := &Panel{content: content, fill: theme.CardBackground}

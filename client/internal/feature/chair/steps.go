@@ -1,0 +1,105 @@
+package chair
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// Stage is how far the running item has come.
+type Stage int
+
+// The stages in their usual order.
+const (
+	NoStage Stage = iota // no item is running
+	StagePresenting
+	StageDiscussion
+	StageVote
+	StageConclusion
+)
+
+// Is reports whether both steps do the same thing.
+func (s Step) Is(other Step) bool {
+	return s.Kind == other.Kind && s.Item == other.Item && s.Vote == other.Vote && s.Person == other.Person
+}
+
+// itemProgress is what decides the next step within the running item.
+type itemProgress struct {
+	item                 meeting.ItemID
+	speaker, nextSpeaker meeting.PersonID
+	hadSpeeches          bool
+	isDecided            bool // a result was announced, or the conclusion was approved
+	hasDraft             bool // a conclusion waits for approval
+	vote                 Step // zero if no vote is left
+	leave                Step // ends the item
+}
+
+// steps returns the next step, the one after it, and the stage. The order is speakers, votes, conclusion, next item. A
+// vote whose question has been put comes before everything else.
+func (p itemProgress) steps() (next, alternative Step, stage Stage) {
+	if p.vote.Kind != "" && p.vote.Kind != StepShowVoteQuestion {
+		return p.vote, Step{}, StageVote
+	}
+	var all []Step
+	if p.nextSpeaker != "" && p.nextSpeaker != p.speaker { // somebody who raises a point of order may also be next
+		all = append(all, Step{Kind: StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: p.item, Person: p.nextSpeaker})
+	} else if p.speaker != "" {
+		all = append(all, Step{Kind: StepEndSpeech, LabelTranslationKey: "chair.end_speech", Item: p.item, Person: p.speaker})
+	}
+	if p.vote.Kind != "" {
+		all = append(all, p.vote)
+	}
+	if p.hasDraft {
+		all = append(all, Step{Kind: StepReviewConclusion, LabelTranslationKey: "chair.review", Item: p.item})
+	}
+	all = append(all, p.leave, Step{})
+	return all[0], all[1], p.stageBefore(all[0].Kind)
+}
+
+func (p itemProgress) stageBefore(next StepKind) Stage {
+	switch {
+	case p.speaker != "":
+		return StageDiscussion
+	case p.isDecided && next == StepShowVoteQuestion:
+		return StageVote
+	case p.isDecided || next == StepReviewConclusion:
+		return StageConclusion
+	case p.hadSpeeches:
+		return StageDiscussion
+	}
+	return StagePresenting
+}
+
+func (c meetingContext) itemProgress() itemProgress {
+	id := c.State.Current
+	content := c.State.Contents[id]
+	p := itemProgress{item: id, speaker: content.Floor.Speech.Person, hadSpeeches: len(content.Floor.History) > 0,
+		hasDraft: slices.Contains(c.ItemsWithDraftConclusion(), id), vote: c.nextVoteStep(id), leave: c.nextAgendaStep()}
+	if queue := content.Floor.Requests; len(queue) > 0 {
+		p.nextSpeaker = queue[0].Person
+	}
+	_, revision := content.Conclusion()
+	p.isDecided = revision > 0 && !p.hasDraft
+	for _, v := range content.Votes {
+		p.isDecided = p.isDecided || v.WasAnnounced() && !v.Plan.InAdvance
+	}
+	return p
+}
+
+// nextSteps returns the steps of the console's two buttons, and the stage of the running item.
+func (c meetingContext) nextSteps() (next, alternative Step, stage Stage) {
+	if c.State.Phase == meeting.Open && c.State.Current != "" {
+		next, alternative, stage = c.itemProgress().steps()
+	} else {
+		next = c.nextStepForPhase()
+	}
+	next.Enabled, alternative.Enabled = c.canPerform(next), c.canPerform(alternative)
+	return next, alternative, stage
+}
+
+func (c meetingContext) canPerform(step Step) bool {
+	if step.command != nil {
+		return !step.AwaitingServerAnswer && c.WouldAcceptCommand(step.command)
+	}
+	return step.Kind != "" && step.Kind != StepCountingBallots && c.State.MayChair(c.Me)
+}

@@ -1,0 +1,77 @@
+package chairscreen
+
+import (
+	"fmt"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/bar"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+)
+
+const headerHeight = 56
+
+func (s *Screen) refreshHeader() {
+	v := s.view
+	title, long, short := v.Title, i18n.T("agenda.title"), i18n.T("agenda.title")
+	if item, ok := s.currentItem(); ok {
+		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool { return i.Parent != "" }))
+		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
+	}
+	s.timeChip.Set(s.timeText())
+	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, v.Status.ConnState, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
+	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
+		items := []bar.Item{headerButton(icons.List, long, short, s.openAgenda)}
+		if q, icon := v.Quorum, icons.Users; s.shell.IsTinyWidth() {
+			items = append(items, bar.Item{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
+		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
+			if !q.IsMet() {
+				icon = icons.TriangleAlert
+			}
+			items = append(items, headerButton(icon, i18n.T("chair.present", q.Present, q.Members), fmt.Sprint(q.Present, "/", q.Members),
+				func() { s.links.OpenAttendance(s.meetingID) }))
+		}
+		if v.Exists {
+			items = append(items, bar.Item{s.timeChip, nil})
+		}
+		items = append(items, bar.NewItem(display.ConnectionChip(agenda.Status{ConnState: v.Status.ConnState})))
+		middle := bar.NewTitle(title, title)
+		if v.HiddenFromProjector {
+			middle.WithIcon(icons.Lock)
+		}
+		return bar.NewHeader(headerHeight, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
+	})
+}
+
+func headerButton(icon icons.Name, long, short string, onTapped func()) bar.Item {
+	full := widget.NewIconButton(icon, long, onTapped).WithLabelBeside()
+	return bar.Item{full, widget.NewIconButton(icon, short, onTapped).WithLabelBeside(), full.IconOnly()}
+}
+
+// timeText returns the time of the running item, or else the state of the meeting.
+func (s *Screen) timeText() (string, widget.ChipKind) {
+	item, isRunning := s.currentItem()
+	switch v, used, planned := s.view, wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime); {
+	case !v.Exists:
+		return "", widget.ChipNeutral
+	case v.Phase == meeting.Paused && !v.BreakEndsAt.IsZero():
+		return i18n.T("meetings.paused_until", datefmt.Time(v.BreakEndsAt.Local())), widget.ChipNeutral
+	case v.Phase != meeting.Open:
+		return i18n.T(v.PhaseTranslationKey), widget.ChipNeutral
+	case !isRunning:
+		return i18n.T("state.live_for", i18n.FormatHoursAndMinutes(max(v.Now.Sub(v.OpenedAt), 0))), widget.ChipNeutral
+	case planned == 0:
+		return i18n.T("agenda.minutes", used), widget.ChipNeutral
+	case used > planned:
+		return i18n.T("chair.over_by", used-planned), widget.ChipNegative
+	default:
+		return i18n.T("agenda.minutes_used", used, planned), widget.ChipNeutral
+	}
+}

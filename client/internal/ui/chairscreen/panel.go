@@ -1,0 +1,169 @@
+package chairscreen
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/waitingbar"
+	"phonghop/shared/domain/floor"
+)
+
+const (
+	maxQueueRows = 3
+	panelPadding = 10
+	// minHeightForSummaryLine is the window height at 100 % scale from which the summary names the speaker.
+	minHeightForSummaryLine = 480
+)
+
+// panel shows who speaks, who is next and what waits. It is beside the page, or else in a sheet that its summary opens.
+type panel struct {
+	screen                 *Screen
+	side, inSheet, summary *pane.Component
+	scroll                 *widget.Scroll
+	// The clocks and the progress bar are updated in place, so that a tick rebuilds nothing.
+	clock, summaryClock *widget.Text
+	progress            *widget.ProgressBar
+	callButtons         [maxQueueRows]*stepButton
+}
+
+func newPanel(s *Screen) *panel {
+	p := &panel{screen: s, side: pane.NewComponent(), inSheet: pane.NewComponent(), summary: pane.NewComponent(),
+		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: widget.NewProgressBar()}
+	p.scroll = widget.NewScroll(widget.WithPadding(panelPadding, panelPadding, p.side.Object()))
+	p.side.ParentScroll = func() *widget.Scroll { return p.scroll }
+	for i := range p.callButtons {
+		p.callButtons[i] = newStepButton(s, widget.ButtonPlain)
+	}
+	return p
+}
+
+func (p *panel) refresh() {
+	s := p.screen
+	p.refreshClock()
+	queue := s.floor.View()
+	caption, name := p.activity()
+	rows, _ := s.rows()
+	shown, hidden := p.side, p.inSheet
+	if !s.hasSidePanel() {
+		shown, hidden = hidden, shown
+		p.refreshSummary(caption, name)
+	}
+	if hidden.RebuildIfChanged(nil, func() fyne.CanvasObject { return nil }) {
+		s.hideSheet() // the window has been turned
+	}
+	model := []any{caption, name, len(p.clock.Text()), queue.Item, queue.Queue, queue.CanGiveFloor, s.view.NextStep.Person, rows, s.windowSize()}
+	if shown.RebuildIfChanged(model, p.build) {
+		if p.scroll.Refresh(); s.sheet != nil {
+			s.sheet.Refresh()
+		}
+	}
+}
+
+// activity says what goes on in the room: a vote, a speech or a presentation.
+func (p *panel) activity() (caption, name string) {
+	switch s := p.screen; {
+	case s.floor.View().Speaker.ID != "":
+		return i18n.T("floor.speaks"), s.floor.View().Speaker.Name
+	case s.view.Stage == chair.StageVote:
+		return i18n.T("chair.no_speaker"), i18n.T("vote.title")
+	case s.view.Presenting.PresenterName != "":
+		return i18n.T("reader.tab_presented"), s.view.Presenting.PresenterName
+	default:
+		return i18n.T("floor.title"), i18n.T("chair.no_speaker")
+	}
+}
+
+// refreshClock shows the speaker's time, or else the time that is left to vote.
+func (p *panel) refreshClock() {
+	speaker, text, fraction, color := p.screen.floor.View().Speaker, p.screen.voteStatus().TimeLeft, float32(0), theme.AccentColor
+	if speaker.ID != "" {
+		text, _ = display.SpeakerTime(speaker)
+	}
+	if speaker.HasTimeLimit {
+		if fraction = float32(speaker.Elapsed) / float32(max(speaker.Elapsed+speaker.Remaining, 1)); speaker.Remaining < 0 {
+			color = theme.NegativeColor
+		}
+	}
+	p.clock.SetText(text)
+	p.summaryClock.SetText(text)
+	p.progress.Set(fraction, color)
+}
+
+// refreshSummary updates the summary, whose height depends only on the window.
+func (p *panel) refreshSummary(caption, name string) {
+	s, line := p.screen, i18n.JoinWithDots(caption, name)
+	if s.view.Stage == chair.StageVote {
+		line = cmp.Or(s.voteStatus().Text, line)
+	}
+	waiting := s.view.Waiting
+	waiting.Meeting, waiting.DraftConclusions = s.meetingID, len(s.view.DraftConclusions) // also outside a sitting
+	entries := waitingbar.Entries(waiting, len(s.announcements))
+	p.summary.RebuildIfChanged([]any{line, len(p.clock.Text()), entries, s.windowSize()}, func() fyne.CanvasObject {
+		open := waitingbar.New(entries, p.openSheet)
+		if open == nil {
+			open = widget.NewButton(i18n.T("waiting.nothing"), widget.ButtonPlain, p.openSheet).WithIcon(icons.ChevronUp)
+		}
+		if s.windowSize().Height < theme.Scaled(minHeightForSummaryLine) || s.shell.IsTinyWidth() {
+			return open
+		}
+		return widget.WithPadding(8, 4, widget.Column(4, widget.Row(8, 0, widget.NewText(line, widget.Style{MaxLines: 1}), p.summaryClock), open))
+	})
+}
+
+func (p *panel) openSheet() { p.screen.showSheet(p.inSheet.Object()) }
+
+// build lists as many of the queue as leave room for all the other rows.
+func (p *panel) build() fyne.CanvasObject {
+	s := p.screen
+	var cards []fyne.CanvasObject
+	rows, actions := s.rows()
+	for i, row := range rows {
+		cards = append(cards, widget.NewCard(row, actions[i]))
+	}
+	width := theme.Scaled(pane.SidebarWidth - 2*panelPadding)
+	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
+	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
+		all := widget.Column(panelPadding, slices.Concat([]fyne.CanvasObject{p.buildActivity(), p.buildQueue(count)}, cards)...)
+		if count == 0 || widget.HeightFor(all, width) <= height {
+			return all
+		}
+	}
+}
+
+func (p *panel) buildActivity() fyne.CanvasObject {
+	caption, name := p.activity()
+	who := widget.Column(0, widget.NewText(caption, widget.StyleSecondary), widget.NewText(name, widget.StyleCardTitle))
+	return widget.NewTightPanel(widget.WithPadding(12, 10, widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)))
+}
+
+func (p *panel) buildQueue(count int) fyne.CanvasObject {
+	s, v := p.screen, p.screen.floor.View()
+	heading := widget.CardData{Title: i18n.T("floor.waiting", v.QueueLength), Compact: true, ShowChevron: true}
+	rows := []fyne.CanvasObject{widget.NewCard(heading, s.closingSheet(s.openQueue))}
+	for i, w := range v.Queue[:count] {
+		const maxDetailRunes = 22 // one line beside the button
+		detail := cmp.Or(w.Topic, w.Position)
+		if w.Kind != floor.NewPoint {
+			detail = i18n.T("floor.kind." + string(w.Kind))
+		}
+		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: display.Truncate(detail, maxDetailRunes), Compact: true}
+		row := widget.Row(0, 0, widget.NewCard(data, s.closingSheet(func() { s.floor.OpenWaitingSpeaker(w.ID, w.Kind) })))
+		call := chair.Step{Kind: chair.StepCallSpeaker, Item: v.Item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
+		if p.callButtons[i].set(call, i18n.T("chair.call_short")); !call.Is(s.view.NextStep) || !s.hasSidePanel() {
+			row.Add(p.callButtons[i].button)
+		}
+		rows = append(rows, row)
+	}
+	queue := widget.NewTightPanel(widget.Column(0, rows...))
+	queue.Hidden = !v.CanGiveFloor
+	return queue
+}

@@ -1,0 +1,154 @@
+package readerscreen
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// Console surrounds the page, in place of the reader's bars, for whoever runs the meeting.
+type Console interface {
+	// Refresh updates the console without touching the page. It returns false if the user may no longer use it.
+	Refresh() bool
+	// Frame returns the whole screen around the page area.
+	Frame(page fyne.CanvasObject) fyne.CanvasObject
+	// Placeholder returns what the page area shows while there is no page.
+	Placeholder() fyne.CanvasObject
+	Close()
+}
+
+// OpenConsole opens the reader with the console, also outside a sitting. It shows the presented page, or else the first
+// document of the running item.
+func (a *Area) OpenConsole(meetingID string) {
+	a.Reader.BackToPresenter(meetingID)
+	r := newPage(a, meetingID)
+	r.addConsole()
+	a.Shell.Push(r)
+}
+
+// IsConsole reports whether the reader shows the console.
+func (r *Page) IsConsole() bool { return r.console != nil }
+
+func (r *Page) addConsole() {
+	if r.console == nil && r.NewConsole != nil {
+		r.console = r.NewConsole(r.meetingID)
+	}
+}
+
+func (r *Page) closeConsole() {
+	if r.console != nil {
+		r.console.Close()
+		r.console = nil
+	}
+}
+
+// loadView loads the reader's view, and adds, updates or removes the console.
+func (r *Page) loadView() {
+	previousItem := r.readerView.CurrentItem
+	if r.readerView = r.Reader.View(r.meetingID); r.readerView.Waiting.Meeting == r.meetingID {
+		r.addConsole()
+	}
+	if r.console == nil || !r.console.Refresh() {
+		r.closeConsole()
+		return
+	}
+	if r.meetingChanges.initialized && previousItem != r.readerView.CurrentItem && !r.annotator.view.IsDrawingEnabled() {
+		r.Reader.BackToPresenter(r.meetingID)
+		r.readerView = r.Reader.View(r.meetingID)
+	}
+	if v := r.readerView; v.IsFollowingPresenter && v.Presenting.Position.IsZero() && v.Position.Item != v.CurrentItem {
+		r.showFirstDocument()
+	}
+}
+
+// showFirstDocument shows the first document of the running item, or no page, until somebody presents.
+func (r *Page) showFirstDocument() {
+	v := r.readerView
+	if all := r.documentsOf(v.CurrentItem); len(all) > 0 && r.Reader.OpenDocument(r.meetingID, v.CurrentItem, all[0].ID, 0, 1) == nil {
+		r.Reader.BackToPresenter(r.meetingID)
+		r.readerView = r.Reader.View(r.meetingID)
+		return
+	}
+	r.readerView = reader.View{Status: v.Status, Phase: v.Phase, CurrentItem: v.CurrentItem, IsFollowingPresenter: true}
+}
+
+func (r *Page) documentsOf(item meeting.ItemID) []agenda.DocumentRow {
+	for _, i := range r.Agenda.Meeting(r.meetingID).Items {
+		if i.ID == item {
+			return i.Documents
+		}
+	}
+	return nil
+}
+
+// consolePageArea adds the toolbar, which may be nil, and the indicators that a member has in the top bar.
+func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
+	switch {
+	case r.openSidePanel != noPanel || r.readerView.Position.IsZero() || r.textLayer.actionBar() != nil:
+		return r.withOverlays(area, nil)
+	case r.reflow.enabled && toolbar != nil:
+		return widget.NewTopMiddleBottomLayout(nil, r.withOverlays(area, nil), container.NewCenter(toolbar))
+	}
+	corner := []fyne.CanvasObject{r.annotator.layerChip(), r.presenterViewportButton(), r.annotator.buildOldVersionNotesButton()}
+	if r.readerView.Presenting.PageTurnUnsent {
+		corner = append(corner, r.presentingChip())
+	}
+	corner = slices.DeleteFunc(corner, func(o fyne.CanvasObject) bool { return o == nil || r.isTinyWindow })
+	return r.withOverlays(pane.WithCornerObjects(area, corner...), toolbar)
+}
+
+// consoleToolbar builds the toolbar that floats over the page.
+func (r *Page) consoleToolbar() fyne.CanvasObject {
+	pen, isWide := r.annotator, !r.Shell.IsCompact()
+	documents := widget.NewIconButton(icons.Files, i18n.T("reader.tab_documents"), r.showDocumentsMenu)
+	var row []fyne.CanvasObject
+	switch isDrawing := pen.view.IsDrawingEnabled(); {
+	case isDrawing && r.isTinyWindow:
+		return widget.NewTightPanel(widget.Row(0, -1, pen.buildAnnotateToggleButton(), r.panelButton(icons.Ellipsis, "common.more", inkPanel)))
+	case isDrawing:
+		if row = append(row, pen.buildAnnotateToggleButton()); isWide {
+			row = append(row, pen.toolButtons(3)...)
+		}
+		row = append(row, r.panelButton(icons.Ellipsis, "reader.tools", inkPanel), pen.undoButton().WithoutLabel())
+	case r.isTinyWindow:
+		row = append(row, documents.WithoutLabel())
+	default:
+		present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), r.showPresenterMenu)
+		present.SetSelected(r.readerView.CanTurnPageForAll)
+		row = append(row, widget.NewIconButton(icons.Pencil, i18n.T("reader.pen"), pen.toggleDrawing), documents, present)
+	}
+	return widget.NewTightPanel(widget.Row(0, -1, append(row, r.buildPageTurnButtons(false, isWide))...))
+}
+
+// showDocumentsMenu lists the documents of the running item, and leads to the reader's other tools.
+func (r *Page) showDocumentsMenu() {
+	var items []widget.MenuItem
+	for _, d := range r.documentsOf(cmp.Or(r.readerView.CurrentItem, r.readerView.Position.Item)) {
+		item := widget.MenuItem{Icon: icons.FileText, Label: display.Truncate(d.Title, maxBarTitleRunes), Run: func() { r.OpenDocument(r.meetingID, d) }}
+		if d.ID == r.readerView.Document.ID {
+			item.Icon = icons.Check
+		}
+		items = append(items, item)
+	}
+	tools := widget.MenuItem{Icon: icons.Ellipsis, Label: i18n.T("reader.tools"), Run: r.showToolsMenu}
+	widget.ShowMenu(r.Shell.Window.Canvas(), append(items, tools)...)
+}
+
+func (r *Page) showPresenterMenu() {
+	if items := menuItems(r.presenterButtons()...); len(items) > 0 {
+		widget.ShowMenu(r.Shell.Window.Canvas(), items...)
+	} else {
+		r.Shell.ShowToast(i18n.T("chair.between_items"))
+	}
+}

@@ -1,0 +1,55 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// withOverlays puts the current notice, and toolbar unless it is nil, over the lower end of the page area.
+func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
+	l := overlayLayout{page: r.pageView}
+	if toolbar != nil {
+		floating := widget.NewFloating(toolbar)
+		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
+	}
+	withNotice := widget.WithNotices(area, r.buildNotice())
+	l.overlays = append(l.overlays, withNotice.Objects[1:]...)
+	return container.New(l, withNotice)
+}
+
+// overlayLayout tells the page how much of it the overlays cover.
+type overlayLayout struct {
+	pane.FillLayout
+	page     *pageview.PageView
+	overlays []fyne.CanvasObject
+}
+
+func (l overlayLayout) MinSize([]fyne.CanvasObject) fyne.Size { return l.page.MinSize() }
+
+func (l overlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.FillLayout.Layout(objects, size)
+	top := size.Height
+	for _, o := range l.overlays {
+		top = min(top, o.Position().Y)
+	}
+	l.page.SetCoveredHeight(min(size.Height-top, size.Height*0.75))
+}
+
+// floatingToolbarLayout centres the second object, which holds toolbar, over the lower end of the first.
+type floatingToolbarLayout struct {
+	pane.FillLayout
+	toolbar fyne.CanvasObject
+}
+
+func (l floatingToolbarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	render.Place(objects[0], 0, 0, size.Width, size.Height)
+	w := l.toolbar.MinSize().Width
+	h := widget.HeightFor(l.toolbar, w)
+	render.Place(objects[1], (size.Width-w)/2, max(size.Height-h-theme.Scaled(8), 0), w, h)
+}

@@ -1,0 +1,42 @@
+package votescreen
+
+import (
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+)
+
+// Status is one vote as the chair's console shows it.
+type Status struct {
+	Vote agenda.VoteRef // zero if the running item has no vote
+	// Text is the count while the vote is open, then the result, and otherwise the question.
+	Text string
+	// TimeLeft is "" unless the vote is open and has a time limit.
+	TimeLeft string
+}
+
+// Status describes the given vote of the running item, or else the item's last vote.
+func (c *ChairPanel) Status(id meeting.VoteID) Status {
+	var vote votes.VoteRow
+	for _, vote = range c.currentVotes() {
+		if vote.Vote == id {
+			break
+		}
+	}
+	s := Status{Vote: vote.VoteRef, Text: vote.Question}
+	switch {
+	case vote.State.IsVoid():
+		s.Text = i18n.T("vote.state." + string(vote.State))
+	case vote.State == meeting.AcceptingBallots:
+		if s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount); vote.HasDeadline && !vote.IsWrittenOpinion {
+			s.TimeLeft = i18n.FormatDuration(vote.RemainingTime)
+		}
+	case vote.Result != nil:
+		s.Text = translatePhrase(vote.Result.Sentence)
+	}
+	return s
+}
+
+// VoteCount returns the number of votes in the meeting.
+func (c *ChairPanel) VoteCount() int { return len(c.view.Votes) }
