@@ -275,7 +275,8 @@ var featureImports = map[string][]string{
 
 	"client/internal/feature/consultations": {"client/internal/core/device", "client/internal/feature/agenda", "client/internal/feature/admin"},
 
-	"client/internal/controller": {"client/internal"},
+	"client/internal/feature/inbox": {"client/internal/feature"},
+	"client/internal/controller":    {"client/internal"},
 }
 
 func TestFeatureImportsAreAllowed(t *testing.T) {

@@ -77,8 +77,10 @@ type OfficialNotice struct {
 	Returned bool            `json:"returned,omitempty"`
 	Number   official.Number `json:"number,omitzero"`
 	Symbol   string          `json:"symbol,omitempty"`
+	// Hash is that of the version's latest file. It is empty for official.StepSubmit.
+	Hash string `json:"hash,omitempty"`
 	// Until is when the notice expires, or zero if it stays until the step is taken. For official.StepComment it is the
-	// deadline.
+	// deadline. A notice with official.StepRead stays, but is no longer new.
 	Until time.Time `json:"until,omitzero"`
 }
 

@@ -115,7 +115,7 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 	await := func(d *testDevice, step official.Step) (v officialdocs.View) {
 		d.waitFor("the step "+string(step), func() bool {
 			v = d.Official.Document(id, ref)
-			return v.InSync && v.Step == step && slices.ContainsFunc(d.Official.Inbox(), func(e officialdocs.InboxEntry) bool { return e.Ref == ref && e.Step == step })
+			return v.InSync && v.Step == step && slices.ContainsFunc(append(d.Official.Inbox(), d.Official.Issued()...), func(e officialdocs.InboxEntry) bool { return e.Ref == ref && e.Step == step })
 		})
 		return v
 	}

@@ -36,7 +36,7 @@ func awaitError(action func(done func(error))) error {
 func (d *testDevice) openFromInbox(meetingID string, step official.Step) officialdocs.View {
 	d.t.Helper()
 	d.waitFor("the home screen to list the step "+string(step), func() bool {
-		return slices.ContainsFunc(d.Official.Inbox(), func(e officialdocs.InboxEntry) bool {
+		return slices.ContainsFunc(append(d.Official.Inbox(), d.Official.Issued()...), func(e officialdocs.InboxEntry) bool {
 			return e.Meeting == meetingID && e.Ref == minutesRef && e.Step == step
 		})
 	})

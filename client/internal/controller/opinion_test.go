@@ -29,7 +29,7 @@ func countPendingOpinions(d *testDevice, meetingID string) int {
 	for _, list := range [][]agenda.MeetingRow{all.Running, all.Upcoming, all.Past} {
 		for _, m := range list {
 			if m.ID == meetingID {
-				return m.PendingOpinions
+				return len(m.PendingOpinions)
 			}
 		}
 	}

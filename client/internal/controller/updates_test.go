@@ -64,7 +64,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))
 	want := []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindVersion, agenda.UpdateKindDocument, agenda.UpdateKindItem}
 	for _, d := range []*testDevice{tablet, phone} {
-		d.waitFor("the news", func() bool { return slices.Equal(kindsOfUpdates(d.Agenda.ReadingList().Updates), want) })
+		d.waitFor("the news", func() bool { return slices.Equal(kindsOfUpdates(d.Agenda.Updates()), want) })
 		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.LastReadPage != 5 {
 			t.Errorf("the replaced document: %+v", row)
 		}
@@ -76,10 +76,10 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
-		return slices.Equal(kindsOfUpdates(phone.Agenda.ReadingList().Updates), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
+		return slices.Equal(kindsOfUpdates(phone.Agenda.Updates()), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
 	})
-	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.ReadingList().Updates) == 0 })
-	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.ReadingList().Updates) == 0 })
+	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.Updates()) == 0 })
+	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.Updates()) == 0 })
 	if !tablet.Agenda.Meeting(id).Items[1].AddedAfterInvitation || tablet.Agenda.Meeting(id).Items[1].ID != added {
 		t.Error("an item added later is not marked for everyone")
 	}

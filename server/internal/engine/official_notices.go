@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// How long the meeting list mentions an issued document, and minutes that were never submitted.
+// How long the meeting list marks an issued document as new, and mentions minutes that were never submitted.
 const (
 	issuedNoticePeriod      = 7 * 24 * time.Hour
 	unsubmittedNoticePeriod = 14 * 24 * time.Hour
@@ -78,8 +78,12 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 		v, _ = doc.InForce()
 		until = v.Issued.At.Add(issuedNoticePeriod)
 	}
+	hash := ""
+	if step != official.StepSubmit {
+		hash = v.LatestFile().Hash
+	}
 	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Key: ref.Key, Subject: subject, Step: step, State: v.State,
-		Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Until: until}
+		Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Hash: hash, Until: until}
 }
 
 // officialNoticesFor returns the notices that a person has at the given time.
@@ -101,7 +105,7 @@ func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (ou
 	if !hasMinutes && isClosed(b.Phase) && !b.Since.IsZero() && slices.Contains(b.RolesByPerson[person], string(meeting.Secretary)) {
 		out = slices.Insert(out, 0, protocol.OfficialNotice{Kind: minutes, Step: official.StepSubmit, Until: b.Since.Add(unsubmittedNoticePeriod)})
 	}
-	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.HasExpired(now) })
+	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.Step != official.StepRead && n.HasExpired(now) })
 }
 
 // Received returns the value of protocol.Meetings.Received for a person.

@@ -34,9 +34,9 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		want   string
 	}{
 		{"secretary", day, "[minutes//submit notice//read]"},
-		{"secretary", 8 * day, "[minutes//submit]"},
-		{"secretary", 15 * day, "[]"},
-		{"chair", 100 * day, "[minutes/closed/approve]"},
+		{"secretary", 8 * day, "[minutes//submit notice//read]"},
+		{"secretary", 15 * day, "[notice//read]"},
+		{"chair", 100 * day, "[notice//read minutes/closed/approve]"},
 		{"insider", day, "[notice//read minutes/closed/comment]"},
 		{"insider", 2 * day, "[notice//read]"},
 		{"member", day, "[notice//read]"},

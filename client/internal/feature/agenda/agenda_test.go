@@ -33,14 +33,14 @@ func TestMeetingListOrder(t *testing.T) {
 	if got := ids(v.Upcoming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
 	}
-	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.AutoOpenID != "today" {
+	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.AutoOpenID != "" || v.Next().ID != "today" {
 		t.Errorf("past: %v, direct %q", got, v.AutoOpenID)
 	}
 	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
 		t.Errorf("unopened: %+v", v.Past)
 	}
 	list = append(list, row("forgotten", meeting.Open, agendatest.CommandTime.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "today" || len(v.Running) != 1 {
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "" || v.Next().ID != "today" || len(v.Running) != 1 {
 		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
 	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))

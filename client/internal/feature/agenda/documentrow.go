@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // DocumentRow is the view model of one document of an item.
@@ -53,4 +54,12 @@ func (d DocumentRow) sortKeyUnopenedFirst() int {
 		return 1
 	}
 	return 0
+}
+
+// IsWithdrawn reports whether the document was recalled or erased.
+func (d DocumentRow) IsWithdrawn() bool { return d.IsErased || d.BlockedCode == protocol.CodeRecalled }
+
+// isReadToEnd allows for the last two pages being shown side by side.
+func (d DocumentRow) isReadToEnd() bool {
+	return d.HasOpenedLatest() && d.LastReadPage >= d.PageCount-1
 }

@@ -33,8 +33,10 @@ func (c MeetingContext) invitation() InvitationStatus {
 // invitationFromSummary builds the invitation from the meeting list, for a meeting that is not loaded.
 func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	switch m.RSVP {
-	case "", protocol.RSVPNone:
+	case "":
 		return InvitationStatus{}
+	case protocol.RSVPNone:
+		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published}
 	}
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }

@@ -46,16 +46,16 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	return out
 }
 
-// countPendingOpinions counts the written opinions that the user has yet to give in the meeting.
-func (c MeetingContext) countPendingOpinions() (n int) {
+// pendingOpinions lists the written opinions that the user has yet to give in the meeting.
+func (c MeetingContext) pendingOpinions() (out []ItemVote) {
 	for _, item := range c.State.Agenda {
 		for _, v := range c.itemVotes(item) {
 			if v.NeedsOpinion {
-				n++
+				out = append(out, v)
 			}
 		}
 	}
-	return n
+	return out
 }
 
 // VoteRef identifies a vote within a meeting and agenda item.

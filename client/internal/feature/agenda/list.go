@@ -16,7 +16,8 @@ import (
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
 	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.IsSecretary(), Maintenance: maintenanceAlerts(v)}
-	out.CanAdminister = v.Me.Admin
+	year, month, day := now.Local().Date()
+	out.CanAdminister, out.Today = v.Me.Admin, time.Date(year, month, day, 0, 0, 0, 0, time.Local)
 	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {
@@ -51,7 +52,7 @@ func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 	now := v.Now(deviceTime)
 	for _, m := range v.MeetingList {
 		row, at := NewMeetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
-		row.PendingOpinions, row.Invitation = at.countPendingOpinions(), invitationForMeetingRow(v, m, deviceTime)
+		row.PendingOpinions, row.Invitation = at.pendingOpinions(), invitationForMeetingRow(v, m, deviceTime)
 		row.TakenOver = recentTakeover(v, m, now)
 		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewedAt().IsZero()
 		out = append(out, row)
@@ -79,15 +80,9 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Se
 }
 
 // meetingIDToAutoOpen returns the ID of the meeting to open automatically. It selects the running meeting if there is
-// exactly one. If no meeting is running, it selects today's meeting if there is exactly one. It ignores sittings that
-// were left open on an earlier day, and never selects a meeting in another room.
+// exactly one. It ignores sittings that were left open on an earlier day, and never selects a meeting in another room.
 func meetingIDToAutoOpen(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
-	if len(at) == 0 {
-		at = slices.DeleteFunc(slices.Clone(v.Upcoming), func(m MeetingRow) bool {
-			return m.Phase == meeting.Draft || m.Phase == meeting.Closed || !m.StartsToday
-		})
-	}
 	if len(at) != 1 || !at[0].IsInCurrentRoom() {
 		return ""
 	}
@@ -109,4 +104,25 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 		row.Roles = append(row.Roles, meeting.Role(f))
 	}
 	return row
+}
+
+// Next returns the meeting that the user attends now or next. Without one it returns a sitting that was left open, a
+// meeting that waits for a date, or a draft, in that order. The result is zero if there is none of these.
+func (v MeetingsView) Next() MeetingRow {
+	rank := func(m MeetingRow) int {
+		switch {
+		case m.Phase == meeting.Draft:
+			return 3
+		case m.StaleSitting:
+			return 1
+		case !IsSittingInProgress(m.Phase) && m.Starts.Before(v.Today) && m.Ends.Before(v.Today):
+			return 2
+		}
+		return 0
+	}
+	all := slices.DeleteFunc(slices.Concat(v.Running, v.Upcoming), func(m MeetingRow) bool { return m.CancellationReason != "" })
+	if len(all) == 0 {
+		return MeetingRow{}
+	}
+	return slices.MinFunc(all, func(a, b MeetingRow) int { return rank(a) - rank(b) })
 }

@@ -54,9 +54,9 @@ type MeetingRow struct {
 	Starts, Ends time.Time // zero if not scheduled
 	ItemCount    int
 	Roles        []meeting.Role
-	// PendingOpinions counts the written opinions that the user has yet to give. It is known only for subscribed
+	// PendingOpinions lists the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
-	PendingOpinions int
+	PendingOpinions []ItemVote
 	// CancellationReason is why the meeting was called off, or "". A cancelled meeting is listed as upcoming until its
 	// planned day is over, so that the invitees notice.
 	CancellationReason string
@@ -97,9 +97,11 @@ type MeetingsView struct {
 	Running  []MeetingRow
 	Upcoming []MeetingRow
 	Past     []MeetingRow
+	// Today is the start of the local day, by the server's clock.
+	Today time.Time
 	// Loaded is false until the list has been loaded once.
 	Loaded bool
-	// AutoOpenID is the ID of the meeting to open automatically: the running one, or else today's only one. It is ""
+	// AutoOpenID is the ID of the meeting to open automatically: the only one in progress. It is ""
 	// if there is none.
 	AutoOpenID string
 	// CanCreate is true for a room secretary, and CanAdminister for an administrator.

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxReadingListEntries limits each list of a ReadingListView.
+// maxReadingListEntries limits the updates and the priority documents.
 const maxReadingListEntries = 60
 
 // UpdateKind is the kind of change to a meeting.
@@ -33,7 +33,9 @@ type ReadingListEntry struct {
 	Item                  meeting.ItemID
 	ItemNumber, ItemTitle string
 	Document              DocumentRow
-	// Kind is the kind of change, and ChangedAt is its time. They are set only in ReadingListView.Updates.
+	// NotedPages counts the pages with private notes. It is set only in ReadingListView.Started.
+	NotedPages int
+	// Kind is the kind of change, and ChangedAt is its time. In ReadingListView.Started, it is the time of reading.
 	Kind      UpdateKind
 	ChangedAt time.Time
 	// UserResponsibility is the user's responsibility for the item, which explains why the user should read the
@@ -51,10 +53,10 @@ const (
 	ResponsibilityToDecide ItemResponsibility = "decide" // the user takes part in deciding the item
 )
 
-// ReadingListView lists what is new to the user in all loaded upcoming meetings, and what to read first.
+// ReadingListView lists what the user is reading in all loaded upcoming meetings, and what to read first.
 type ReadingListView struct {
-	// Updates lists the changes since the user last viewed each meeting, earliest meeting first.
-	Updates []ReadingListEntry
+	// Started lists the documents that the user has opened and not finished, the last read first.
+	Started []ReadingListEntry
 	// PriorityDocuments lists the documents that the user has not finished reading and that belong to items on which
 	// the user reports, decides or votes. They are sorted by the meeting's start time. Within a meeting, documents
 	// whose latest version the user has not opened come first.
@@ -66,12 +68,28 @@ func (svc *Service) ReadingList() ReadingListView {
 	return readingListView(svc.device.SessionView(), svc.device.Now())
 }
 
+// Updates lists the changes since the user last viewed each loaded upcoming meeting, earliest meeting first. A new version
+// of a document that the user has read stays until they open it.
+func (svc *Service) Updates() (out []ReadingListEntry) {
+	v, now := svc.device.SessionView(), svc.device.Now()
+	for _, m := range slices.Backward(v.MeetingList) {
+		if meeting.Phase(m.Phase) == meeting.Closed {
+			continue
+		}
+		if c := NewMeetingContext(v, m.ID, now); c.isUpcoming() {
+			out = append(out, c.updatesSinceLastView()...)
+		}
+	}
+	return out[:min(len(out), maxReadingListEntries)]
+}
+
 // MarkMeetingSeen records, for all the user's devices, that they have viewed the meeting's current state. It sends
 // nothing if nothing was new.
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || len(at.updatesSinceLastView()) > 0) {
+	isUnseen := func(e ReadingListEntry) bool { return e.ChangedAt.After(at.lastViewedAt()) }
+	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || slices.ContainsFunc(at.updatesSinceLastView(), isUnseen)) {
 		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
 		// changes then stay marked as new.
 		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
@@ -85,17 +103,17 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 		if !c.isUpcoming() {
 			continue
 		}
-		out.Updates = append(out.Updates, c.updatesSinceLastView()...)
+		out.Started = append(out.Started, c.startedDocuments()...)
 		out.PriorityDocuments = append(out.PriorityDocuments, c.priorityDocuments()...)
 	}
 	byMeeting := func(a, b ReadingListEntry) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.MeetingID, b.MeetingID))
 	}
-	slices.SortStableFunc(out.Updates, byMeeting)
+	slices.SortStableFunc(out.Started, func(a, b ReadingListEntry) int { return b.ChangedAt.Compare(a.ChangedAt) })
 	slices.SortStableFunc(out.PriorityDocuments, func(a, b ReadingListEntry) int {
 		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.sortKeyUnopenedFirst(), b.Document.sortKeyUnopenedFirst()))
 	})
-	out.Updates, out.PriorityDocuments = out.Updates[:min(len(out.Updates), maxReadingListEntries)], out.PriorityDocuments[:min(len(out.PriorityDocuments), maxReadingListEntries)]
+	out.PriorityDocuments = out.PriorityDocuments[:min(len(out.PriorityDocuments), maxReadingListEntries)]
 	return out
 }
 
@@ -136,7 +154,7 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 		}
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
-			if !d.LatestVersion().At.After(since) || row.HasOpenedLatest() {
+			if row.HasOpenedLatest() || !row.UploadedAt.After(since) && !row.HasUnreadVersion() {
 				continue
 			}
 			e := c.newReadingListEntry(id)
@@ -171,7 +189,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 		}
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
-			if row.HasOpenedLatest() && row.LastReadPage >= row.PageCount-1 { // the last two pages may be shown side by side
+			if row.isReadToEnd() {
 				continue
 			}
 			e := c.newReadingListEntry(id)
@@ -195,4 +213,23 @@ func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemRespo
 		return ResponsibilityToDecide
 	}
 	return ""
+}
+
+func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
+	notes := c.View.Notes[c.ID]
+	for _, id := range c.State.Agenda {
+		for _, d := range c.State.Contents[id].Documents {
+			layer := meeting.LayerID{Item: id, Document: d.ID}
+			position, isOpened := notes.ReadingPosition(layer)
+			if !isOpened || !c.State.MaySeeItem(c.Me, id) {
+				continue
+			}
+			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && !row.IsWithdrawn() {
+				e := c.newReadingListEntry(id)
+				e.Document, e.ChangedAt, e.NotedPages = row, position.At, len(notes.Layer(layer).PagesWithStrokes())
+				out = append(out, e)
+			}
+		}
+	}
+	return out
 }

@@ -16,17 +16,13 @@ import (
 	"phonghop/shared/text"
 )
 
-// recentPeriod is how long the home screen shows a finished consultation to those who were asked.
-const recentPeriod = 7 * 24 * time.Hour
-
 // Row is a consultation in the register.
 type Row struct {
 	protocol.ConsultationStatus
 	ID, Title      string
 	Sent, Deadline time.Time // zero until it is sent
-	// NeedsAction is true if it waits for the user's answer, approval or correction. IsCurrent is true if it belongs on
-	// the user's home screen.
-	NeedsAction, IsCurrent bool
+	// NeedsAction is true if it waits for the user's answer, approval or correction.
+	NeedsAction bool
 }
 
 // Register is the list of the user's consultations: first those that wait for the user, then the latest.
@@ -61,11 +57,8 @@ func buildRow(m protocol.MeetingSummary, answeredHere bool, now time.Time) Row {
 	case meeting.StageSubmitted:
 		r.NeedsAction = slices.Contains(m.Roles, string(meeting.Chair))
 	case meeting.StageOpen:
-		r.NeedsAction, r.IsCurrent = r.Answer == protocol.AnswerAwaited && now.Before(m.Ends), true
-	case meeting.StageClosed:
-		r.IsCurrent = r.Answer != "" && now.Sub(m.Since) < recentPeriod
+		r.NeedsAction = r.Answer == protocol.AnswerAwaited && now.Before(m.Ends)
 	}
-	r.IsCurrent = r.IsCurrent || r.NeedsAction
 	return r
 }
 

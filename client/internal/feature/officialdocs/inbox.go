@@ -11,41 +11,52 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// InboxEntry is a document that waits for the user or was issued recently. Its Row has no version, file or item title.
+// InboxEntry is a document that waits for the user or was issued to them. Its Row has no version, file or item title.
 type InboxEntry struct {
 	Row
 	MeetingTitle string
-	// IsExternal is true if the user takes no part in the meeting. Such an entry stays when it IsOld, because no meeting leads to it.
-	IsExternal, IsOld bool
+	// IsExternal is true if the user takes no part in the meeting. IsNew is true in the first days after the issue.
+	IsExternal, IsNew bool
+
+	until time.Time
 }
 
-// Inbox lists the entries of all meetings in this room: first those that need an action, then the issued ones, each
-// with the latest meeting first. It uses only the meeting list, so the meetings need not be subscribed.
-func (svc *Service) Inbox() []InboxEntry {
+// Inbox lists the documents of this room that need the user's action, the latest meeting first. It uses only the meeting
+// list, so the meetings need not be subscribed. It omits erased files.
+func (svc *Service) Inbox() []InboxEntry { return svc.entries(true) }
+
+// Issued is like Inbox for the documents that the user may read, the last issued first. Those that a signer from outside
+// the meeting waits for come last.
+func (svc *Service) Issued() []InboxEntry {
+	out := svc.entries(false)
+	slices.SortStableFunc(out, func(a, b InboxEntry) int { return b.until.Compare(a.until) })
+	return out
+}
+
+func (svc *Service) entries(needAction bool) []InboxEntry {
 	v := svc.device.SessionView()
-	return buildInbox(v, v.Now(svc.device.Now()))
+	return buildEntries(v, v.Now(svc.device.Now()), needAction)
 }
 
-func buildInbox(v session.View, now time.Time) []InboxEntry {
-	var waiting, issued []InboxEntry
-	for i, m := range slices.Concat(v.Received, v.MeetingList, v.NonMeetings) {
-		for _, n := range m.Official {
-			e := InboxEntry{MeetingTitle: m.Title, IsExternal: i < len(v.Received), IsOld: n.HasExpired(now),
-				Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject,
-					State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}
-			if n.Step == official.StepComment {
-				e.CommentsUntil = n.Until
-			}
-			switch {
-			case e.IsOld && !e.IsExternal: // the list is not fetched again when a deadline passes
-			case n.Step != official.StepRead:
-				waiting = append(waiting, e)
-			default:
-				issued = append(issued, e)
+func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEntry) {
+	for i, list := range [][]protocol.MeetingSummary{v.Received, v.MeetingList, v.NonMeetings} {
+		for _, m := range list {
+			for _, n := range m.Official {
+				// The list is not fetched again when a deadline passes or a file is erased.
+				if n.Step.NeedsAction() != needAction || needAction && n.HasExpired(now) || v.Roster.ErasedFiles[n.Hash] {
+					continue
+				}
+				e := InboxEntry{MeetingTitle: m.Title, IsExternal: i == 0, IsNew: !needAction && now.Before(n.Until), until: n.Until,
+					Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject,
+						State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}
+				if n.Step == official.StepComment {
+					e.CommentsUntil = n.Until
+				}
+				out = append(out, e)
 			}
 		}
 	}
-	return slices.Concat(waiting, issued)
+	return out
 }
 
 // receivedNotice returns the notice about a document of a meeting in which the user takes no part, and that meeting's title. ok

@@ -58,13 +58,7 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 		}
 		return r.IsFinished()
 	})
-	rows = text.FilterByName(rows, query.Search, func(r TaskRow) string {
-		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Title
-		for _, p := range r.Helpers {
-			said += " " + p.Name + " " + p.Unit
-		}
-		return said
-	})
+	rows = text.FilterByName(rows, query.Search, searchText)
 	titles := map[string]string{}
 	for _, m := range svc.device.SessionView().MeetingList {
 		titles[m.ID] = m.Title
@@ -93,4 +87,17 @@ func groupNameOf(r TaskRow, grouping Grouping, titles map[string]string) string 
 		return titles[r.Source.Meeting]
 	}
 	return ""
+}
+
+// Find returns the tasks whose text or people match a query, ignoring accents.
+func (b Board) Find(query string) []TaskRow {
+	return text.FilterByName(slices.Concat(b.AssignedToUser, b.AssignedByUser), query, searchText)
+}
+
+func searchText(r TaskRow) string {
+	said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Title
+	for _, p := range r.Helpers {
+		said += " " + p.Name + " " + p.Unit
+	}
+	return said
 }

@@ -37,7 +37,7 @@ func TestUnreadTasks(t *testing.T) {
 		task.Event{By: "tuong", At: later, Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}}},
 		task.Event{By: "ngan", At: later, Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}}})
 	d.SetView(v)
-	if got := news(a); got != "soon " || a.Board().UnseenCount != 1 {
+	if got := news(a); got != "soon " {
 		t.Errorf("new is %q", got)
 	}
 	d.SetNow(now.Add(13*time.Hour + time.Minute))

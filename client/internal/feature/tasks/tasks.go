@@ -44,9 +44,6 @@ type TaskRow struct {
 type Board struct {
 	Loaded                         bool // whether the tasks have been loaded
 	AssignedToUser, AssignedByUser []TaskRow
-	// NeedsActionCount is the number of open tasks on the board that wait for the user. OverdueCount is the number of
-	// open tasks past their deadline. UnseenCount is the number of rows with changes that the user has not seen.
-	NeedsActionCount, OverdueCount, UnseenCount int
 }
 
 // Service provides the task views and commands.
@@ -175,15 +172,6 @@ func buildBoard(s taskRowContext) Board {
 			b.AssignedByUser = append(b.AssignedByUser, r)
 		} else {
 			b.AssignedToUser = append(b.AssignedToUser, r)
-		}
-		if r.NeedsAction {
-			b.NeedsActionCount++
-		}
-		if r.Overdue {
-			b.OverdueCount++
-		}
-		if r.HasUnseenChange {
-			b.UnseenCount++
 		}
 	}
 	slices.SortStableFunc(b.AssignedToUser, compareUrgency)

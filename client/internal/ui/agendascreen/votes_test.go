@@ -91,7 +91,6 @@ func TestVoteScreenshots(t *testing.T) {
 	t.Run("meetings-asked-vi", func(t *testing.T) {
 		f := screentest.SignedInFake()
 		f.MeetingsView = screentest.SampleMeetings()
-		f.MeetingsView.Running[0].PendingOpinions, f.MeetingsView.Upcoming[0].PendingOpinions = 1, 2
 		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
 		s.AssertScreenshot("meetings-asked-vi")
 	})

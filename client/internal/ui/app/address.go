@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -20,6 +21,8 @@ import (
 // An address names a place, a meeting, or a page in it:
 //
 //	/PLACE
+//	/tasks/TASK
+//	/opinions/POLL
 //	/meeting/MEETING[/tab/TAB]
 //	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
 //
@@ -30,6 +33,11 @@ import (
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
+type (
+	pollView interface{ ConsultationID() string }
+	taskView interface{ TaskID() task.ID }
+)
+
 // Address implements shell.Router.
 func (a *App) Address() (address string) {
 	if place := a.Shell.CurrentPlace(); place != shell.PlaceHome {
@@ -37,6 +45,10 @@ func (a *App) Address() (address string) {
 	}
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
+		case pollView:
+			address = "/opinions/" + v.ConsultationID()
+		case taskView:
+			address = "/tasks/" + string(v.TaskID())
 		case *agendascreen.Page:
 			if address = "/meeting/" + v.MeetingID; v.Tab() != agendascreen.TabAgenda {
 				address += "/tab/" + string(v.Tab())
@@ -76,6 +88,22 @@ func parseAddress(address string) (console, meetingID string, at protocol.Meetin
 	return values["console"], values["meeting"], protocol.MeetingHit{Item: values["item"], Document: values["document"], Version: max(version, 0), Page: max(page, 1)}
 }
 
+// parsePlace returns the place of an address, and the ID of the task, poll or meeting to open there. meetingID is that of
+// parseAddress.
+func parsePlace(address, meetingID string) (place shell.PlaceID, id string) {
+	if id, isPoll := strings.CutPrefix(meetingID, consultations.ConsolePrefix); isPoll {
+		return shell.PlaceOpinions, id
+	}
+	if meetingID != "" {
+		return shell.PlaceHome, meetingID
+	}
+	name, id, _ := strings.Cut(strings.Trim(address, "/"), "/")
+	if !text.ValidID(id) {
+		id = ""
+	}
+	return shell.PlaceID(name), id
+}
+
 // openRequestedAddress opens the address that the user has asked for, above the meeting list.
 func (a *App) openRequestedAddress() {
 	if _, home := a.Shell.Views()[0].(*homescreen.Page); !home || a.Shell.Options.History == nil {
@@ -86,10 +114,7 @@ func (a *App) openRequestedAddress() {
 		return
 	}
 	console, meetingID, at := parseAddress(address)
-	place := shell.PlaceHome
-	if meetingID == "" {
-		place = shell.PlaceID(strings.Trim(address, "/"))
-	}
+	place, id := parsePlace(address, meetingID)
 	if !a.Shell.OpenPlace(place) {
 		if v := a.agenda.Meetings(); !v.Loaded && len(a.Shell.Views()) == 1 { // the user's roles are not known yet
 			a.pendingAddress = address
@@ -97,11 +122,13 @@ func (a *App) openRequestedAddress() {
 		return
 	}
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
-	if id, isConsultation := strings.CutPrefix(meetingID, consultations.ConsolePrefix); isConsultation {
-		if a.Consultations.OpenRegister(); id != "" {
-			a.Consultations.Open(id)
-		}
-	} else if meetingID != "" {
+	switch {
+	case id == "":
+	case place == shell.PlaceOpinions:
+		a.Consultations.Open(id)
+	case place == shell.PlaceTasks:
+		a.Tasks.OpenTask(task.ID(id))
+	case meetingID != "":
 		a.openMeetingOrShelf(meetingID)
 		a.showTabOf(address)
 	}

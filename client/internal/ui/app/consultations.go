@@ -17,20 +17,4 @@ func (a *App) connectConsultations(services consultationscreen.Services) {
 			a.Signing.Open(signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: target}, title)
 		}
 	}
-	a.Home.ConsultationSection, a.Home.ConsultationButtons, a.Home.OpenConsultation = c.HomeSection, c.RegisterButtons, c.Open
-	openAgenda, openItem := a.Reports.OpenAgenda, a.Reader.OpenItem
-	a.Reports.OpenAgenda = func(id string) {
-		if c.IsConsultation(id) {
-			c.Open(id)
-		} else {
-			openAgenda(id)
-		}
-	}
-	a.Reader.OpenItem = func(id string, item meeting.ItemID) {
-		if c.IsConsultation(id) {
-			c.Open(id)
-		} else {
-			openItem(id, item)
-		}
-	}
 }

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Search hits, notes and addresses may name a library shelf wherever they name a meeting.
+// Search hits, notes and addresses may name a library shelf or a poll wherever they name a meeting.
 
 func (a *App) openLibrary() { a.Library.Open(meeting.SharedShelfID) }
 
@@ -18,12 +18,20 @@ func (a *App) openMeetingOrShelf(id string) {
 		a.Library.Open(id)
 		return
 	}
+	if a.Consultations.IsConsultation(id) {
+		a.Consultations.Open(id)
+		return
+	}
 	a.Agenda.Open(id)
 }
 
 func (a *App) openItemOrFolder(id string, item meeting.ItemID) {
 	if meeting.IsShelfID(id) {
 		a.Library.OpenFolder(id, item)
+		return
+	}
+	if a.Consultations.IsConsultation(id) {
+		a.Consultations.Open(id)
 		return
 	}
 	a.Agenda.OpenItem(id, item)
@@ -36,6 +44,8 @@ func meetingOrShelfOf(v shell.View) string {
 		return v.MeetingID
 	case *libraryscreen.Page:
 		return v.ShelfID
+	case pollView:
+		return v.ConsultationID()
 	}
 	return ""
 }

@@ -72,13 +72,14 @@ func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
 	return agenda.ItemRow{}
 }
 
-// openReadingListEntry opens the agenda and then the entry's document or item on top of it.
-func (a *App) openReadingListEntry(e agenda.ReadingListEntry) {
-	a.Agenda.Open(e.MeetingID)
-	if e.Document.ID != "" {
-		a.Reader.OpenDocument(e.MeetingID, e.Document)
-	} else if a.findItem(e.MeetingID, e.Item).CanReadDocuments {
-		a.Agenda.OpenItem(e.MeetingID, e.Item)
+// openDocumentOrItem opens the agenda, and on top of it the document, or else the item. Both may be empty.
+func (a *App) openDocumentOrItem(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
+	a.Agenda.Open(meetingID)
+	row := a.findItem(meetingID, item)
+	if at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == doc }); at >= 0 {
+		a.Reader.OpenDocument(meetingID, row.Documents[at])
+	} else if row.CanReadDocuments {
+		a.Agenda.OpenItem(meetingID, item)
 	}
 }
 
@@ -109,11 +110,6 @@ type selectedSearchHit struct {
 
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
 func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
-	if hit.Official != "" {
-		a.Agenda.Open(meetingID)
-		a.Reports.OpenOfficial(meetingID, meeting.OfficialRef{Type: hit.Official, Item: meeting.ItemID(hit.Item), Key: hit.OfficialKey}, hit.Page)
-		return
-	}
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
 	a.openPage(meetingID, hit)
 }

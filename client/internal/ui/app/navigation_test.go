@@ -9,11 +9,11 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/agendascreen"
-	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 )
 
 // If an item has several documents, the console lists them. If its only document is being presented, the console opens
@@ -43,6 +43,7 @@ func TestConsoleCanOpenEveryDocument(t *testing.T) {
 func TestSearchHitOpensPage(t *testing.T) {
 	f := screentest.FakeWithSearchResults()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenPlace(shell.PlaceSearch)
 	f.CommandErr = device.NewError("not_found") // the meeting has not loaded yet
 	rows := screentest.FindAll[*widget.DocumentExcerptRow](s)
 	if len(rows) != 4 {
@@ -72,7 +73,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s.Pop()
 	f.CommandErr = nil
 	s.Update()
-	if _, ok := s.TopView().(*homescreen.Page); !ok || appUnderTest(s).pendingSearchHit != nil {
+	if s.TopViewTypeName() != "*homescreen.searchPage" || appUnderTest(s).pendingSearchHit != nil {
 		t.Errorf("top view = %T", s.TopView())
 	}
 	s.Tap(i18n.N("search_meetings.pages", 14))

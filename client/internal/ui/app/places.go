@@ -12,21 +12,21 @@ import (
 
 // Places implements shell.Router.
 func (a *App) Places() []shell.Place {
+	v := a.agenda.Meetings()
 	return append([]shell.Place{
-		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home"},
-		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title"},
+		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
+		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
 		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
-		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents"},
-		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks"},
+		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Reports.OpenIssued},
+		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
 		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Library.OpenNotes},
-		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search"},
-	}, a.placesOfRoles()...)
+		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search", Open: a.Home.OpenSearch},
+	}, a.placesOfRoles(v)...)
 }
 
 // placesOfRoles returns the places that the user's roles add.
-func (a *App) placesOfRoles() (out []shell.Place) {
-	v := a.agenda.Meetings()
+func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 	add := func(isAllowed bool, id shell.PlaceID, icon icons.Name, labelKey string, open func()) {
 		if isAllowed && open != nil {
 			out = append(out, shell.Place{ID: id, Icon: icon, LabelKey: labelKey, Open: open})

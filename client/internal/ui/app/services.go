@@ -96,7 +96,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SignIn:   signinscreen.Services{Device: c.Device},
 		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.Agenda, Accounts: c.RoomAdmin, Votes: c.Votes},
 		Home: homescreen.Services{Device: c.Device, Agenda: c.Agenda, Search: c.Reader, Admin: c.MeetingAdmin,
-			LoadDocument: loadDocument},
+			Tasks: c.Tasks, Polls: c.Consultations, Official: c.Official, LoadDocument: loadDocument},
 		Agenda: agendascreen.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Speakers: c.Speakers,
 			RollCall: c.RollCall, Requests: c.Requests},
 		Attendance:      attendancescreen.Services{Commands: c.Device, RollCall: c.RollCall},

@@ -23,13 +23,12 @@ func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T(titleKey), HelpText: help, YesLabel: i18n.T(yesKey), NoLabel: i18n.T("common.cancel")}, onYes)
 }
 
-// buildActions returns the buttons with which secretaries and leaders run a consultation.
-func (v *page) buildActions() (out []fyne.CanvasObject) {
+// menu returns the actions with which secretaries and leaders run a consultation.
+func (v *page) menu() (out []widget.MenuItem) {
 	c := v.view
-	var buttons []fyne.CanvasObject
 	add := func(condition bool, key string, icon icons.Name, action func()) {
 		if condition {
-			buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon))
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: action})
 		}
 	}
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
@@ -48,12 +47,6 @@ func (v *page) buildActions() (out []fyne.CanvasObject) {
 	})
 	isUnfinished := c.Stage != meeting.StageClosed && c.Stage != meeting.StageCancelled
 	add(c.IsSecretary && isUnfinished && v.OpenSecretaryConsole != nil, "consultation.manage", icons.Pencil, func() { v.OpenSecretaryConsole(consultations.ConsolePrefix + v.id) })
-	if len(buttons) > 0 {
-		out = append(out, widget.NewWrappingRow(theme.Gap, buttons...))
-	}
-	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" {
-		out = append(out, secondaryText(i18n.T("consultation.report_help")))
-	}
 	return out
 }
 
@@ -63,7 +56,7 @@ func (v *page) buildApprovalFooter() fyne.CanvasObject {
 	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
 		return nil
 	}
-	return pane.ButtonFooter([]fyne.CanvasObject{
+	return buttonFooter([]fyne.CanvasObject{
 		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
 			v.Shell.Push(&returnForm{Area: v.Area, id: v.id, submission: c.Submissions, scroll: pane.NewScroll()})
 		}).WithIcon(icons.Undo2).WithHeight(widget.ButtonHeightLarge),
@@ -100,7 +93,7 @@ func (v *returnForm) Draw() fyne.CanvasObject {
 		v.Draft.Discard()
 		v.Shell.Pop()
 	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Undo2)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.Field, widget.NewWrappingRow(theme.Gap, send)), nil)
 }
 
@@ -127,5 +120,10 @@ func (v *memberPage) Model() any {
 
 func (v *memberPage) Draw() fyne.CanvasObject {
 	objects := slices.Concat(v.buildAnswer(v.id, v.questions, v.member.Answer), v.buildAnswer(v.id, v.questions, v.member.LateAnswer))
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+// buttonFooter keeps buttons visible below the questions.
+func buttonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
+	return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.DialogButtons(buttons...))))
 }

@@ -124,9 +124,9 @@ func (f *answerForm) buildFooter() fyne.CanvasObject {
 		}).WithHeight(widget.ButtonHeightLarge)))
 	}
 	if f.problem == "" {
-		return pane.ButtonFooter(buttons)
+		return buttonFooter(buttons)
 	}
-	return widget.Column(0, pane.BannerStack([]fyne.CanvasObject{widget.NewBanner(widget.BannerError, f.problem, "", nil)}), pane.ButtonFooter(buttons))
+	return widget.Column(0, pane.BannerStack([]fyne.CanvasObject{widget.NewBanner(widget.BannerError, f.problem, "", nil)}), buttonFooter(buttons))
 }
 
 // ballots returns the answer, or what is missing from it.

@@ -43,9 +43,13 @@ type page struct {
 
 func (v *page) Title() string { return i18n.T("consultation.title") }
 
+// ConsultationID returns the ID for the page's address.
+func (v *page) ConsultationID() string { return v.id }
+
 func (v *page) Close() { v.Device.LeaveMeeting(v.id) }
 
 func (v *page) Model() any {
+	hadAnswered := v.view.HasAnswered
 	v.view, v.official, v.uploads = v.Consultations.Consultation(v.id), v.OfficialSection(v.id), v.Consultations.AnswerUploads(v.id)
 	v.view.Documents, v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.Documents), display.RoundDownloadProgress(v.view.AnswerDocuments)
 	for i := range v.uploads {
@@ -54,6 +58,8 @@ func (v *page) Model() any {
 	switch {
 	case !v.view.IsAsked || v.view.Stage == meeting.StageCancelled:
 		v.form = nil
+	case v.view.HasAnswered && !hadAnswered: // also if the answer was loaded late, or sent from another device
+		v.form = nil
 	case v.form == nil && v.view.AcceptsAnswers && !v.view.HasAnswered:
 		v.form = newAnswerForm(v, v.view.Answer)
 	}
@@ -61,11 +67,11 @@ func (v *page) Model() any {
 }
 
 func (v *page) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title(), Menu: v.menu()})
 	if !v.view.Loaded {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
-	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.buildActions(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
+	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
 	footer := v.buildApprovalFooter()
 	if v.form != nil {
 		objects, footer = append(objects, v.form.build()...), v.form.buildFooter()
@@ -90,20 +96,23 @@ func (v *page) buildPlaceholder() fyne.CanvasObject {
 
 func (v *page) buildHeader() []fyne.CanvasObject {
 	c := v.view
-	out := []fyne.CanvasObject{widget.NewWrappingRow(8, stageChip(c.Stage)), widget.NewText(c.Title, widget.StyleHeading)}
+	out := []fyne.CanvasObject{widget.NewWrappingRow(8, stageChip(c.Stage, c.IsLeader && c.Stage == meeting.StageSubmitted)), widget.NewText(c.Title, widget.StyleHeading)}
 	switch {
 	case c.Stage == meeting.StageCancelled:
 	case c.Sent.At.IsZero():
-		out = append(out, widget.NewText(i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)), widget.StyleBody))
 	default:
-		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleStrong),
+		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleBody),
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
 	}
 	if c.Rule.SilenceIsConsent {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.silence.warning")+".", "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.silence.warning")+".", "", nil))
 	}
 	if c.TakenOverBy != "" {
 		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
+	}
+	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" {
+		out = append(out, secondaryText(i18n.T("consultation.report_help")))
 	}
 	if c.Note != "" {
 		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
@@ -118,7 +127,7 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 	}
 	switch c := v.view; {
 	case c.Stage == meeting.StageCancelled:
-		return banner(widget.BannerNotice, "consultation.cancelled_because", c.CancelReason)
+		return banner(widget.BannerInfo, "consultation.cancelled_because", c.CancelReason)
 	case c.Stage == meeting.StageReturned:
 		return banner(widget.BannerNotice, "consultation.returned_because", c.ReturnReason)
 	case c.IsUnsent && c.Sent.At.IsZero():
@@ -156,7 +165,7 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 	for n, q := range v.view.Questions {
 		objects := []fyne.CanvasObject{questionText(n, q)}
 		if r := q.Result; r.Verdict != "" {
-			kind := widget.BannerNotice
+			kind := widget.BannerInfo
 			if r.Verdict == poll.Passed {
 				kind = widget.BannerSuccess
 			}
@@ -215,7 +224,7 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 			chips = append(chips, widget.NewChip(i18n.T(key), kind))
 		}
 	}
-	add(m.HasAnswered, "consultation.answered", widget.ChipAccent)
+	add(m.HasAnswered, "consultation.answered", widget.ChipPositive)
 	add(!m.HasAnswered && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNeutral)
 	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
 	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNegative)

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -65,7 +66,7 @@ func TestScreens(t *testing.T) {
 	member := fakeAt(consultationtest.Member, meeting.StageOpen)
 	cases := []screentest.Case{
 		{Name: "home", Fake: member, Options: vi, Size: desktop},
-		{Name: "register", Fake: fakeAt(consultationtest.Secretary, meeting.StageOpen), Options: vi, Size: desktop, Setup: func(s *screentest.Harness) { screentest.ScreensOf[*Area](s).OpenRegister() }},
+		{Name: "register", Fake: fakeAt(consultationtest.Secretary, meeting.StageOpen), Options: vi, Size: desktop, Setup: func(s *screentest.Harness) { s.OpenPlace(shell.PlaceOpinions) }},
 		{Name: "approve", Fake: fakeAt(consultationtest.Leader, meeting.StageSubmitted), Options: vi, Size: desktop, Setup: open},
 		{Name: "answer", Fake: member, Options: vi, Size: fyne.NewSize(800, 1280), Setup: answering},
 		{Name: "answer-phone", Fake: member, Options: vi, Size: phone, Setup: answering},
@@ -82,7 +83,7 @@ func TestMemberAnswersOffline(t *testing.T) {
 	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
 	h := &s.Fake.Consultation
 	h.Offline = true
-	s.Tap(h.State.Title)
+	s.Tap("Cho ý kiến: " + h.State.Title)
 	choose(s, 0, 0)
 	s.Tap("Gửi ý kiến")
 	expectText(t, s, "Chưa chọn ý kiến cho nội dung 2")
@@ -129,10 +130,19 @@ func TestLeaderReturnsThenApproves(t *testing.T) {
 
 func TestRegisterSearchIgnoresAccents(t *testing.T) {
 	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	s.Tap("Sổ phiếu lấy ý kiến")
+	s.Tap("Lấy ý kiến")
 	screentest.FindAll[*input.TextField](s)[0].SetText("su dung dat")
 	s.Update()
 	if cards := screentest.FindAll[*widget.Card](s); len(cards) != 1 || cards[0].Data().Title != "Điều chỉnh kế hoạch sử dụng đất" {
 		t.Errorf("%d cards", len(cards))
+	}
+}
+
+func TestFormClosesWhenTheAnswerArrivesFromTheServer(t *testing.T) {
+	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
+	open(s)
+	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
+	if s.Update(); s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
+		t.Error("the answer does not look sent")
 	}
 }

@@ -28,19 +28,15 @@ var stageKeys = map[meeting.ConsultationStage]string{
 	meeting.StageOpen: "consultation.stage_open", meeting.StageClosed: "consultation.stage_closed", meeting.StageCancelled: "consultation.stage_cancelled",
 }
 
-func stageChip(stage meeting.ConsultationStage) *widget.Chip {
-	kind := widget.ChipNeutral
-	switch stage {
-	case meeting.StageOpen:
-		kind = widget.ChipPositive
-	case meeting.StageSubmitted, meeting.StageReturned:
-		kind = widget.ChipWaiting
+func stageChip(stage meeting.ConsultationStage, waitsForUser bool) *widget.Chip {
+	if waitsForUser {
+		return widget.NewChip(i18n.T(stageKeys[stage]), widget.ChipWaiting)
 	}
-	return widget.NewChip(i18n.T(stageKeys[stage]), kind)
+	return widget.NewChip(i18n.T(stageKeys[stage]), widget.ChipNeutral)
 }
 
 func heading(text string) fyne.CanvasObject {
-	return widget.WithPadding(0, 6, widget.NewText(text, widget.StyleHeading))
+	return widget.WithPadding(0, 6, widget.NewText(text, widget.StyleCardTitle))
 }
 
 func secondaryText(text string) fyne.CanvasObject {
@@ -52,36 +48,12 @@ func (a *Area) IsConsultation(id string) bool {
 	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id })
 }
 
-// HomeSection lists, for the home screen, the consultations that concern the user now.
-func (a *Area) HomeSection() display.Section {
-	register := a.Consultations.Register()
-	rows := slices.DeleteFunc(slices.Clone(register.Rows), func(r consultations.Row) bool { return !r.IsCurrent })
-	return display.Section{Model: []any{rows, a.hasRegister(register)}, Draw: func() (out []fyne.CanvasObject) {
-		if len(rows) > 0 {
-			out = append(out, heading(i18n.T("consultation.title")))
-		}
-		for _, r := range rows {
-			out = append(out, a.buildCard(r))
-		}
-		return out
-	}}
-}
-
-func (a *Area) hasRegister(r consultations.Register) bool {
-	return len(r.Rows) > 0 || r.CanCreate && a.OpenSecretaryConsole != nil
-}
-
-// RegisterButtons returns the button that opens the register, or nothing if the user has no use for it.
-func (a *Area) RegisterButtons() []fyne.CanvasObject {
-	if !a.hasRegister(a.Consultations.Register()) {
-		return nil
-	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.register"), widget.ButtonTinted, a.OpenRegister).WithIcon(icons.Vote)}
-}
-
 func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	stage := meeting.ConsultationStage(r.Stage)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, IsCurrent: r.NeedsAction}, Title: r.Title, Chips: []*widget.Chip{stageChip(stage)}, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.MessageSquareText}, Title: r.Title, ShowChevron: true}
+	if stage != meeting.StageOpen || !r.NeedsAction {
+		data.Chips = append(data.Chips, stageChip(stage, r.NeedsAction))
+	}
 	switch stage {
 	case meeting.StageOpen:
 		data.Subtitle = display.JoinWithDots(i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)), i18n.T("consultation.answered_count", r.Answered, r.Asked))
@@ -91,7 +63,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	}
 	switch {
 	case r.Answer == protocol.AnswerGiven:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipNeutral).WithIcon(icons.Check))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipPositive).WithIcon(icons.Check))
 	case r.Answer == protocol.AnswerLate:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.late"), widget.ChipNegative))
 	case r.NeedsAction && stage == meeting.StageOpen && !r.Reminded.IsZero():
@@ -128,7 +100,7 @@ var registerFilters = []struct {
 	{"consultation.stage_closed", []meeting.ConsultationStage{meeting.StageClosed, meeting.StageCancelled}},
 }
 
-func (v *registerPage) Title() string { return i18n.T("consultation.register") }
+func (v *registerPage) Title() string { return i18n.T("place.opinions") }
 
 func (v *registerPage) Model() any {
 	v.register = v.Consultations.Register()
@@ -144,27 +116,25 @@ func (v *registerPage) Model() any {
 func (v *registerPage) StartSearch() { v.Shell.Window.Canvas().Focus(v.search.Focusable()) }
 
 func (v *registerPage) Draw() fyne.CanvasObject {
-	var objects []fyne.CanvasObject
+	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) { v.filter = i; v.Shell.Update() }}
 	if v.register.CanCreate && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
 			v.OpenSecretaryConsole(consultations.ConsolePrefix)
-		}).WithIcon(icons.Plus)))
+		}).WithIcon(icons.Plus))
 	}
-	var labels []string
 	for _, f := range registerFilters {
-		labels = append(labels, i18n.T(f.labelKey))
+		h.Tabs = append(h.Tabs, i18n.T(f.labelKey))
 	}
-	objects = append(objects, v.search, widget.NewTabs(labels, v.filter, func(i int) { v.filter = i; v.Shell.Update() }))
+	objects := []fyne.CanvasObject{v.search}
 	rows := v.register.Rows
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
 		objects = append(objects, v.buildCard(r))
 	}
 	switch {
 	case len(rows) == 0:
-		objects = append(objects, widget.EmptyState(icons.Vote, i18n.T("consultation.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.MessageSquareText, i18n.T("consultation.none"), i18n.T("consultation.none_help"), nil))
 	case len(rows) > maxRegisterRows:
 		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
-		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.register.Status))), nil)
+	return v.Shell.ListPage(h, v.register.Status, v.scroll, objects...)
 }

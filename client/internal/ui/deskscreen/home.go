@@ -8,11 +8,11 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/meetinglist"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/meetinglist"
 	"phonghop/shared/domain/meeting"
 )
 

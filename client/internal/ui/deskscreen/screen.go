@@ -3,7 +3,6 @@
 //
 //   - editor: one meeting's overview, agenda and publishing. Its parts are documents, participants and invitations,
 //     which share a meetingedit.Session.
-//   - meetinglist: the table and the calendar of meetings.
 //   - meetingform: creating and copying a meeting, and editing its details.
 //   - roomadmin, rules and signinlog: the room's roster and lists, its voting rules and days off, and its sign-in log.
 //   - units: the units with their people and calendars, and the standing bodies.

@@ -78,10 +78,10 @@ type page struct {
 }
 
 type model struct {
-	Title                                        string
-	Manages, IsClosed, HasRestricted, IsCreating bool
-	Export                                       exports.View
-	Language                                     i18n.Language
+	Title                                            string
+	IsSecretary, IsClosed, HasRestricted, IsCreating bool
+	Export                                           exports.View
+	Language                                         i18n.Language
 }
 
 func (v *page) Title() string {
@@ -98,7 +98,7 @@ func (v *page) Model() any {
 	}
 	if v.request.Meeting != "" {
 		m := v.Agenda.Meeting(v.request.Meeting)
-		v.model.Title, v.model.Manages = m.Title, m.IsSecretary || m.Me.HasRole(meeting.Chair)
+		v.model.Title, v.model.IsSecretary = m.Title, m.IsSecretary
 		v.model.IsClosed = m.Phase == meeting.Closed && m.CancellationReason == ""
 		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
 	}
@@ -110,7 +110,7 @@ func (v *page) Draw() fyne.CanvasObject {
 	if v.request.Meeting != "" {
 		objects = v.meetingSections()
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(v.warnings(), objects...)...), v.progress())
 }
 
@@ -120,7 +120,7 @@ func (v *page) meetingSections() []fyne.CanvasObject {
 		out = append(out, checkbox("export.restricted", &v.request.Restricted))
 	}
 	options := []fyne.CanvasObject{checkbox("export.notes", &v.request.Notes)}
-	offersForms := v.model.Manages && !v.model.IsClosed
+	offersForms := v.model.IsSecretary && !v.model.IsClosed
 	if offersForms {
 		options = append(options, checkbox("export.with_forms", &v.request.Forms))
 	}
@@ -128,7 +128,7 @@ func (v *page) meetingSections() []fyne.CanvasObject {
 	if offersForms {
 		out = append(out, v.section(protocol.ExportForms, "export.forms", "export.forms_help", "export.save_forms"))
 	}
-	if v.model.Manages && v.model.IsClosed {
+	if v.model.IsSecretary && v.model.IsClosed {
 		out = append(out, v.section(protocol.ExportArchive, "export.archive", "export.archive_help", "export.save_archive", v.office, v.number, v.retentionChoice()))
 	}
 	return append(out, v.section(protocol.ExportData, "export.data", "export.data_help", "export.save_zip"))

@@ -1,5 +1,5 @@
-// Package homescreen implements the home screen. It lists the user's meetings, the documents to read, and the documents
-// that the user was asked to submit. It also lets the user search all meetings and take over a colleague's meeting.
+// Package homescreen implements the home screen with its inbox, the list and calendar of meetings, and the search. It also
+// lets the user submit requested documents and take over a colleague's meeting.
 package homescreen
 
 import (
@@ -7,12 +7,15 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/consultations"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -22,36 +25,38 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenAgenda                  func(meetingID string)
-	OpenSearchHit               func(meetingID string, hit protocol.MeetingHit, phrase string)
-	OpenAllSearchHits           func(meetingID, phrase string)
-	OpenReadingListEntry        func(e agenda.ReadingListEntry)
-	OpenConsultation            func(id string)
-	OpenLibrary, OpenNotes      func()
-	OpenSecretaryConsole        func(meetingID string) // nil if that console is not available
-	OpenStatistics              func()                 // nil if that screen is not available
-	OpenAuditLog                func()                 // nil if that screen is not available
-	UserButton                  func() fyne.CanvasObject
-	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
-	TaskSection                 func() display.Section
-	OfficialSection             func() display.Section
-	ConsultationSection         func() display.Section
-	ConsultationButtons         func() []fyne.CanvasObject
+	OpenAgenda           func(meetingID string) // also opens a poll or a shelf
+	OpenInvitationReply  func(meetingID string)
+	OpenSearchHit        func(meetingID string, hit protocol.MeetingHit, phrase string)
+	OpenAllSearchHits    func(meetingID, phrase string)
+	OpenDocument         func(meetingID string, item meeting.ItemID, doc meeting.DocumentID) // without doc, it opens the item
+	OpenOfficial         func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
+	OpenConsultation     func(id string)
+	OpenTask             func(id task.ID)
+	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
+	OpenAuditLog         func()                 // nil if that screen is not available
+	NewCover             func(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject
+	TaskCard             func(r tasks.TaskRow) fyne.CanvasObject
 
 	openingMeetingID string // ID of the meeting being opened in another room
 }
 
 // NewPage returns the home screen.
 func (a *Area) NewPage() *Page {
-	return &Page{Area: a, scroll: pane.NewScroll(), meetingSearch: newMeetingSearch(a)}
+	return &Page{Area: a, scroll: pane.NewScroll()}
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Device       DeviceService
-	Agenda       AgendaService
-	Search       SearchService
-	Admin        AdminService
+	Device   DeviceService
+	Agenda   AgendaService
+	Search   SearchService
+	Admin    AdminService
+	Tasks    interface{ Board() tasks.Board }
+	Polls    interface{ Register() consultations.Register }
+	Official interface {
+		Inbox() []officialdocs.InboxEntry
+	}
 	LoadDocument display.DocumentLoader
 }
 
@@ -64,6 +69,7 @@ type DeviceService interface {
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
+	Updates() []agenda.ReadingListEntry
 	ReadingList() agenda.ReadingListView
 }
 

@@ -1,16 +1,14 @@
 package homescreen
 
 import (
+	"cmp"
 	"slices"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/inbox"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -22,333 +20,156 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Page is the home screen, which lists the user's meetings.
+// How many rows each list of the home screen shows.
+const maxInboxRows, maxStartedRows, maxScheduleRows = 4, 2, 4
+
+// Page is the home screen: the next meeting, the inbox, the documents being read and the coming meetings.
 type Page struct {
 	shell.BaseView
 	*Area
-	meetingsView           agenda.MeetingsView
-	readingList            agenda.ReadingListView
-	submissionsDue         []admin.SubmissionDueRow
-	taskSection            display.Section
-	officialSection        display.Section
-	consultationSection    display.Section
-	takeoverCandidateCount int
-	scroll                 *widget.Scroll
-	meetingSearch          *meetingSearch
+	data   homeModel
+	scroll *widget.Scroll
+}
+
+type homeModel struct {
+	IsWide   bool
+	Office   string
+	Meetings agenda.MeetingsView
+	Next     nextMeeting
+	Inbox    []inbox.Row
+	Started  []agenda.ReadingListEntry
 }
 
 // Model implements shell.View.
 func (v *Page) Model() any {
-	v.meetingsView, v.readingList, v.submissionsDue = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
-	v.readingList.Updates, v.readingList.PriorityDocuments = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.PriorityDocuments)
-	v.taskSection, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	v.officialSection, v.consultationSection = v.OfficialSection(), v.ConsultationSection()
-	return meetingsModel{v.meetingsView, v.readingList, v.submissionsDue, v.taskSection.Model, v.officialSection.Model, v.consultationSection.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
-}
-
-type meetingsModel struct {
-	Meetings               agenda.MeetingsView
-	ReadingList            agenda.ReadingListView
-	Submissions            []admin.SubmissionDueRow
-	Tasks                  any
-	OfficialDocuments      any
-	Consultations          any
-	TakeoverCandidateCount int
-	SearchResults          reader.MeetingSearchView
+	meetings, reading := v.Agenda.Meetings(), v.Agenda.ReadingList()
+	v.data = homeModel{Office: v.Shell.RoomName(), Meetings: meetings, Inbox: v.Inbox(meetings),
+		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments)}
+	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
+	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
+		e.Document = withoutProgress(e.Document)
+		v.data.Started = append(v.data.Started, e)
+	}
+	return v.data
 }
 
 // Title implements shell.View.
-func (v *Page) Title() string { return i18n.T("meetings.title") }
+func (v *Page) Title() string { return i18n.T("place.home") }
 
-// Back ends any search in progress. The back key does not leave the room; the on-screen button does.
-func (v *Page) Back() bool {
-	active := v.meetingSearch.resultsView.IsActive()
-	if active {
-		v.meetingSearch.reset()
-	}
-	return active
-}
-
-// Close implements shell.View.
-func (v *Page) Close() { v.meetingSearch.stopDebounceTimer() }
-
-func (v *Page) meetingCount() int {
-	return len(v.meetingsView.Running) + len(v.meetingsView.Upcoming) + len(v.meetingsView.Past)
-}
-
-// StartSearch implements shell.SearchShortcutHandler. The search field exists from the first meeting on.
-func (v *Page) StartSearch() {
-	if v.meetingCount() > 0 {
-		v.Shell.Window.Canvas().Focus(v.meetingSearch.queryField.Focusable())
-	}
-}
-
-// TypedRune starts a search of the meetings when the user types a character on the home screen.
+// TypedRune starts a search with the typed character.
 func (v *Page) TypedRune(r rune) {
-	if v.meetingCount() > 0 {
-		v.StartSearch()
-		v.meetingSearch.queryField.Focusable().TypedRune(r)
+	if r == ' ' {
+		return
+	}
+	v.StartSearch()
+	if search, ok := v.Shell.TopView().(*searchPage); ok {
+		search.TypedRune(r)
 	}
 }
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	if v.meetingCount() > 0 && v.meetingSearch.resultsView.IsActive() {
-		return v.drawSearchResults()
+	column := widget.Column(theme.Gap, v.buildHeader())
+	if v.data.Next.ID != "" {
+		column.Add(v.buildNextMeeting())
+	} else {
+		column.Add(widget.NewPanel(v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))))
 	}
-	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("meetings.title"), widget.StyleTitle)}
-	if room := v.Shell.RoomName(); room != "" {
-		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
+	if schedule := v.buildSchedule(); len(schedule) > 0 {
+		lists = widget.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
 	}
-	// Buttons would move, or give way to the meeting that opens by itself, just as somebody aims at them.
-	if !v.meetingsView.Loaded && v.meetingsView.Status.ConnState == session.ConnConnecting {
-		return v.frame(top, append(objects, v.emptyState()))
+	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
+		column.Add(lists)
 	}
-	if v.meetingCount() > 0 {
-		objects = append(objects, v.meetingSearch.draw())
+	padding := float32(28)
+	if v.Shell.IsCompact() {
+		padding = 16
 	}
-	for _, m := range v.meetingsView.Running {
-		objects = append(objects, v.buildRunningMeetingPanel(m))
-	}
-	objects = slices.Concat(objects, v.auditSection(), v.consultationSection.Draw(), v.officialSection.Draw(), v.taskSection.Draw())
-	if n := v.meetingsView.UnitInvitations; n > 0 && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", n), i18n.T("units.name_attendees"), func() { v.OpenSecretaryConsole("") }))
-	}
-	objects = append(objects, v.submissionPanels(v.submissionsDue)...)
-	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
-	for _, m := range v.meetingsView.Upcoming {
-		if m.StartsToday {
-			today = append(today, m)
-		} else {
-			later = append(later, m)
-		}
-	}
-	objects = append(objects, v.buildMeetingSection("meetings.today", today)...)
-	objects = append(objects, v.buildReadingListSection("reading_list.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.readingList)...)
-	objects = append(objects, v.buildReadingListSection("reading_list.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
-	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
-	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.ButtonTinted, func() {
-			v.OpenSecretaryConsole("")
-		}).WithIcon(icons.Calendar)}
-		if v.takeoverCandidateCount > 0 {
-			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.ButtonTinted, func() {
-				v.Shell.Push(&takeoverPage{Area: v.Area, scroll: pane.NewScroll()})
-			}))
-		}
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
-	} else if v.meetingsView.CanAdminister && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("roles.console"), widget.ButtonTinted, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
-	} else if v.meetingsView.AdministersUnit && v.OpenSecretaryConsole != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("units.title"), widget.ButtonTinted, func() { v.OpenSecretaryConsole("") }).WithIcon(icons.Users)))
-	}
-	objects = append(objects, widget.NewWrappingRow(theme.Gap, append(v.ConsultationButtons(),
-		widget.NewButton(i18n.T("library.title"), widget.ButtonTinted, v.OpenLibrary).WithIcon(icons.BookOpen),
-		widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, v.OpenNotes).WithIcon(icons.Pencil))...))
-	objects = slices.Concat(objects, v.statisticsButton(), v.buildPastMeetingsSection())
-	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissionsDue) == 0 {
-		objects = append(objects, v.emptyState())
-	}
-	return v.frame(top, objects)
+	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 18, column)))
+	return widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(v.data.Meetings.Status)))
 }
 
-// frame lays out the top bar, the scrolling column of objects and the status banners.
-func (v *Page) frame(top fyne.CanvasObject, objects []fyne.CanvasObject) fyne.CanvasObject {
-	column := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(column, pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
+func (v *Page) buildHeader() fyne.CanvasObject {
+	var search fyne.CanvasObject = widget.NewIconButton(icons.Search, i18n.T("common.search"), v.StartSearch).WithoutLabel()
+	if v.Shell.IsCompact() {
+		return widget.Row(theme.Gap, 1, v.Shell.Mark(), widget.NewText(v.data.Office, widget.StyleStrong), search)
+	}
+	if v.data.IsWide {
+		search = widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search)
+	}
+	above := widget.NewText(display.JoinWithDots(v.data.Office, i18n.FormatDate(v.data.Meetings.Today)), widget.StyleSecondary)
+	return widget.Row(theme.Gap, 0, widget.Column(0, above, widget.NewText(v.greeting(), widget.StyleTitle)), search)
 }
 
-// drawSearchResults draws the search results with a back button to the full list.
-func (v *Page) drawSearchResults() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.reset, "", v.UserButton())
-	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.meetingsView.Past)...)
-	return v.frame(top, append(objects, v.meetingSearch.buildResultList()...))
-}
+var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam"}
 
-func (v *Page) emptyState() fyne.CanvasObject {
+// greeting uses the form of address of the next meeting, or else the user's role in the last one. A guest, and a person
+// without meetings, gets their recorded honorific or none.
+func (v *Page) greeting() string {
+	me, m := v.data.Meetings.Me, v.data.Next
+	if past := v.data.Meetings.Past; m.ID == "" && len(past) > 0 {
+		m.MeetingRow = past[0]
+	}
 	switch {
-	case v.meetingsView.Loaded:
-		help := "meetings.none_help"
-		if v.meetingsView.CanCreate {
-			help = "meetings.none_prepare"
-		}
-		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
-	case v.meetingsView.Status.ConnState == session.ConnOffline:
-		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
+	case m.ID == "", slices.Contains(m.Roles, meeting.Guest), m.FormOfAddress == meeting.SirMadam:
+		return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)
+	case m.FormOfAddress == meeting.Deputy:
+		return i18n.T("home.greeting_deputy", me.Name)
 	}
-	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
+	return i18n.T("home.greeting_comrade", me.Name)
 }
 
-// buildRunningMeetingPanel builds the large panel of a meeting in progress, with its join button.
-func (v *Page) buildRunningMeetingPanel(m agenda.MeetingRow) fyne.CanvasObject {
-	kind, word := widget.ChipPositive, i18n.T(m.PhaseKey)
-	if m.Phase == meeting.Paused {
-		kind = widget.ChipNeutral
-	}
-	enter := widget.NewButton(i18n.T("signin.enter"), widget.ButtonFilled, func() { v.openMeeting(m) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.LogIn)
-	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
-	for _, chip := range slices.Concat(v.buildMeetingLoadingChips(m), unansweredOpinionRequestChips(m), buildMeetingTakenOverChips(m)) {
-		chips = append(chips, chip)
-	}
-	for _, f := range m.Roles {
-		chips = append(chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
-	}
-	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
-	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place); sub != "" {
-		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.NewWrappingRow(theme.Gap, enter))...)).WithColors(theme.CardBackground, theme.AccentColor)
-}
-
-func (v *Page) buildMeetingSection(titleKey string, rows []agenda.MeetingRow) []fyne.CanvasObject {
+// section returns rows below a heading, or nil if there are none.
+func section(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.buildMeetingCards(rows, titleKey != "meetings.past")...)
+	return append([]fyne.CanvasObject{widget.Column(6, widget.Column(0), widget.NewText(heading, widget.StyleCardTitle))}, rows...)
 }
 
-// buildPastMeetingsSection lists the past meetings, latest first. A long list is grouped by month.
-func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
-	if v.meetingCount() <= maxMeetingsWithoutFilters {
-		return v.buildMeetingSection("meetings.past", v.meetingsView.Past)
+func (v *Page) buildInbox() []fyne.CanvasObject {
+	all := v.data.Inbox
+	rows := v.inboxCards(all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
+	if len(all) > maxInboxRows {
+		rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}, v.openInbox))
 	}
-	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
-	out = append(out, v.meetingSearch.filterControls(v.meetingsView.Past)...)
-	month, listed := "", 0
-	for i, m := range v.meetingsView.Past {
-		if !v.meetingSearch.filter.Matches(m.Kind, m.Starts) {
+	return section(i18n.T("inbox.title"), rows...)
+}
+
+func (v *Page) buildStarted() []fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, e := range v.data.Started {
+		d := e.Document
+		data := widget.CardData{Title: d.Title, Subtitle: i18n.T("home.page", d.LastReadPage, d.PageCount), ShowChevron: true,
+			Leading: v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil)}
+		if e.NotedPages > 0 {
+			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
+		}
+		rows = append(rows, widget.NewCard(data, func() { v.OpenDocument(e.MeetingID, d.Item, d.ID) }))
+	}
+	return section(i18n.T("home.reading"), rows...)
+}
+
+// buildSchedule lists the dated meetings after the next one.
+func (v *Page) buildSchedule() []fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, m := range slices.Concat(v.data.Meetings.Running, v.data.Meetings.Upcoming) {
+		if m.ID == v.data.Next.ID || m.Starts.IsZero() || len(rows) == maxScheduleRows {
 			continue
 		}
-		if listed == v.meetingSearch.maxListedMeetings {
-			return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
-				v.meetingSearch.maxListedMeetings += pastMeetingsPageSize
-				v.Shell.Redraw()
-			})))
+		starts := m.Starts.Local()
+		when := datefmt.Time(starts)
+		if today := v.data.Meetings.Today; starts.Before(today) || starts.After(today.AddDate(0, 0, 21)) {
+			when = datefmt.TimeAndDate(starts) // the day alone is ambiguous
 		}
-		listed++
-		if now := monthLabel(m.Starts); now != month {
-			month = now
-			out = append(out, widget.NewText(month, widget.StyleStrong))
-		}
-		out = append(out, v.buildMeetingCards(v.meetingsView.Past[i:i+1], false)...)
+		data := widget.CardData{Leading: widget.NewDayLabel(starts), Title: m.Title, ClampsTitle: true, ChipsBelow: true,
+			Subtitle: display.JoinWithDots(when, m.Place), Chips: v.stateChips(m)}
+		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
 	}
-	if listed == 0 {
-		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleSecondary))
+	if len(rows) == 0 && v.data.Next.ID != "" && !v.Shell.IsCompact() {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("home.all_meetings"), ShowChevron: true}
+		rows = append(rows, widget.NewCard(data, func() { v.Shell.OpenPlace(shell.PlaceMeetings) }))
 	}
-	return out
-}
-
-// statisticsButton returns the button for the statistics, if the user has chaired or prepared a meeting in this room.
-func (v *Page) statisticsButton() []fyne.CanvasObject {
-	hasFigures := slices.ContainsFunc(v.meetingsView.Past, func(m agenda.MeetingRow) bool {
-		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
-	})
-	if !hasFigures || v.OpenStatistics == nil {
-		return nil
-	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("stats.title"), widget.ButtonTinted, v.OpenStatistics).WithIcon(icons.ChartColumn))}
-}
-
-// auditSection shows an auditor the current alert. An auditor who has no other role also gets a button for the log.
-func (v *Page) auditSection() []fyne.CanvasObject {
-	me, alerts := v.meetingsView.Me, v.meetingsView.Maintenance
-	switch {
-	case !me.Has(roster.Auditor) || v.OpenAuditLog == nil:
-		return nil
-	case alerts.AuditAlert || alerts.PINGuessing:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("audit.new_alert"), i18n.T("audit.title"), v.OpenAuditLog)}
-	case me.Has(roster.Administrator) || me.Has(roster.Secretary):
-		return nil
-	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("audit.title"), widget.ButtonTinted, v.OpenAuditLog).WithIcon(icons.Eye))}
-}
-
-// monthLabel returns the month heading for a planned start time.
-func monthLabel(starts time.Time) string {
-	if starts.IsZero() {
-		return i18n.T("search_meetings.undated")
-	}
-	return i18n.T("search_meetings.month", datefmt.Month(starts.Local()))
-}
-
-// buildMeetingCards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered
-// invitations.
-func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyne.CanvasObject) {
-	for _, m := range rows {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), ShowChevron: true}
-		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
-		}
-		if m.CancellationReason != "" {
-			data.Badge.Icon, data.Subtitle = icons.X, i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
-		}
-		if m.Unseen {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
-		}
-		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), unansweredOpinionRequestChips(m), buildInvitationReplyChips(m.Invitation))
-		for _, f := range m.Roles {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
-		}
-		out = append(out, widget.NewCard(data, func() { v.openMeeting(m) }))
-		if m.Invitation.NeedsAnswer() && withReplyButtons {
-			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.ButtonTinted, nil))
-		}
-	}
-	return out
-}
-
-func (v *Page) openMeeting(m agenda.MeetingRow) {
-	if m.IsInCurrentRoom() {
-		v.OpenAgenda(m.ID)
-		return
-	}
-	v.openInOtherRoom(m)
-}
-
-// buildMeetingLoadingChips returns a "connecting" chip for a meeting that the user has just tapped. A meeting in
-// another room may be slow to open, and the chip shows that the tap was received.
-func (v *Page) buildMeetingLoadingChips(m agenda.MeetingRow) []*widget.Chip {
-	if v.openingMeetingID != m.ID {
-		return nil
-	}
-	return []*widget.Chip{widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent)}
-}
-
-// roleTranslationKey returns the translation key of a meeting role.
-func roleTranslationKey(role meeting.Role) string {
-	switch role {
-	case meeting.Chair:
-		return "role.chair"
-	case meeting.Secretary:
-		return "role.secretary"
-	case meeting.Projector:
-		return "role.projector"
-	case meeting.Guest:
-		return "role.guest"
-	}
-	return "role.delegate"
-}
-
-// unansweredOpinionRequestChips returns a chip if the user has not yet answered a request for a written opinion in the
-// meeting.
-func unansweredOpinionRequestChips(m agenda.MeetingRow) []*widget.Chip {
-	if m.PendingOpinions == 0 {
-		return nil
-	}
-	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipWaiting).WithIcon(icons.Vote)}
-}
-
-// buildInvitationReplyChips returns the chip that shows the user's reply in the meeting list, or nil if they have not
-// replied.
-func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
-	if i.Answer.Reply == "" {
-		return nil
-	}
-	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
-	if i.Answer.Reply == meeting.SendsSubstitute {
-		word = i18n.T("rsvp.standing_in")
-	}
-	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
+	return section(i18n.T("home.schedule"), rows...)
 }

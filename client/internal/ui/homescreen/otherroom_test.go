@@ -69,6 +69,6 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 		t.Errorf("top view after going back = %+v", s.TopView())
 	}
 	f.RecordedCommands = nil
-	s.Tap("Phiên họp chuyên đề về chuyển đổi số")
+	s.Tap(i18n.T("home.open_documents"))
 	s.ExpectCommands("go to n in Tỉnh")
 }

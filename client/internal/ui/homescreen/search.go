@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -25,7 +26,7 @@ import (
 )
 
 const (
-	// maxMeetingsWithoutFilters is the largest number of meetings that the home screen lists without filters and without
+	// maxMeetingsWithoutFilters is the largest number of past meetings that are listed without filters and without
 	// grouping them by month.
 	maxMeetingsWithoutFilters = 8
 	// pastMeetingsPageSize is how many past meetings are listed initially, and how many the "show more" button adds.
@@ -34,27 +35,90 @@ const (
 	maxFilterChoices = 4
 )
 
-// meetingSearch searches all meetings that the user may read, by text, year, kind and unit.
-type meetingSearch struct {
-	*Area
-	queryField        *input.TextField
-	debounceTimer     *time.Timer
-	filter            reader.MeetingFilter
-	maxListedMeetings int // number of past meetings listed
-	resultsView       reader.MeetingSearchView
-	// language is the language in which the field was built.
-	language i18n.Language
-}
+// StartSearch implements shell.SearchShortcutHandler for the screens of this package.
+func (a *Area) StartSearch() { a.Shell.OpenPlace(shell.PlaceSearch) }
 
-func newMeetingSearch(a *Area) *meetingSearch {
-	f := &meetingSearch{Area: a, maxListedMeetings: pastMeetingsPageSize}
+// OpenSearch shows the search page with the focus in its field.
+func (a *Area) OpenSearch() {
+	f := &searchPage{Area: a, scroll: pane.NewScroll()}
 	f.filter = f.snapshot().Filter
 	f.buildQueryField(f.resultsView.Phrase)
-	return f
+	a.Shell.Push(f)
+	f.StartSearch()
+}
+
+// searchPage searches everything that the user may read, by text, year, kind and unit. It matches tasks itself; the other
+// results come from the SearchService.
+type searchPage struct {
+	shell.BaseView
+	*Area
+	queryField    *input.TextField
+	language      i18n.Language // in which the field was built
+	debounceTimer *time.Timer
+	filter        reader.MeetingFilter
+	resultsView   reader.MeetingSearchView
+	tasks         []tasks.TaskRow
+	showsAllTasks bool
+	scroll        *widget.Scroll
+}
+
+func (f *searchPage) Title() string { return i18n.T("common.search") }
+
+func (f *searchPage) StartSearch() { f.Shell.Window.Canvas().Focus(f.queryField.Focusable()) }
+
+func (f *searchPage) TypedRune(r rune) {
+	f.StartSearch()
+	f.queryField.Focusable().TypedRune(r)
+}
+
+func (f *searchPage) Close() {
+	f.stopDebounceTimer()
+	_ = f.Search.FindMeetings(reader.MeetingFilter{}, "") // ending a search cannot fail
+}
+
+func (f *searchPage) Model() any {
+	if f.tasks = nil; f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
+		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
+	}
+	return []any{f.resultsView, f.tasks}
+}
+
+func (f *searchPage) Draw() fyne.CanvasObject {
+	if f.language != i18n.CurrentLanguage() {
+		f.buildQueryField(f.queryField.Text())
+	}
+	objects := append([]fyne.CanvasObject{f.queryField}, filterChoices(f.Agenda.Meetings().Past, f.filter, f.setFilter)...)
+	if len(f.Search.OrganizationUnits()) > 1 {
+		objects = append(objects, f.buildUnitFilterButton())
+	}
+	if f.resultsView.IsActive() {
+		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
+	} else {
+		objects = append(objects, widget.NewText(i18n.T("search_meetings.help"), widget.StyleSecondary))
+	}
+	return f.Shell.ListPage(widget.PageHeader{Title: f.Title(), OnBack: f.Shell.GoBack}, agenda.Status{}, f.scroll, objects...)
+}
+
+// buildTasks lists the matching tasks. They come first, so that the server's later answer does not move them.
+func (f *searchPage) buildTasks() []fyne.CanvasObject {
+	const shownAtFirst = 3
+	var rows []fyne.CanvasObject
+	for i, r := range f.tasks {
+		if i == shownAtFirst && !f.showsAllTasks {
+			showAll := func() { f.showsAllTasks = true; f.Shell.Redraw() }
+			rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(f.tasks))}, showAll))
+			break
+		}
+		rows = append(rows, f.TaskCard(r))
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	return section(i18n.T("place.tasks"), widget.Column(0, rows...))
 }
 
 // buildQueryField creates the search field with an initial text.
-func (f *meetingSearch) buildQueryField(text string) {
+func (f *searchPage) buildQueryField(text string) {
 	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("search_meetings.hint"))
 	f.queryField.SetText(text)
 	f.queryField.OnChanged = func(string) {
@@ -62,24 +126,16 @@ func (f *meetingSearch) buildQueryField(text string) {
 		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.DoAfterTap(f.search) })
 	}
 	f.queryField.OnSubmitted = func(string) { f.search() }
-	f.queryField.OnCancelled = f.reset
+	f.queryField.OnCancelled = f.Shell.GoBack
 }
 
-// draw returns the search field, rebuilding it after a language change.
-func (f *meetingSearch) draw() fyne.CanvasObject {
-	if f.language != i18n.CurrentLanguage() {
-		f.buildQueryField(f.queryField.Text())
-	}
-	return f.queryField
-}
-
-func (f *meetingSearch) snapshot() reader.MeetingSearchView {
+func (f *searchPage) snapshot() reader.MeetingSearchView {
 	f.resultsView = f.Search.MeetingSearchResults()
 	return f.resultsView
 }
 
 // stopDebounceTimer cancels the pending debounced search.
-func (f *meetingSearch) stopDebounceTimer() {
+func (f *searchPage) stopDebounceTimer() {
 	if f.debounceTimer != nil {
 		f.debounceTimer.Stop()
 	}
@@ -87,7 +143,7 @@ func (f *meetingSearch) stopDebounceTimer() {
 
 // search runs the search. It does nothing if the previous search succeeded and neither the query nor the filter has
 // changed since then.
-func (f *meetingSearch) search() {
+func (f *searchPage) search() {
 	f.stopDebounceTimer()
 	if f.snapshot(); f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
 		return
@@ -98,27 +154,17 @@ func (f *meetingSearch) search() {
 	f.Shell.Update()
 }
 
-// reset clears the search and shows all meetings again.
-func (f *meetingSearch) reset() {
-	f.queryField.SetText("")
-	f.stopDebounceTimer()
-	f.filter, f.maxListedMeetings = reader.MeetingFilter{}, pastMeetingsPageSize
-	f.Shell.Window.Canvas().Unfocus()
-	_ = f.Search.FindMeetings(f.filter, "") // ending a search cannot fail
-	f.Shell.Redraw()
-}
-
 // setFilter changes the filter and repeats the search.
-func (f *meetingSearch) setFilter(filter reader.MeetingFilter) {
-	f.filter, f.maxListedMeetings = filter, pastMeetingsPageSize
+func (f *searchPage) setFilter(filter reader.MeetingFilter) {
+	f.filter = filter
 	if f.resultsView.IsActive() || filter.Unit != "" {
 		f.search()
 	}
 	f.Shell.Redraw()
 }
 
-// filterControls returns the year, kind and unit filters. A filter with fewer than two values is omitted.
-func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.CanvasObject) {
+// filterChoices returns the year and kind filters. A filter with fewer than two values is omitted.
+func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set func(reader.MeetingFilter)) (out []fyne.CanvasObject) {
 	years, kinds := map[int]int{}, map[string]int{}
 	for _, m := range past {
 		if !m.Starts.IsZero() {
@@ -136,39 +182,31 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 		for _, y := range all {
 			caption = append(caption, strconv.Itoa(y))
 		}
-		out = append(out, input.NewChoice(caption, slices.Index(all, f.filter.Year)+1, func(i int) {
-			in := f.filter
+		out = append(out, input.NewChoice(caption, slices.Index(all, filter.Year)+1, func(i int) {
+			in := filter
 			in.Year = append([]int{0}, all...)[i]
-			f.setFilter(in)
+			set(in)
 		}))
 	}
 	if len(kinds) > 1 {
 		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
-		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
-			in := f.filter
+		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, filter.Kind)+1, func(i int) {
+			in := filter
 			in.Kind = append([]string{""}, all...)[i]
-			f.setFilter(in)
+			set(in)
 		}))
-	}
-	if len(f.Search.OrganizationUnits()) > 1 {
-		out = append(out, f.buildUnitFilterButton())
 	}
 	return out
 }
 
 // buildResultList returns the meetings that match the search. For each meeting, it shows the first few places where
 // the search text was found.
-func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
+func (f *searchPage) buildResultList() []fyne.CanvasObject {
 	v := f.resultsView
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
-		icon, title := icons.Calendar, m.Meeting.Title
-		if meeting.IsShelfID(m.Meeting.ID) {
-			icon, title = icons.BookOpen, display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
-		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), ShowChevron: true}, func() { f.OpenAgenda(m.Meeting.ID) }))
+		out = append(out, f.matchCard(m))
 		var rows []fyne.CanvasObject
 		pages, caption := 0, ""
 		for _, p := range m.Hits {
@@ -186,9 +224,9 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 			if p.In == protocol.HitInPage {
 				pages++
 			}
-			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
+			rows = append(rows, widget.NewDocumentExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
 		}
-		if m.Pages > pages {
+		if m.Pages > pages && !m.External {
 			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
@@ -201,8 +239,34 @@ func (f *meetingSearch) buildResultList() []fyne.CanvasObject {
 	return out
 }
 
+// matchCard returns the row of the meeting, poll or shelf above its hits.
+func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title, ShowChevron: !m.External,
+		Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place)}
+	switch {
+	case m.External:
+		return widget.NewCard(data, nil)
+	case m.IsPoll():
+		data.Badge.Icon, data.Subtitle = icons.MessageSquareText, display.JoinWithDots(i18n.T("consultation.title"), data.Subtitle)
+	case meeting.IsShelfID(m.Meeting.ID):
+		data.Badge.Icon, data.Title = icons.Library, display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
+	}
+	return widget.NewCard(data, func() { f.OpenAgenda(m.Meeting.ID) })
+}
+
+func (f *searchPage) openHit(m protocol.MeetingMatch, hit protocol.MeetingHit) {
+	switch {
+	case hit.Official != "":
+		f.OpenOfficial(m.Meeting.ID, hit.OfficialRef(), hit.Page, m.External)
+	case m.IsPoll() && hit.Document == "":
+		f.OpenConsultation(m.Meeting.ID)
+	default:
+		f.OpenSearchHit(m.Meeting.ID, hit, f.resultsView.Phrase)
+	}
+}
+
 // statusMessages returns the progress, empty-result and error messages of the search.
-func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
+func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 	v := f.resultsView
 	switch {
 	case v.ErrorCode != "":
@@ -210,9 +274,9 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	case v.IsSearching && len(v.Meetings) == 0:
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
-		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleStrong))
-	case len(v.Meetings) == 0:
-		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleBody))
+	case len(v.Meetings)+len(f.tasks) == 0:
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	}
 	if v.SearchedCacheOnly {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("search_meetings.kept"), "", nil))
@@ -221,26 +285,26 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 }
 
 // buildUnitFilterButton returns the button that shows the unit filter and opens the unit picker.
-func (f *meetingSearch) buildUnitFilterButton() fyne.CanvasObject {
+func (f *searchPage) buildUnitFilterButton() fyne.CanvasObject {
 	caption := f.filter.Unit
 	if caption == "" {
 		caption = i18n.T("search_meetings.any_unit")
 	}
 	return widget.NewWrappingRow(theme.Gap, widget.NewButton(caption, widget.ButtonTinted, func() {
-		f.Shell.Push(&organizationUnitPicker{meetingSearch: f, scroll: pane.NewScroll()})
+		f.Shell.Push(&organizationUnitPicker{page: f, scroll: pane.NewScroll()})
 	}).WithIcon(icons.ChevronDown))
 }
 
 // organizationUnitPicker is the screen for choosing the organizational unit by which meetings are filtered.
 type organizationUnitPicker struct {
 	shell.BaseView
-	meetingSearch *meetingSearch
-	units         []string
-	scroll        *widget.Scroll
+	page   *searchPage
+	units  []string
+	scroll *widget.Scroll
 }
 
 func (v *organizationUnitPicker) Model() any {
-	v.units = v.meetingSearch.Search.OrganizationUnits()
+	v.units = v.page.Search.OrganizationUnits()
 	return v.units
 }
 
@@ -251,18 +315,18 @@ func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.Shell.Pop, i18n.T("search_meetings.unit")), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {
 	mark := widget.Badge{Icon: icons.Users}
-	if v.meetingSearch.filter.Unit == unit {
+	if v.page.filter.Unit == unit {
 		mark = widget.Badge{ShowsCheckMark: true}
 	}
 	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
-		in := v.meetingSearch.filter
+		in := v.page.filter
 		in.Unit = unit
-		v.meetingSearch.Shell.Pop()
-		v.meetingSearch.setFilter(in)
+		v.page.Shell.Pop()
+		v.page.setFilter(in)
 	})
 }

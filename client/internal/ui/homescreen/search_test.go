@@ -8,43 +8,49 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 func TestMeetingSearch(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if len(screentest.FindAll[*input.Choice](s)) > 0 || len(screentest.FindAll[*input.TextField](s)) != 1 {
-		t.Error("a list of four meetings must have the search field and no filters")
+	if openMeetings(s); len(screentest.FindAll[*input.Choice](s)) > 0 {
+		t.Error("a list of four meetings must have no filters")
 	}
 	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	home := s.TopView().(*Page)
+	openMeetings(s)
 	if n := len(screentest.FindAll[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
 	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
-	if home.meetingSearch.filter.Year != 2025 || home.meetingSearch.maxListedMeetings != pastMeetingsPageSize {
-		t.Errorf("filter = %+v", home.meetingSearch.filter)
-	}
 	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
 	for _, c := range screentest.FindAll[*widget.Card](s)[2:] {
 		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
 			t.Errorf("the filtered list shows %s", c.Data().Title)
 		}
 	}
-	s.Window.Canvas().OnTypedRune()('n')
-	if s.Window.Canvas().Focused() != home.meetingSearch.queryField.Focusable() || home.meetingSearch.queryField.Text() != "n" {
+	s.Pop()
+	s.TypeText("n")
+	page := s.TopView().(*searchPage)
+	if s.Window.Canvas().Focused() != page.queryField.Focusable() || page.queryField.Text() != "n" {
 		t.Fatal("typing does not search")
 	}
-	home.meetingSearch.queryField.SetText("ngân sách")
-	home.meetingSearch.queryField.OnSubmitted("ngân sách")
+	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
+	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
+	page.queryField.SetText("ngân sách")
+	page.queryField.OnSubmitted("ngân sách")
 	if !s.HasRecordedCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 	s.PressKey(fyne.KeyEscape)
-	if !s.HasRecordedCommand(`find "" in 0 ""`) || home.meetingSearch.queryField.Text() != "" || home.meetingSearch.filter != (reader.MeetingFilter{}) {
+	if !s.HasRecordedCommand(`find "" in 0 ""`) || len(s.Views()) != 1 {
 		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
 	}
 }
@@ -53,14 +59,15 @@ func TestMeetingSearch(t *testing.T) {
 func TestMeetingSearchByUnit(t *testing.T) {
 	f := screentest.FakeWithManyMeetings()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	s.Tap(i18n.T("search_meetings.any_unit"))
 	s.Tap("Sở Xây dựng")
-	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("search_meetings.none")) || s.ShowsText(i18n.T("meetings.coming")) {
+	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("search_meetings.none")) || s.ShowsText(i18n.T("search_meetings.help")) {
 		t.Fatalf("commands: %v", f.RecordedCommands)
 	}
 	s.Tap("Sở Xây dựng")
 	s.Tap(i18n.T("search_meetings.any_unit"))
-	if !s.HasRecordedCommand(`find "" in 0 ""`) || !s.ShowsText(i18n.T("meetings.coming")) {
+	if !s.HasRecordedCommand(`find "" in 0 ""`) || !s.ShowsText(i18n.T("search_meetings.help")) {
 		t.Errorf("the unit filter was not cleared; commands: %v", f.RecordedCommands)
 	}
 }
@@ -69,5 +76,27 @@ func TestMonthLabel(t *testing.T) {
 	i18n.SetLanguage(i18n.Vietnamese)
 	if got := []string{monthLabel(time.Time{}), monthLabel(screentest.SampleMeetingTime)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
+	}
+}
+
+func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.TaskBoard.AssignedToUser = []tasks.TaskRow{{Task: task.Task{ID: "a", Description: "Rà soát quỹ đất"}}, {Task: task.Task{ID: "b", Description: "Lập dự toán"}}}
+	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "quy dat", Meetings: []protocol.MeetingMatch{
+		{Meeting: protocol.MeetingSummary{ID: "p", Purpose: string(meeting.ForOpinions)}, Hits: []protocol.MeetingHit{{In: protocol.HitInPoll}}},
+		{Meeting: protocol.MeetingSummary{ID: "x"}, External: true, Hits: []protocol.MeetingHit{{In: protocol.HitInOfficial, Official: official.Minutes}}},
+	}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if openSearch(s); s.ShowsText("Lập dự toán") {
+		t.Error("a task without the phrase is listed")
+	}
+	for i, want := range []string{"*consultationscreen.page", "*reportscreen.officialPage"} {
+		if screentest.FindAll[*widget.DocumentExcerptRow](s)[i].Tapped(nil); s.TopViewTypeName() != want || len(s.Views()) != 3 {
+			t.Errorf("hit %d opens %T as view %d", i, s.TopView(), len(s.Views()))
+		}
+		s.Pop()
+	}
+	if s.Tap("Rà soát quỹ đất"); s.TopViewTypeName() != "*taskscreen.taskPage" {
+		t.Errorf("the task opens %T", s.TopView())
 	}
 }

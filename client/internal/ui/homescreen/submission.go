@@ -6,11 +6,14 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/fileviewer"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
@@ -20,6 +23,9 @@ import (
 // requestedSubmissions returns the agenda items for which the user has been asked to submit documents. The progress of
 // each upload is rounded to fixed steps.
 func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
+	if a.Shell.Options.PickFiles == nil {
+		return nil
+	}
 	all := a.Admin.SubmissionsDue()
 	for n := range all {
 		for m := range all[n].Uploads {
@@ -29,16 +35,53 @@ func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
 	return all
 }
 
-// submissionPanels returns one panel for each request to submit documents. Each panel has an upload button.
-func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.CanvasObject {
-	if len(submissions) == 0 || a.Shell.Options.PickFiles == nil {
-		return nil
-	}
-	out := []fyne.CanvasObject{widget.WithPadding(0, 6, widget.NewText(i18n.T("submission.title"), widget.StyleHeading))}
-	for _, x := range submissions {
-		out = append(out, a.submissionPanel(x))
+func (a *Area) submissionCards(requests []admin.SubmissionDueRow) (out []fyne.CanvasObject) {
+	for _, r := range requests {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Upload, ShowsCheckMark: !r.Awaited}, Title: r.Title, ShowChevron: true,
+			Subtitle: display.JoinWithDots(r.MeetingTitle, i18n.T("submission.due", display.FormatDueDate(r.Due)))}
+		out = append(out, widget.NewCard(data, func() { a.openSubmission(r.Meeting, r.Item) }))
 	}
 	return out
+}
+
+func (a *Area) openSubmission(meetingID, item string) {
+	a.Shell.Push(&submissionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()})
+}
+
+// submissionPage shows one request to submit documents.
+type submissionPage struct {
+	shell.BaseView
+	*Area
+	meetingID, item string
+	request         admin.SubmissionDueRow // zero once the request has ended
+	status          agenda.Status
+	scroll          *widget.Scroll
+}
+
+func (v *submissionPage) Title() string { return i18n.T("submission.title") }
+
+func (v *submissionPage) Model() any {
+	v.request, v.status = admin.SubmissionDueRow{}, v.Agenda.Meetings().Status
+	for _, r := range v.requestedSubmissions() {
+		if r.Meeting == v.meetingID && r.Item == v.item {
+			v.request = r
+		}
+	}
+	return []any{v.request, v.status}
+}
+
+func (v *submissionPage) Draw() fyne.CanvasObject {
+	h := widget.PageHeader{Title: v.Title()}
+	if v.request.Meeting == "" {
+		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.Check, i18n.T("inbox.none"), "", nil))
+	}
+	kind, labelKey := widget.ButtonTinted, "submission.more"
+	if v.request.Awaited && len(v.request.Uploads) == 0 {
+		kind, labelKey = widget.ButtonFilled, "submission.do"
+	}
+	submit := widget.NewButton(i18n.T(labelKey), kind, func() { v.submitFiles(v.request.SubmissionRequest) })
+	h.Actions = append(h.Actions, submit.WithIcon(icons.Upload))
+	return v.Shell.ListPage(h, v.status, v.scroll, v.submissionPanel(v.request))
 }
 
 func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject {
@@ -50,7 +93,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	if request.Overdue {
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNegative).WithIcon(icons.TriangleAlert)))
 	} else if request.Awaited {
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleStrong)))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleBody)))
 	}
 	if request.Awaited && !request.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(i18n.T("submission.reminded"), widget.StyleBody))
@@ -64,13 +107,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
-	kind, word, edge := widget.ButtonTinted, "submission.more", theme.BorderColor
-	if request.Awaited && len(request.Uploads) == 0 {
-		kind, word, edge = widget.ButtonFilled, "submission.do", theme.AccentColor
-	}
-	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Upload)
-	objects = append(objects, widget.NewWrappingRow(theme.Gap, give))
-	return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.CardBackground, edge)
+	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
@@ -93,7 +130,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 			a.Shell.Host.Send(session.Command(request.Meeting, withdraw), a.Shell.ShowCommandResult)
 		}).WithLabelBeside())
 	}
-	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(caption, widget.StyleBody))
+	what := widget.Column(2, widget.NewText(p.Name, widget.StyleBody), widget.NewText(caption, widget.StyleSecondary))
 	return widget.Column(2, widget.Row(10, 1, widget.NewIcon(icon, color, 24), what), widget.NewWrappingRow(8, actions...))
 }
 

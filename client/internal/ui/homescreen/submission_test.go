@@ -30,13 +30,17 @@ func fakeWithSubmittedPages() *screentest.Fake {
 	return f
 }
 
-func TestSubmitFilesWithOneTap(t *testing.T) {
+func TestSubmitAndWithdrawFiles(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
 		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
 	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)
+	openFirstRow(s)
 	s.Tap(i18n.T("submission.do"))
+	openMeetings(s)
+	s.Tap(i18n.T("submission.title"))
+	s.Tap(s.Fake.Submissions[1].Title)
 	if !s.TapIcon(i18n.T("submission.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}

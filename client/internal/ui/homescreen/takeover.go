@@ -29,6 +29,8 @@ type takeoverPage struct {
 	scroll            *widget.Scroll
 }
 
+func (a *Area) openTakeover() { a.Shell.Push(&takeoverPage{Area: a, scroll: pane.NewScroll()}) }
+
 type takeoverModel struct {
 	Rows           []admin.MeetingToTakeOver
 	RequestPending bool
@@ -42,7 +44,7 @@ func (v *takeoverPage) Model() any {
 func (v *takeoverPage) Title() string { return i18n.T("takeover.title") }
 
 func (v *takeoverPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T("takeover.title"))
+	top := v.Shell.Header(widget.PageHeader{Title: i18n.T("takeover.title")})
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.candidateMeetings {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,

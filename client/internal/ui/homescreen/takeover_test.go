@@ -39,17 +39,17 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 		return screentest.FakeConsole{CanvasObject: widget.NewText(id, widget.StyleBody)}
 	}
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	s.Tap(i18n.T("takeover.title"))
+	openTakeover(s)
 	s.Tap("Giao ban tuần")
 	f.RecordedCommands = nil
 	s.TapDialogButton(i18n.T("takeover.yes"))
 	s.ExpectCommands("POST /v1/meetings/y/commands TakeOver{}")
 	s.RunQueuedWork()
-	if s.TopViewTypeName() != "*app.consoleView" || desk != "y" {
+	if s.TopViewTypeName() != "*shell.ConsoleView" || desk != "y" {
 		t.Errorf("a takeover opens %T for meeting %q", s.TopView(), desk)
 	}
 	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.ShowsText(i18n.T("takeover.title")) {
+	if openMeetings(s); len(screentest.FindAll[*widget.IconButton](s)) > 0 {
 		t.Error("the takeover button is shown without candidates")
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library"
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -76,8 +75,7 @@ func (a *Area) shelf(id string) library.Shelf {
 	return private
 }
 
-// layout returns a screen with a back button, the status banners and a scrolling column.
+// layout returns a page whose header has only a title.
 func (a *Area) layout(title string, status agenda.Status, scroll *widget.Scroll, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, title),
-		widget.WithNotices(pane.FillScrollWithColumn(scroll, pane.ListWidth, objects...), pane.BannerStack(a.Shell.StatusBanners(status))), nil)
+	return a.Shell.ListPage(widget.PageHeader{Title: title}, status, scroll, objects...)
 }

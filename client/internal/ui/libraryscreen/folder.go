@@ -1,6 +1,8 @@
 package libraryscreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -47,7 +49,7 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	if !ok {
 		return v.layout(v.Title(), s.Status, v.scroll, widget.EmptyState(icons.Lock, i18n.T("library.folder_gone"), "", nil))
 	}
-	objects := []fyne.CanvasObject{widget.NewText(s.Path(f), widget.StyleTitle)}
+	var objects []fyne.CanvasObject
 	if f.Audience.Restricted {
 		objects = append(objects, widget.NewWrappingRow(8, audienceChip(f.Audience)))
 	}
@@ -69,13 +71,11 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	if len(subfolders)+len(f.Documents)+len(f.Uploads) == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
 	}
-	return v.layout(v.Title(), s.Status, v.scroll, objects...)
+	return v.Shell.ListPage(widget.PageHeader{Title: s.Path(f), Subtitle: v.Title(), Actions: v.headerActions()}, s.Status, v.scroll, objects...)
 }
 
-// controls returns the rows of buttons above the folder's content.
-func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
+func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 	s := v.data.Shelf
-	var buttons []fyne.CanvasObject
 	if s.CanEdit && v.Shell.Options.PickFiles != nil {
 		add := widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, func() { v.upload("") }).WithIcon(icons.Upload)
 		add.SetEnabled(s.CanUpload)
@@ -91,14 +91,18 @@ func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 			v.Shell.Update()
 		}).WithIcon(icon))
 	}
+	slices.Reverse(buttons) // the filled button is last
+	return buttons
+}
+
+// controls returns the rows of buttons above the folder's content.
+func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
+	s := v.data.Shelf
 	if f.Parent == "" {
 		keep := form.NewOptionGroup(true, []string{i18n.T("library.keep")})
 		keep.Set(0, f.KeptOffline)
 		keep.OnChange = func() { v.Shell.ShowCommandResult(v.Library.KeepOffline(s.ID, f.ID, keep.Selected[0])) }
-		buttons = append(buttons, keep.Buttons[0])
-	}
-	if len(buttons) > 0 {
-		rows = append(rows, widget.NewWrappingRow(theme.Gap, buttons...))
+		rows = append(rows, widget.NewWrappingRow(theme.Gap, keep.Buttons[0]))
 	}
 	if v.data.IsEditing && s.CanEdit {
 		rows = append(rows, v.folderActions(f))

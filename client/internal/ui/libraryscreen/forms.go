@@ -79,7 +79,7 @@ func (v *titleForm) Draw() fyne.CanvasObject {
 		objects = append(objects, v.audience.draw()...)
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit).WithIcon(icons.Check)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.ButtonFooter([]fyne.CanvasObject{save}))
 }
 

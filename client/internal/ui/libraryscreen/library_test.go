@@ -36,7 +36,7 @@ func memberFake() *screentest.Fake {
 // taps returns a setup that opens the library and taps the labels, which may be translation keys.
 func taps(labels ...string) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		s.Tap(i18n.T("library.title"))
+		s.OpenPlace(shell.PlaceLibrary)
 		tap(s, labels...)
 	}
 }
@@ -73,7 +73,7 @@ func cases() []screentest.Case {
 		{"audience", sampleFake, vi, small, taps("Công tác cán bộ", "common.edit", "library.edit_folder")},
 		{"quota-phone", sampleFake, withPickedFiles(), screentest.PhoneSize, taps("library.private", "Bài phát biểu", "desk.add_documents")},
 		{"copy-phone", sampleFake, vi, screentest.PhoneSize, taps(lawsFolder, "common.edit", "library.copy")},
-		{"notes", sampleFake, vi, small, func(s *screentest.Harness) { tap(s, "ink.my_notes") }},
+		{"notes", sampleFake, vi, small, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceNotes) }},
 	}
 }
 
@@ -155,7 +155,7 @@ func TestNotesAreLoadedInBatchesAndOpenTheirPage(t *testing.T) {
 	first.Next = 5
 	f.Library.NotesByOffset = map[int]library.NoteList{0: first, 5: {NoteList: protocol.NoteList{Meetings: []protocol.MeetingNotes{
 		{Meeting: protocol.MeetingSummary{ID: "older", Title: "Phiên họp cũ"}, Pages: first.Meetings[1].Pages}}}}}
-	s := start(t, f, "ink.my_notes", "library.more_notes")
+	s := start(t, f, "place.notes", "library.more_notes")
 	if !s.ShowsText("Phiên họp cũ") || s.ShowsText(i18n.T("library.more_notes")) {
 		t.Error("the second batch is not the last one listed")
 	}

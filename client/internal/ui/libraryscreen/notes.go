@@ -76,7 +76,7 @@ func (v *notesPage) Model() any {
 	return v.data
 }
 
-func (v *notesPage) Title() string { return i18n.T("ink.my_notes") }
+func (v *notesPage) Title() string { return i18n.T("place.notes") }
 
 func (v *notesPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
@@ -112,7 +112,7 @@ func (v *notesPage) noteCards() (out []fyne.CanvasObject, listed, total int) {
 		total += len(m.Pages)
 		pages := m.Pages[:min(len(m.Pages), v.data.MaxListed-listed)]
 		if listed += len(pages); len(pages) > 0 {
-			out = append(out, widget.WithPadding(0, 6, widget.NewText(notesHeading(m.Meeting), widget.StyleHeading)))
+			out = append(out, widget.WithPadding(0, 6, widget.NewText(notesHeading(m.Meeting), widget.StyleCardTitle)))
 		}
 		for _, p := range pages {
 			out = append(out, v.noteCard(m.Meeting.ID, p))

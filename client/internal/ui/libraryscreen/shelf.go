@@ -10,8 +10,6 @@ import (
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -61,28 +59,25 @@ func (v *Page) StartSearch() {
 func (v *Page) Draw() fyne.CanvasObject {
 	at := max(slices.IndexFunc(v.shelves[:], func(s library.Shelf) bool { return s.ID == v.ShelfID }), 0)
 	s := v.shelves[at]
-	objects := []fyne.CanvasObject{input.NewChoice([]string{display.ShelfTitle(false), display.ShelfTitle(true)}, at, func(i int) {
+	h := widget.PageHeader{Title: v.Title(), Tabs: []string{display.ShelfTitle(false), display.ShelfTitle(true)}, SelectedTab: at}
+	h.OnTab = func(i int) {
 		v.ShelfID = v.shelves[i].ID
 		v.Shell.Update()
-	})}
-	var buttons []fyne.CanvasObject
+	}
 	if len(s.Folders) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	}
 	if s.CanEdit {
-		buttons = append(buttons, v.newFolderButton(s, ""))
+		h.Actions = append(h.Actions, v.newFolderButton(s, ""))
 	}
-	if len(buttons) > 0 {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
-	}
-	objects = append(objects, v.folderCards(s, "")...)
+	objects := v.folderCards(s, "")
 	switch {
 	case len(s.Folders) == 0:
 		objects = append(objects, emptyShelfState(s))
 	case s.CanEdit:
 		objects = append(objects, widget.NewText(i18n.T("library.used", i18n.FormatFileSize(s.UsedBytes), i18n.FormatFileSize(s.QuotaBytes)), widget.StyleSecondary))
 	}
-	return v.layout(v.Title(), s.Status, v.scroll, objects...)
+	return v.Shell.ListPage(h, s.Status, v.scroll, objects...)
 }
 
 func emptyShelfState(s library.Shelf) fyne.CanvasObject {

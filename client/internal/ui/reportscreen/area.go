@@ -66,7 +66,7 @@ type AgendaService interface {
 
 // OfficialService is the part of officialdocs.Service that this package uses.
 type OfficialService interface {
-	Inbox() []officialdocs.InboxEntry
+	Issued() []officialdocs.InboxEntry
 	Rows(meetingID string) []officialdocs.Row
 	Document(meetingID string, ref meeting.OfficialRef) officialdocs.View
 	Reload()

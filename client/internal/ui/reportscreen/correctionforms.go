@@ -144,7 +144,7 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 		more.SetEnabled(len(f.spans) < attendance.MaxSpans)
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, more))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()),
+	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}),
 		pane.FillScrollWithColumn(f.scroll, pane.ListWidth, append(objects, f.reason)...), f.footer(f.submit))
 }
 
@@ -227,7 +227,7 @@ func (f *speakerForm) Draw() fyne.CanvasObject {
 	}
 	add("", i18n.T("correct.nobody"), "")
 	f.list.setRows(rows, "")
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), f.list.view, f.footer(f.submit, f.reason))
+	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}), f.list.view, f.footer(f.submit, f.reason))
 }
 
 func (f *speakerForm) submit(reason string) error {

@@ -81,7 +81,7 @@ func (v *editor) Model() any {
 }
 
 func (v *editor) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.title)
+	top := v.Shell.Header(widget.PageHeader{Title: v.title})
 	switch {
 	case !v.saver.loaded && v.saver.err != nil:
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.saver.reload).WithIcon(icons.RefreshCw)

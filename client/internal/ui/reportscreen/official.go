@@ -30,6 +30,7 @@ func (a *Area) OpenOfficial(meetingID string, ref meeting.OfficialRef, page int)
 // officialPage shows the exact PDF of an official document, where it stands, and what the user can do. A wide screen
 // shows the PDF and the details side by side; a narrow one shows one of them.
 type officialPage struct {
+	shell.FullWindowView
 	*Area
 	meetingID string
 	ref       meeting.OfficialRef
@@ -90,9 +91,7 @@ func (a *Area) fileLoader(t officialdocs.Target) func() (display.Document, error
 	return func() (display.Document, error) { return a.LoadDocument(t.Meeting, t.Ref.RouteItem(), t.Hash) }
 }
 
-func (v *officialPage) Title() string { return documentName(v.view.Row) }
-
-func (v *officialPage) Back() bool { return false }
+func (v *officialPage) Title() string { return display.OfficialName(v.view.Row) }
 
 func (v *officialPage) Close() {
 	if v.pages != nil {
@@ -113,7 +112,7 @@ func (v *officialPage) TypedRune(r rune) {
 }
 
 func (v *officialPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.view.Visible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
@@ -146,7 +145,7 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	}
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := stateLabel(v.view.Row)
-	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleStrong), details)}
+	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details)}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))
 	}
@@ -173,7 +172,7 @@ func (v *officialPage) buildNotices() []fyne.CanvasObject {
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":
-		add(widget.BannerNotice, i18n.T(v.busyKey))
+		add(widget.BannerInfo, i18n.T(v.busyKey))
 	case v.view.Outdated && v.view.Viewer.IsSecretary:
 		add(widget.BannerNotice, i18n.T("issuing.outdated"))
 	case v.view.Outdated:
@@ -298,7 +297,7 @@ func (v *officialPage) buildOtherVersions() (out []fyne.CanvasObject) {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := stateLabel(row)
-			fileviewer.Open(v.Shell, display.JoinWithDots(label, documentName(row)), v.fileLoader(row.Target))
+			fileviewer.Open(v.Shell, display.JoinWithDots(label, display.OfficialName(row)), v.fileLoader(row.Target))
 		}))
 	}
 	return out

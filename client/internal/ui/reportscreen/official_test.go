@@ -25,7 +25,6 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/protocol"
 )
 
 const secretaryID, chairID, memberID meeting.PersonID = "van", "khoi", "ha"
@@ -237,9 +236,9 @@ func (c clickCounter) comeBackAs(person meeting.PersonID) {
 	o.Entries = []officialdocs.InboxEntry{{Row: o.Document("m", minutesRef).Row, MeetingTitle: "Phiên họp"}}
 	c.ResetToFirstView()
 	c.Update()
-	expectText(c.Harness, i18n.T("issuing.waiting"))
+	expectText(c.Harness, i18n.T("inbox.title"))
 	c.count()
-	c.Tap(i18n.T("reports.kind.minutes") + " · Phiên họp")
+	screentest.FindAll[*widget.Card](c.Harness)[0].Tapped(nil)
 }
 
 func TestClicksFromClosingToIssued(t *testing.T) {
@@ -453,7 +452,7 @@ func TestMemberKeepsTheIssuedVersionDuringACorrection(t *testing.T) {
 
 func TestSearchHitOpensTheIssuedDocumentAtItsPage(t *testing.T) {
 	s := screentest.New(t, fakeAfter(memberID, issuedOnPaper...)(), screentest.VietnameseOptions(1), portraitSize)
-	screentest.ScreensOf[*homescreen.Area](s).OpenSearchHit("m", protocol.MeetingHit{In: protocol.HitInPage, Official: official.Minutes, Version: 1, Page: 2}, "ngân sách")
+	screentest.ScreensOf[*homescreen.Area](s).OpenOfficial("m", minutesRef, 2, false)
 	expectText(s, i18n.T("approving.page", 2, 3))
 }
 
@@ -476,6 +475,7 @@ func officialCases() []screentest.Case {
 	digital := []stage{submitted, approved, signedAs(chairID, official.ChairSigner), signedAs(secretaryID, official.SecretarySigner), numbered}
 	return []screentest.Case{
 		{"official-home", withInbox, vi, smallDesktop, nil},
+		{"official-issued", withInbox, vi, smallDesktop, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceDocuments) }},
 		{"official-agenda", fakeAfter(memberID, issuedOnPaper...), vi, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenAgenda("m") }},
 		{"official-list", fakeAfter(secretaryID, submitted, approved), vi, smallDesktop, openReports},
 		{"official-returned", fakeAfter(secretaryID, commented, returned), vi, portraitSize, openMinutes},

@@ -60,7 +60,7 @@ func (v *stepForm) Draw() fyne.CanvasObject {
 	}
 	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge)
 	submit.SetEnabled(!v.busy)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.title),
+	return widget.NewTopMiddleBottomLayout(v.shell.Header(widget.PageHeader{Title: v.title}),
 		pane.FillScrollWithColumn(v.scroll, 680, append(objects, widget.NewWrappingRow(theme.Gap, append([]fyne.CanvasObject{submit}, v.otherButtons...)...))...), nil)
 }
 

@@ -16,20 +16,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// documentName returns the kind of a document, and what distinguishes it from others of that kind.
-func documentName(r officialdocs.Row) string {
-	kind := i18n.T("reports.kind." + string(r.Ref.Type))
-	switch {
-	case r.Subject != "":
-		return kind + ": " + r.Subject
-	case r.ItemTitle != "":
-		return i18n.T("reports.apart", kind, r.ItemNumber, r.ItemTitle)
-	case r.Ref.Item != "":
-		return i18n.T("issuing.of_restricted_item", kind)
-	}
-	return kind
-}
-
 // failureText returns the message of a failed step, with the place in the text that it is about.
 func failureText(err error) string {
 	quoting := []string{protocol.CodeTextUnfinished, protocol.CodeTextNoSpace, protocol.CodeTextIssuer, protocol.CodeTextSigner, protocol.CodeTextNotAdopted}
@@ -42,13 +28,13 @@ func failureText(err error) string {
 func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
 	switch {
 	case r.Returned:
-		return i18n.T("issuing.state_returned"), widget.ChipWaiting
+		return i18n.T("issuing.state_returned"), widget.ChipNeutral
 	case r.State == official.Draft:
 		return i18n.T("issuing.state_correction"), widget.ChipNeutral
 	case r.State == official.Submitted:
-		return i18n.T("issuing.state_submitted"), widget.ChipAccent
+		return i18n.T("issuing.state_submitted"), widget.ChipNeutral
 	case r.State == official.Approved:
-		return i18n.T("issuing.state_approved"), widget.ChipAccent
+		return i18n.T("issuing.state_approved"), widget.ChipNeutral
 	case r.State == official.Issued:
 		return i18n.T("issuing.state_issued"), widget.ChipPositive
 	case r.State == official.Replaced:
@@ -60,7 +46,11 @@ func stateLabel(r officialdocs.Row) (string, widget.ChipKind) {
 }
 
 func stateChip(r officialdocs.Row) *widget.Chip {
-	chip := widget.NewChip(stateLabel(r))
+	label, kind := stateLabel(r)
+	if r.Step.NeedsAction() {
+		kind = widget.ChipWaiting
+	}
+	chip := widget.NewChip(label, kind)
 	if r.State == official.Issued {
 		chip.WithIcon(icons.Check)
 	}

@@ -55,7 +55,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.year)), "", nil))
 	}
 	objects = append(objects, v.buildEntries()...)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 func (v *registerPage) buildEntries() (out []fyne.CanvasObject) {

@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -73,7 +74,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
 	objects = append(objects[:headerLen:headerLen], inRowsOfTwo(objects[headerLen:])...)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 2*pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 2*pane.ListWidth, objects...), nil)
 }
 
 // inRowsOfTwo puts objects side by side in pairs, which are stacked again in a narrow window.
@@ -128,7 +129,7 @@ func (v *reportsPage) buildReportRow(row officialdocs.Row) fyne.CanvasObject {
 
 // openText shows the current text of a document, which a secretary can edit.
 func (v *reportsPage) openText(r officialdocs.Row) {
-	v.openEditor(r.Ref, documentName(r))
+	v.openEditor(r.Ref, display.OfficialName(r))
 }
 
 // formatCustomTemplate stands for a DOCX that is based on the office's own template.

@@ -10,76 +10,15 @@ import (
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
 
 // documentCard returns the card data of a document: its name, state and next step.
 func documentCard(r officialdocs.Row) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText, IsCurrent: r.Step.NeedsAction()}, Title: documentName(r), Subtitle: stepText(r),
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: display.OfficialName(r), Subtitle: stepText(r),
 		Chips: []*widget.Chip{stateChip(r)}, ShowChevron: true}
-}
-
-// HomeSection lists, for the home screen, the documents of all meetings that wait for the user or were issued recently.
-func (a *Area) HomeSection() display.Section {
-	entries := a.Official.Inbox()
-	return display.Section{Model: entries, Draw: func() (out []fyne.CanvasObject) {
-		heading, recent := "", slices.DeleteFunc(slices.Clone(entries), func(e officialdocs.InboxEntry) bool { return e.IsOld })
-		for _, e := range recent {
-			key := "issuing.recently_issued"
-			if e.Step != official.StepRead {
-				key = "issuing.waiting"
-			}
-			if key != heading {
-				heading = key
-				out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
-			}
-			out = append(out, a.inboxCard(e))
-		}
-		if len(recent) < len(entries) {
-			out = append(out, linkCard(icons.FolderOpen, "issuing.received", "issuing.received_what",
-				func() { a.Shell.Push(&receivedPage{Area: a, scroll: pane.NewScroll()}) }))
-		}
-		return out
-	}}
-}
-
-func (a *Area) inboxCard(e officialdocs.InboxEntry) fyne.CanvasObject {
-	data := documentCard(e.Row)
-	data.Title = display.JoinWithDots(data.Title, e.MeetingTitle)
-	return widget.NewCard(data, func() {
-		if !e.IsExternal {
-			a.OpenAgenda(e.Meeting)
-		}
-		a.OpenOfficial(e.Meeting, e.Ref, 0)
-	})
-}
-
-// receivedPage lists the documents of meetings in which the user takes no part.
-type receivedPage struct {
-	shell.BaseView
-	*Area
-	entries []officialdocs.InboxEntry
-	scroll  *widget.Scroll
-}
-
-func (v *receivedPage) Title() string { return i18n.T("issuing.received") }
-
-func (v *receivedPage) Model() any {
-	v.entries = slices.DeleteFunc(slices.Clone(v.Official.Inbox()), func(e officialdocs.InboxEntry) bool { return !e.IsExternal })
-	return []any{v.entries, i18n.CurrentLanguage()}
-}
-
-func (v *receivedPage) Draw() fyne.CanvasObject {
-	var cards []fyne.CanvasObject
-	for _, e := range v.entries {
-		cards = append(cards, v.inboxCard(e))
-	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, cards...), nil)
 }
 
 // MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never

@@ -41,7 +41,7 @@ func (v *templatesPage) Draw() fyne.CanvasObject {
 	for _, report := range protocol.ReportKinds() {
 		objects = append(objects, v.buildTemplateRow(report))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {

@@ -51,7 +51,7 @@ func (v *vacancyPage) Draw() fyne.CanvasObject {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: p.Name, Subtitle: p.Position, Compact: true, ShowChevron: true}
 		objects = append(objects, widget.NewCard(card, func() { v.confirm(p) }))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
 // confirm asks first, because a closed meeting does not allow taking a role away.

@@ -72,6 +72,7 @@ type Fake struct {
 	PageMappingToReturn   []int // result of PageMapping
 	RecordedCommands      []string
 	ReadingListView       agenda.ReadingListView
+	UpdateEntries         []agenda.ReadingListEntry
 	Submissions           []admin.SubmissionDueRow
 	MeetingsToTakeOver    []admin.MeetingToTakeOver
 	TemplateRows          []protocol.ReportTemplate
@@ -173,6 +174,8 @@ func (f *Fake) LeaveMeeting(id string) { f.record("leave %s", id) }
 func (f *Fake) Meeting(string) agenda.MeetingView { return f.MeetingView }
 
 func (f *Fake) ReadingList() agenda.ReadingListView { return f.ReadingListView }
+
+func (f *Fake) Updates() []agenda.ReadingListEntry { return f.UpdateEntries }
 
 func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
 	return slices.Clone(f.Submissions)

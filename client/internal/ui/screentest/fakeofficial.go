@@ -3,6 +3,7 @@ package screentest
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -62,6 +63,10 @@ func (f *FakeOfficial) meetingContext() agenda.MeetingContext {
 func (f *FakeOfficial) textDigest() string { return fakeFile(f.Text, 1).Hash }
 
 func (f *FakeOfficial) Inbox() []officialdocs.InboxEntry { return f.Entries }
+
+func (f *FakeOfficial) Issued() []officialdocs.InboxEntry {
+	return slices.DeleteFunc(slices.Clone(f.Entries), func(e officialdocs.InboxEntry) bool { return e.Step.NeedsAction() })
+}
 
 func (f *FakeOfficial) Rows(string) []officialdocs.Row {
 	return officialdocs.BuildRows(f.meetingContext())

@@ -43,6 +43,7 @@ func SampleSignIn() device.SignInView {
 
 func SampleMeetings() agenda.MeetingsView {
 	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.ConnLive}, Me: SampleUser, Loaded: true, CanCreate: true,
+		Today: time.Date(2026, 11, 23, 0, 0, 0, 0, time.Local),
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 			Starts: SampleMeetingTime.Add(-30 * time.Minute), Ends: SampleMeetingTime.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
 		Upcoming: []agenda.MeetingRow{

@@ -222,7 +222,7 @@ func FakeBeforeMeeting(i agenda.InvitationStatus) func() *Fake {
 // FakeWithNewDocuments returns a fake with new items and documents in a meeting that is today.
 func FakeWithNewDocuments() *Fake {
 	f := FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
-	f.ReadingListView = SampleReadingList()
+	f.UpdateEntries, f.ReadingListView = SampleReadingList()
 	f.MeetingsView.Upcoming[0].StartsToday = true
 	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
 	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
@@ -256,7 +256,7 @@ var SampleTaskStats = []task.Stats{
 }
 
 // SampleReadingList returns the recent changes and the documents to read for two meetings.
-func SampleReadingList() agenda.ReadingListView {
+func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.ReadingListView) {
 	title, next := "Phiên họp thường kỳ tháng 11 năm 2026", "Phiên họp chuyên đề về chuyển đổi số"
 	two := SampleDocuments("i2")
 	renewed := two[0]
@@ -273,8 +273,11 @@ func SampleReadingList() agenda.ReadingListView {
 	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
 	moved := of(later, agenda.UpdateKindSchedule, agenda.DocumentRow{}, "")
 	moved.Item, moved.ItemNumber = "", ""
-	return agenda.ReadingListView{
-		Updates: []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved},
+	updates = []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved}
+	started := of(now, "", fresh, "")
+	started.Document.LastReadPage, started.NotedPages = 4, 2
+	return updates, agenda.ReadingListView{
+		Started: []agenda.ReadingListEntry{started},
 		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.ResponsibilityToVote), of(now, "", renewed, agenda.ResponsibilityToReport),
 			of(later, "", fresh, agenda.ResponsibilityToDecide), of(later, "", fresh, agenda.ResponsibilityToVote)},
 	}

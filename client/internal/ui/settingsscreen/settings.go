@@ -173,11 +173,6 @@ func (a *Area) unsentDataWarnings() (lines []string) {
 	return lines
 }
 
-// UserButton returns the button that shows the user's name and opens the settings.
-func (a *Area) UserButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.User, a.Agenda.Meetings().Me.Name, a.Open).WithLabelBeside()
-}
-
 // SettingsButton returns the button that opens the settings before sign-in.
 func (a *Area) SettingsButton() fyne.CanvasObject {
 	return widget.NewIconButton(icons.Settings, i18n.T("common.settings"), a.Open).WithLabelBeside()

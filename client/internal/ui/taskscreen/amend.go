@@ -64,7 +64,7 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
 		objects, foot = append(objects, widget.NewWrappingRow(theme.Gap, save)), nil
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
 }
 
 // helperName returns the name of a current or newly added helper.

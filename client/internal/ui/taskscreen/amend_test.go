@@ -24,15 +24,15 @@ func fakeWithHelper() *screentest.Fake {
 func taskEditScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	amend := func(s *screentest.Harness) {
-		areaUnderTest(s).openTask("theirs")
+		areaUnderTest(s).OpenTask("theirs")
 		s.TopView().(*taskPage).openTaskEditor()
 	}
 	remind := func(s *screentest.Harness) {
-		areaUnderTest(s).openTask("theirs")
+		areaUnderTest(s).OpenTask("theirs")
 		s.TopView().(*taskPage).openReminders()
 	}
 	more := func(s *screentest.Harness) {
-		areaUnderTest(s).openTask("theirs")
+		areaUnderTest(s).OpenTask("theirs")
 		s.Tap(i18n.T("common.more_actions"))
 	}
 	return map[string]taskScreenCase{
@@ -52,7 +52,7 @@ func TestTaskEditScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskEd
 func TestEditAssignedTask(t *testing.T) {
 	f := fakeWithHelper()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).openTask("theirs")
+	areaUnderTest(s).OpenTask("theirs")
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.amend"))
@@ -83,7 +83,7 @@ func TestEditAssignedTask(t *testing.T) {
 // schedule is selected.
 func TestSelectReminderSchedule(t *testing.T) {
 	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).openTask("theirs")
+	areaUnderTest(s).OpenTask("theirs")
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
 		s.Tap(i18n.T("common.more_actions"))
 		s.Tap(i18n.T("task.remind"))

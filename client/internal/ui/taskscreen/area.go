@@ -26,12 +26,6 @@ type Area struct {
 	OpenTaskOrigin func(o tasks.Origin)
 }
 
-// HomeSection returns the task card and button of the home screen.
-func (a *Area) HomeSection() display.Section {
-	summary := a.taskSummary()
-	return display.Section{Model: summary, Draw: func() []fyne.CanvasObject { return a.tasksCard(summary) }}
-}
-
 // ConclusionSection returns the suggested and assigned tasks of an item's conclusion. revision is 0 if there is no
 // conclusion yet.
 func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision int) display.Section {

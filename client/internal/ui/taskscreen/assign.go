@@ -21,11 +21,6 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// newTaskButton returns the button that opens the form for a new task.
-func (a *Area) newTaskButton() fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.ButtonTinted, func() { a.openAssignTaskForm(tasks.TaskDraft{}) }).WithIcon(icons.Plus))
-}
-
 // openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
 // from the description as the user types.
 func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
@@ -86,7 +81,7 @@ func (v *assignTaskForm) draftStorageKey() string {
 }
 
 func (v *assignTaskForm) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.candidates.CanAssign {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}

@@ -4,44 +4,22 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 )
 
-// assignedTasksCard returns the card that opens the tasks assigned by the user.
-func (a *Area) assignedTasksCard(assigned []tasks.TaskRow) fyne.CanvasObject {
-	open, late := 0, 0
-	for _, r := range assigned {
-		if !r.IsFinished() {
-			open++
-		}
-		if r.Overdue {
-			late++
-		}
-	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), ShowChevron: true}
-	if late > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNegative).WithIcon(icons.TriangleAlert))
-	}
-	return widget.NewCard(data, func() { a.Shell.Push(&taskBoard{Area: a, scroll: pane.NewScroll()}) })
-}
-
-// taskBoard lists the tasks assigned by the user, overdue first, with search and optional grouping by unit or meeting.
+// taskBoard is the tab with the tasks assigned by the user, overdue first, with search and optional grouping by unit or meeting.
 type taskBoard struct {
-	shell.BaseView
 	*Area
 	query           tasks.AssignedTaskQuery
 	scroll          *widget.Scroll
 	searchField     *input.TextField
 	language        i18n.Language // the UI language when the field was built
 	list            *pane.Component
-	status          agenda.Status
 	maxListedTasks  int  // number of tasks listed
 	filtersExpanded bool // applies to phones only
 }
@@ -49,17 +27,7 @@ type taskBoard struct {
 // tasksPageSize is how many tasks are listed initially, and how many the "show more" button adds.
 const tasksPageSize = 50
 
-func (v *taskBoard) Title() string { return i18n.T("task.given") }
-
-func (v *taskBoard) Model() any {
-	v.status = v.Agenda.Meetings().Status
-	if v.list != nil && v.language == i18n.CurrentLanguage() {
-		v.refreshList()
-	}
-	return []any{v.status, i18n.CurrentLanguage()}
-}
-
-func (v *taskBoard) Draw() fyne.CanvasObject {
+func (v *taskBoard) build() []fyne.CanvasObject {
 	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
 		v.language, v.searchField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("task.find"))
 		v.searchField.SetText(v.query.Search)
@@ -67,9 +35,8 @@ func (v *taskBoard) Draw() fyne.CanvasObject {
 		v.searchField.OnCancelled = v.Shell.Pop
 	}
 	v.list = pane.NewComponent()
-	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.searchField, v.filterControls(), v.list.Object())
 	v.refreshList()
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title(), v.taskReportButtons(v.query.Status == tasks.FilterFinished)...), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return []fyne.CanvasObject{v.searchField, v.filterControls(), v.list.Object()}
 }
 
 // filterControls builds the status filter and the sort order. On a phone they collapse into one button to save space.
@@ -128,10 +95,10 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			if g.OverdueCount > 0 {
 				late = i18n.N("task.late_count", g.OverdueCount)
 			}
-			out = append(out, widget.WithPadding(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
+			out = append(out, widget.WithPadding(0, 6, widget.Column(2, widget.NewText(name, widget.StyleCardTitle), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
 		}
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
-			out = append(out, v.taskCard(r))
+			out = append(out, v.TaskCard(r))
 		}
 		if left -= len(g.Rows); left < 0 {
 			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {

@@ -106,6 +106,7 @@ func (v *taskPage) authorName(who task.PersonID) string {
 // buttons returns the buttons for the user's next steps, or nil if there are none.
 func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
 	actions, more := v.availableActions()
+	isPrimary = isPrimary && len(actions) > 0
 	if len(more) > 0 {
 		actions = append(actions, taskAction{"common.more_actions", icons.Ellipsis, func() { v.showMoreActions(more) }})
 	}

@@ -23,11 +23,6 @@ type taskCalendar struct {
 	feed   pane.Remote[protocol.TaskCalendar]
 }
 
-// calendarButton returns the button that opens the calendar feed screen.
-func (a *Area) calendarButton() fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.ButtonTinted, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
-}
-
 func newTaskCalendar(a *Area) *taskCalendar {
 	v := &taskCalendar{Area: a, scroll: pane.NewScroll()}
 	v.feed.Load(a.Shell.Host, protocol.GetTaskCalendar.At(), nil)
@@ -52,7 +47,7 @@ func (v *taskCalendar) Model() any {
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
 	b := pane.FillScrollWithColumn(v.scroll, 640, append(v.feed.Status(), v.buildContent()...)...)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 func (v *taskCalendar) buildContent() []fyne.CanvasObject {

@@ -59,7 +59,7 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		out = append(out, widget.NewCard(data, func() { a.openAssignTaskForm(w) }))
 	}
 	for _, r := range set.AssignedTasks {
-		out = append(out, a.taskCard(r))
+		out = append(out, a.TaskCard(r))
 	}
 	if set.CanAssign {
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))

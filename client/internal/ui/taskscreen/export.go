@@ -14,15 +14,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// taskReportButtons returns the statistics and export buttons of the task board.
-func (a *Area) taskReportButtons(includeClosed bool) (actions []fyne.CanvasObject) {
-	actions = append(actions, widget.NewIconButton(icons.ChartColumn, i18n.T("task.figures"), func() { a.Shell.Push(newTaskStatsPage(a)) }))
-	if a.Shell.Options.SaveFile != nil {
-		actions = append(actions, widget.NewIconButton(icons.Download, i18n.T("common.save"), func() { a.Shell.Push(&taskExportPage{Area: a, scroll: pane.NewScroll(), includeClosed: includeClosed}) }))
-	}
-	return actions
-}
-
 // taskExportPage is the screen for exporting the task list as XLSX, PDF or DOCX.
 type taskExportPage struct {
 	shell.BaseView
@@ -50,7 +41,7 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 		forms = append(forms, widget.NewButton(i18n.T(f.key), widget.ButtonTinted, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge))
 	}
 	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, which, widget.NewWrappingRow(theme.Gap, forms...), widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary))
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 func (v *taskExportPage) save(format string) {

@@ -27,7 +27,7 @@ func taskReportScreens() map[string]struct {
 	then func(*screentest.Harness)
 } {
 	dark := screentest.EnglishOptions(theme.Dark)
-	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }
+	board := openAssignedTab
 	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }
 	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaUnderTest(s))) }
 	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaUnderTest(s))) }
@@ -74,10 +74,8 @@ func TestExportTaskList(t *testing.T) {
 		done(nil)
 	}
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()})
-	if !s.TapIcon(i18n.T("common.save")) {
-		t.Fatal("the board has no export button")
-	}
+	openAssignedTab(s)
+	s.TapInMenu(i18n.T("task.save"))
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("reports.excel"))
 	s.RunQueuedWork()
@@ -102,8 +100,8 @@ func TestTaskStatistics(t *testing.T) {
 	f := fakeWithTasks()
 	f.CommandErr = device.NewError("network")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()})
-	s.TapIcon(i18n.T("task.figures"))
+	openAssignedTab(s)
+	s.TapInMenu(i18n.T("task.figures"))
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
@@ -138,7 +136,9 @@ func testCalendarFeedURL(t *testing.T) {
 			s.RunQueuedWork()
 		}
 	}
-	press("task.calendar", "task.calendar_make", "task.calendar_copy")
+	s.TapInMenu(i18n.T("task.calendar"))
+	s.RunQueuedWork()
+	press("task.calendar_make", "task.calendar_copy")
 	feedURL := func() string { return f.CalendarURL(protocol.TaskCalendar{Path: f.CalendarPath}) }
 	first := feedURL()
 	if got := fyne.CurrentApp().Clipboard().Content(); first == "" || got != first {

@@ -22,38 +22,14 @@ import (
 // dueSoonWorkingDays is how many working days before its due date a task counts as due soon.
 const dueSoonWorkingDays = 5
 
-// taskSummary holds the task counts shown above the meeting list.
-type taskSummary struct {
-	HasTasks, CanAssign                  bool
-	WaitingCount, OverdueCount, NewCount int
-}
-
-func (a *Area) taskSummary() taskSummary {
-	b := a.Tasks.Board()
-	return taskSummary{len(b.AssignedToUser)+len(b.AssignedByUser) > 0, a.Assign.CanAssignTasks(), b.NeedsActionCount, b.OverdueCount, b.UnseenCount}
-}
-
-// tasksCard returns the card that opens the user's tasks and shows what needs attention. It returns nil if the user
-// has no tasks and cannot assign any.
-func (a *Area) tasksCard(summary taskSummary) []fyne.CanvasObject {
-	if !summary.HasTasks && !summary.CanAssign {
-		return nil
+// Open shows the user's tasks. If their own tab would be empty, it shows the tasks that they assigned.
+func (a *Area) Open() {
+	v, b := newTasksPage(a), a.Tasks.Board()
+	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || r.HasUnseenChange }
+	if len(b.AssignedToUser) == 0 && len(b.AssignedByUser) > 0 && !slices.ContainsFunc(b.AssignedByUser, concernsUser) {
+		v.assigned = &taskBoard{Area: a, scroll: v.scroll}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), ShowChevron: true}
-	if summary.OverdueCount > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", summary.OverdueCount), widget.ChipNegative).WithIcon(icons.TriangleAlert))
-	}
-	if summary.WaitingCount > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", summary.WaitingCount), widget.ChipAccent))
-	}
-	if summary.NewCount > 0 && summary.WaitingCount == 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.new_count", summary.NewCount), widget.ChipAccent))
-	}
-	out := []fyne.CanvasObject{widget.NewCard(data, func() { a.Shell.Push(newTasksPage(a)) })}
-	if summary.CanAssign {
-		out = append(out, a.newTaskButton())
-	}
-	return out
+	a.Shell.Push(v)
 }
 
 // tasksPage lists the user's tasks: first those that await the user's response, then the overdue ones.
@@ -64,38 +40,75 @@ type tasksPage struct {
 	status     agenda.Status
 	canAssign  bool
 	showClosed bool
+	assigned   *taskBoard // nil unless its tab is selected
 	scroll     *widget.Scroll
 }
 
 func newTasksPage(a *Area) *tasksPage { return &tasksPage{Area: a, scroll: pane.NewScroll()} }
 
 type tasksModel struct {
-	Board     tasks.Board
-	Status    agenda.Status
-	CanAssign bool
-	Language  i18n.Language
+	Board       tasks.Board
+	Status      agenda.Status
+	CanAssign   bool
+	AssignedTab bool
+	Language    i18n.Language
 }
 
 func (v *tasksPage) Model() any {
 	v.board, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
-	return tasksModel{v.board, v.status, v.canAssign, i18n.CurrentLanguage()}
+	if v.assigned != nil {
+		v.assigned.refreshList()
+	}
+	return tasksModel{v.board, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage()}
 }
 
-func (v *tasksPage) Title() string { return i18n.T("task.mine") }
+func (v *tasksPage) Title() string { return i18n.T("place.tasks") }
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (v *tasksPage) StartSearch() { v.Shell.OpenPlace(shell.PlaceSearch) }
 
 func (v *tasksPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, v.Title())
-	objects := v.buildTaskGroups()
-	if len(objects) == 0 {
+	var objects []fyne.CanvasObject
+	if v.assigned != nil {
+		objects = v.assigned.build()
+	} else if objects = v.buildTaskGroups(); len(objects) == 0 {
 		objects = append(objects, v.emptyState())
 	}
+	return v.Shell.ListPage(v.header(), v.status, v.scroll, objects...)
+}
+
+func (v *tasksPage) selectTab(tab int) {
+	if v.assigned = nil; tab == 1 {
+		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
+	}
+	v.scroll.ScrollToTop()
+	v.Shell.Redraw()
+}
+
+func (v *tasksPage) header() widget.PageHeader {
+	h := widget.PageHeader{Title: v.Title(), OnTab: v.selectTab}
+	addToMenu := func(icon icons.Name, key string, newView func() shell.View) {
+		h.Menu = append(h.Menu, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: func() { v.Shell.Push(newView()) }})
+	}
 	if v.canAssign {
-		objects = append(objects, v.newTaskButton())
+		assign := widget.NewButton(i18n.T("task.give"), widget.ButtonFilled, func() { v.openAssignTaskForm(tasks.TaskDraft{}) })
+		h.Actions = append(h.Actions, assign.WithIcon(icons.Plus))
 	}
-	if len(v.board.AssignedToUser)+len(v.board.AssignedByUser) > 0 {
-		objects = append(objects, v.calendarButton())
+	addToMenu(icons.Calendar, "task.calendar", func() shell.View { return newTaskCalendar(v.Area) })
+	if v.assigned != nil {
+		h.SelectedTab = 1
+	} else if len(v.board.AssignedByUser) == 0 {
+		return h
 	}
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	h.Tabs = []string{i18n.T("task.mine"), i18n.T("task.given")}
+	addToMenu(icons.ChartColumn, "task.figures", func() shell.View { return newTaskStatsPage(v.Area) })
+	if v.Shell.Options.SaveFile != nil {
+		addToMenu(icons.Download, "task.save", func() shell.View {
+			showsFinished := v.assigned != nil && v.assigned.query.Status == tasks.FilterFinished
+			return &taskExportPage{Area: v.Area, scroll: pane.NewScroll(), includeClosed: showsFinished}
+		})
+	}
+	return h
 }
 
 func (v *tasksPage) emptyState() fyne.CanvasObject {
@@ -131,10 +144,10 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	group := func(key string, rows []tasks.TaskRow) {
 		if len(rows) > 0 {
-			out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
+			out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleCardTitle)))
 		}
 		for _, r := range rows {
-			out = append(out, v.taskCard(r))
+			out = append(out, v.TaskCard(r))
 		}
 	}
 	group("task.waiting", waiting)
@@ -142,9 +155,6 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
-	if len(v.board.AssignedByUser) > 0 {
-		out = append(out, v.assignedTasksCard(v.board.AssignedByUser))
-	}
 	if v.showClosed {
 		group("task.over", finished)
 	} else if len(finished) > 0 {
@@ -165,14 +175,14 @@ func taskTitle(t task.Task) string {
 	return display.Truncate(first, maxTaskTitleRunes)
 }
 
-// taskCard builds the list card of a task: title, person, due date and status.
-func (a *Area) taskCard(r tasks.TaskRow) fyne.CanvasObject {
+// TaskCard builds the list card of a task: title, person, due date and status.
+func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	who := i18n.T("task.from", r.Assigner.Name)
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
 	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
-	return widget.NewCard(data, func() { a.openTask(r.ID) })
+	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
 }
 
 func taskIcon(r tasks.TaskRow) widget.Badge {
@@ -203,11 +213,15 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
 	}
+	waiting := widget.ChipNeutral
+	if r.NeedsAction {
+		waiting = widget.ChipWaiting
+	}
 	for _, w := range pendingRequests(r) {
-		add(i18n.T(w.chipTranslationKey), widget.ChipAccent, w.icon)
+		add(i18n.T(w.chipTranslationKey), waiting, w.icon)
 	}
 	if r.CanTakeOver {
-		add(i18n.T("task.no_giver"), widget.ChipAccent, icons.Users)
+		add(i18n.T("task.no_giver"), waiting, icons.Users)
 	}
 	switch {
 	case r.State == task.Confirmed:
@@ -215,9 +229,9 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	case r.State == task.Withdrawn:
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
-		add(i18n.T("task.handed_in"), widget.ChipAccent, icons.Send)
+		add(i18n.T("task.handed_in"), waiting, icons.Send)
 	case r.State == task.Open && r.IsAssignee:
-		add(i18n.T("task.open"), widget.ChipAccent, icons.Bell)
+		add(i18n.T("task.open"), waiting, icons.Bell)
 	case r.State == task.Open:
 		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}

@@ -12,7 +12,7 @@ import (
 // Without an update, finished tasks and tasks that the user assigned are behind a button.
 func TestEveryTaskCountedAsUpdatedIsListed(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.TaskBoard = tasks.Board{Loaded: true, UnseenCount: 2,
+	f.TaskBoard = tasks.Board{Loaded: true,
 		AssignedToUser: []tasks.TaskRow{{IsAssignee: true, HasUnseenChange: true, Task: task.Task{ID: "done", Description: "Rà soát quỹ đất", State: task.Confirmed}}},
 		AssignedByUser: []tasks.TaskRow{{IsApprover: true, HasUnseenChange: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Accepted}}}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

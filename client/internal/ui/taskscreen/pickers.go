@@ -109,7 +109,7 @@ func (v *personPicker) Draw() fyne.CanvasObject {
 		}
 	}
 	v.refreshList()
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.scroll, nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.scroll, nil)
 }
 
 func (v *personPicker) matchingPeople() []device.PersonRow {
@@ -201,7 +201,7 @@ func (v *datePicker) Draw() fyne.CanvasObject {
 	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
 	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("search_meetings.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
 	none := widget.NewButton(i18n.T("task.no_due"), widget.ButtonTinted, func() { v.pick("") })
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, 560, head, grid, widget.NewWrappingRow(theme.Gap, none)), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 560, head, grid, widget.NewWrappingRow(theme.Gap, none)), nil)
 }
 
 func (v *datePicker) changeMonth(months int) {

@@ -83,5 +83,5 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 		}))
 	}
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(a.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }

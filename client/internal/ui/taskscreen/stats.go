@@ -61,7 +61,7 @@ func (v *taskStatsPage) Draw() fyne.CanvasObject {
 		v.refreshChart()
 	}
 	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
 }
 
 // filterControls returns the grouping choice, and the year filter if there are several years.

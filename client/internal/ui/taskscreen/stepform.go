@@ -182,7 +182,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel).WithHeight(widget.ButtonHeightLarge),
 		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), pane.FillScrollWithColumn(f.scroll, 640, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}), pane.FillScrollWithColumn(f.scroll, 640, objects...), nil)
 }
 
 // refreshAttachmentList refreshes the list of attachments and the button that adds more.

@@ -34,14 +34,14 @@ func fakeWithSubtasks() *screentest.Fake {
 func subtaskScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	give := func(s *screentest.Harness) {
-		areaUnderTest(s).openTask("going")
+		areaUnderTest(s).OpenTask("going")
 		s.TopView().(*taskPage).assignSubtask()
 		s.Window.Canvas().Unfocus()
 	}
 	return map[string]taskScreenCase{
 		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, setupThatOpensTask("going")},
 		"task-parts-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
-			areaUnderTest(s).openTask("going")
+			areaUnderTest(s).OpenTask("going")
 			scroll := s.TopView().(*taskPage).scroll
 			scroll.Offset = fyne.NewPos(0, 580)
 			scroll.Refresh()
@@ -59,7 +59,7 @@ func TestSubtaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, subtask
 func TestAssignSubtask(t *testing.T) {
 	f := fakeWithSubtasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).openTask("going")
+	areaUnderTest(s).OpenTask("going")
 	if !s.ShowsText(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("the progress of the subtasks is not shown")
 	}
@@ -85,7 +85,7 @@ func TestAssignSubtask(t *testing.T) {
 func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 	f := fakeWithSubtasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).openTask("going")
+	areaUnderTest(s).OpenTask("going")
 	s.TopView().(*taskPage).assignSubtask()
 	v := s.TopView().(*assignTaskForm)
 	if v.canAssignTo("khoi") || v.canAssignTo(screentest.SampleUser.ID) || !v.canAssignTo("nam") {

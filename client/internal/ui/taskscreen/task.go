@@ -36,11 +36,15 @@ type taskModel struct {
 	Language i18n.Language
 }
 
-func (a *Area) openTask(id task.ID) {
+// OpenTask shows one task.
+func (a *Area) OpenTask(id task.ID) {
 	a.Shell.Push(&taskPage{Area: a, id: id, scroll: pane.NewScroll()})
 }
 
 func (v *taskPage) Title() string { return i18n.T("task.title") }
+
+// TaskID returns the ID for the page's address.
+func (v *taskPage) TaskID() task.ID { return v.id }
 
 func (v *taskPage) Model() any {
 	a := v.Area
@@ -54,7 +58,7 @@ func (v *taskPage) Model() any {
 }
 
 func (v *taskPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
 	if !v.data.Exists {
 		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
@@ -71,7 +75,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 	asks := v.buildPendingDecisionPanels()
 	asks = append(asks, v.buildTakeOverTaskPanel(len(asks) == 0)...)
-	objects = append(objects, pane.Paragraphs(r.Description, widget.StyleCardTitle))
+	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
@@ -81,14 +85,14 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.subtaskSection()...)
 	if w := v.data.Related.Parent; w.ID != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), ShowChevron: true}, func() { v.openTask(w.ID) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), ShowChevron: true}, func() { v.OpenTask(w.ID) }))
 	}
 	if o := v.data.Origin; o.Meeting != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, ShowChevron: true}, func() {
 			v.OpenTaskOrigin(o)
 		}))
 	}
-	objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
+	objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)))
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}
@@ -101,7 +105,7 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	var lines []fyne.CanvasObject
 	add := func(key, caption string) {
 		if caption != "" {
-			lines = append(lines, widget.Column(2, widget.NewText(i18n.T(key), widget.StyleSecondary), widget.NewText(caption, widget.StyleStrong)))
+			lines = append(lines, widget.Column(2, widget.NewText(i18n.T(key), widget.StyleSecondary), widget.NewText(caption, widget.StyleBody)))
 		}
 	}
 	if r.Due != "" {
@@ -172,7 +176,7 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	if p.OnBehalfOfName != "" {
 		who = i18n.T("task.for", p.AuthorName, p.OnBehalfOfName)
 	}
-	lines := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleStrong), widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary)}
+	lines := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleBody), widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary)}
 	about := p.To.Name
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = i18n.T("task.no_due")
@@ -235,7 +239,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 			done++
 		}
 	}
-	out = append(out, widget.WithPadding(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
+	out = append(out, widget.WithPadding(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleCardTitle),
 		widget.NewText(i18n.T("task.parts_done", i18n.FormatNumber(done), i18n.FormatNumber(all)), widget.StyleSecondary))))
 	for _, r := range parts {
 		out = append(out, v.subtaskCard(r))
@@ -252,5 +256,5 @@ func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}
-	return widget.NewCard(data, func() { a.openTask(r.ID) })
+	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
 }

@@ -14,7 +14,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/minutesscreen"
 	"phonghop/client/internal/ui/screentest"
@@ -51,7 +50,7 @@ func fakeWithTasks() *screentest.Fake {
 	asks.Extension = task.RequestToAssigner{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.DaysFromDeadline = 19
-	f.TaskBoard = tasks.Board{Loaded: true, NeedsActionCount: 3, OverdueCount: 1, UnseenCount: 1,
+	f.TaskBoard = tasks.Board{Loaded: true,
 		AssignedToUser: []tasks.TaskRow{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
@@ -67,15 +66,20 @@ func fakeWithTasks() *screentest.Fake {
 	return f
 }
 
-func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(areaUnderTest(s))) }
+func openTaskList(s *screentest.Harness) { s.OpenPlace(shell.PlaceTasks) }
+
+func openAssignedTab(s *screentest.Harness) {
+	openTaskList(s)
+	s.TopView().(*tasksPage).selectTab(1)
+}
 
 func setupThatOpensTask(id task.ID) func(*screentest.Harness) {
-	return func(s *screentest.Harness) { areaUnderTest(s).openTask(id) }
+	return func(s *screentest.Harness) { areaUnderTest(s).OpenTask(id) }
 }
 
 func setupThatOpensActionForm(id task.ID, build formActionBuilder) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		areaUnderTest(s).openTask(id)
+		areaUnderTest(s).OpenTask(id)
 		s.TopView().(*taskPage).openForm(build(s.TopView().(*taskPage)))
 		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 	}
@@ -140,9 +144,11 @@ func taskScreenCases() map[string]taskScreenCase {
 			return f
 		}, setupThatOpensActionForm("late", reportProgressAction)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll(), query: tasks.AssignedTaskQuery{GroupBy: tasks.ByUnit}})
+			openAssignedTab(s)
+			s.TopView().(*tasksPage).assigned.query.GroupBy = tasks.ByUnit
+			s.Redraw()
 		}},
-		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }},
+		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, openAssignedTab},
 		"task-day":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaUnderTest(s), "2026-11-27", func(string) {})) }},
 		"task-person": {screentest.TabletSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
 			areaUnderTest(s).pickPerson("task.lead", func(device.PersonRow) {})
@@ -157,13 +163,14 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	f := fakeWithTasks()
 	f.MayAssign = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	openTaskList(s)
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].DueDate != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
-	if len(s.Views()) != 1 || len(f.TextsByName) != 0 {
+	if len(s.Views()) != 2 || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after assigning")
 	}
 	s.Tap(i18n.T("task.give"))
@@ -176,10 +183,11 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
 	f.CommandErr = device.NewError("not_allowed")
 	s.Tap(i18n.T("task.give_now"))
-	if len(f.TextsByName) == 0 || len(s.Views()) != 2 {
+	if len(f.TextsByName) == 0 || len(s.Views()) != 3 {
 		t.Error("the input is lost after a refusal")
 	}
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize) // simulate a restart
+	openTaskList(s)
 	s.Tap(i18n.T("task.give"))
 	if got := s.TopView().(*assignTaskForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("text after a restart = %q", got)
@@ -217,7 +225,7 @@ func TestTaskLifecycle(t *testing.T) {
 	f := fakeWithTasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("task.mine"))
+	s.Tap(i18n.T("place.tasks"))
 	s.Tap(taskTitle(f.TaskBoard.AssignedToUser[0].Task))
 	s.Tap(i18n.T("task.do.accept"))
 	s.ExpectCommands("saw task new", task.Accept{Ref: task.Ref{Task: "new"}})
@@ -228,7 +236,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands(task.Ask{Ref: task.Ref{Task: "new"}, Message: task.Message{Step: devicetest.NewID, Text: "Có gồm trụ sở cấp xã không?"}})
 	s.Pop()
-	areaUnderTest(s).openTask("late")
+	areaUnderTest(s).OpenTask("late")
 	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.more_time"))
 	typeComment(s, "Chờ số liệu")
@@ -241,13 +249,13 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("hand in late: , 0 files")
 	s.Pop()
-	areaUnderTest(s).openTask("judge")
+	areaUnderTest(s).OpenTask("judge")
 	s.Tap(i18n.T("task.return"))
 	typeComment(s, "Thiếu phụ lục")
 	s.Tap(i18n.T("common.send"))
 	s.Tap(i18n.T("task.confirm"))
 	s.ExpectCommands(task.Return{Ref: task.Ref{Task: "judge"}, Result: "h1", Text: "Thiếu phụ lục"}, "confirm h1 of judge")
-	areaUnderTest(s).openTask("asks")
+	areaUnderTest(s).OpenTask("asks")
 	s.Tap(i18n.T("task.grant"))
 	s.ExpectCommands("due of asks: 2026-12-04, ")
 	s.Tap(i18n.T("task.decline"))
@@ -267,7 +275,7 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	areaUnderTest(s).openTask("late")
+	areaUnderTest(s).OpenTask("late")
 	s.Tap(i18n.T("task.do.report"))
 	typeComment(s, "Đã làm việc")
 	s.Tap(i18n.T("task.add_file"))
@@ -312,7 +320,7 @@ func TestTaskBoardFilters(t *testing.T) {
 	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
 	s.Tap(i18n.T("task.given"))
-	v := s.TopView().(*taskBoard)
+	v := s.TopView().(*tasksPage).assigned
 	v.searchField.SetText("ngân sách")
 	v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
 	if want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {

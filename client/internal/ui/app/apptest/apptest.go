@@ -47,11 +47,12 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
+	polls := consultations.New(&f.Consultation, &f.Consultation)
 	return app.Services{
 		Shell:             shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
 		SignIn:            signinscreen.Services{Device: f},
 		Settings:          settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f},
-		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, LoadDocument: f.Document},
+		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, Tasks: f, Polls: polls, Official: &f.Official, LoadDocument: f.Document},
 		Agenda:            agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
 		Attendance:        attendancescreen.Services{Commands: f, RollCall: f},
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
@@ -63,7 +64,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
 		Library:           libraryscreen.Services{Commands: &f.Library, Library: &f.Library, Documents: &f.Library},
-		Consultations:     consultationscreen.Services{Commands: &f.Consultation, Device: f, Consultations: consultations.New(&f.Consultation, &f.Consultation), Uploads: f, LoadDocument: f.Document},
+		Consultations:     consultationscreen.Services{Commands: &f.Consultation, Device: f, Consultations: polls, Uploads: f, LoadDocument: f.Document},
 		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Commands: f, Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f, LoadDocument: f.TaskDocument},
 		Device:            f, Meetings: f, Documents: f, Covers: screentest.FakeCovers{},

@@ -15,8 +15,11 @@ var weekdayTranslationKeys = [...]string{"date.sunday", "date.monday", "date.tue
 // FormatDate formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026".
 // It uses t's own time zone, so convert t to the room's zone first.
 func FormatDate(t time.Time) string {
-	return T(weekdayTranslationKeys[t.Weekday()]) + ", " + datefmt.Date(t)
+	return FormatWeekday(t) + ", " + datefmt.Date(t)
 }
+
+// FormatWeekday returns the name of the day of the week.
+func FormatWeekday(t time.Time) string { return T(weekdayTranslationKeys[t.Weekday()]) }
 
 // FormatDuration formats d as "2:40" or "1:02:40". A negative duration gives "0:00".
 func FormatDuration(d time.Duration) string {

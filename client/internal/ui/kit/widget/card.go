@@ -23,6 +23,7 @@ type Badge struct {
 // CardData is the content of a Card.
 type CardData struct {
 	Badge       Badge
+	Leading     fyne.CanvasObject // such as a cover, at its minimum size; instead of Badge
 	Title       string
 	Subtitle    string
 	Chips       []*Chip
@@ -30,6 +31,7 @@ type CardData struct {
 	IsWaiting   bool // amber: the row waits for the user
 	ClampsTitle bool // the whole title is shown elsewhere, although the row has no chevron
 	ShowChevron bool // pressing the card navigates to another screen, so a long title is clamped
+	ChipsBelow  bool // even if they fit beside the title
 	Compact     bool // no border, for rows in a sidebar
 }
 
@@ -180,6 +182,11 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 		p.badgeSize = theme.Scaled(32)
 		p.textX += p.badgeSize + theme.Scaled(theme.Gap)
 	}
+	var leading fyne.Size
+	if c.data.Leading != nil {
+		leading = c.data.Leading.MinSize()
+		p.badgeSize, p.textX = leading.Height, p.padding+leading.Width+theme.Scaled(theme.Gap)
+	}
 	if c.data.ShowChevron {
 		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
 	}
@@ -194,7 +201,8 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	objects := c.chips()
 	if len(objects) > 0 {
 		p.chipsWidth = naturalFlowWidth(objects, chips)
-		p.chipsAreBelowText = p.chipsWidth > available*0.45 || p.headerHeight > 0 || available-p.chipsWidth-theme.Scaled(16) < minTextWidthBesideChips
+		p.chipsAreBelowText = c.data.ChipsBelow || p.chipsWidth > available*0.45 || p.headerHeight > 0 ||
+			available-p.chipsWidth-theme.Scaled(16) < minTextWidthBesideChips
 		if p.chipsAreBelowText {
 			p.chipsWidth = available
 		}
@@ -210,7 +218,7 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
 	}
-	p.height = max(c.minHeight(), p.headerHeight+content+theme.ScaledControl(22), p.heightOfChipsBesideText()+theme.ScaledControl(16))
+	p.height = max(c.minHeight(), p.headerHeight+content+theme.ScaledControl(22), max(leading.Height, p.heightOfChipsBesideText())+theme.ScaledControl(16))
 	return p
 }
 
@@ -250,6 +258,9 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.Place(circle, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
 		render.Place(number, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
+		if o := c.data.Leading; o != nil {
+			render.Place(o, p.padding, middle-p.badgeSize/2, o.MinSize().Width, p.badgeSize)
+		}
 		side := theme.Scaled(22)
 		render.Place(icon, p.padding+(p.badgeSize-side)/2, middle-side/2, side, side)
 		c.placeText(p, size)
@@ -265,6 +276,9 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 		}
 		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
 		d.Children = append([]fyne.CanvasObject{background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+		if c.data.Leading != nil {
+			d.Children = append(d.Children, c.data.Leading)
+		}
 	}
 	d.OnMinSize = func() fyne.Size {
 		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width

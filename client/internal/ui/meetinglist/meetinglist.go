@@ -28,22 +28,21 @@ const (
 
 // List remembers the chosen view and period across redraws. Use it only on the main goroutine.
 type List struct {
-	onOpen   func(meetingID string)
 	onChange func()
 	table    *table.Table
 	view     view
-	day      time.Time // a day of the displayed period; zero for today
+	calendar Calendar
 }
 
 // New creates a list. It calls onChange when it must be built again.
 func New(onOpen func(meetingID string), onChange func()) *List {
-	l := &List{onOpen: onOpen, onChange: onChange, table: table.New(columns()...)}
+	l := &List{onChange: onChange, table: table.New(columns()...), calendar: Calendar{OnOpen: onOpen, OnChange: onChange}}
 	l.table.OnActivated = onOpen
 	return l
 }
 
 // Model returns a value that changes whenever Build would give another result for the same meetings.
-func (l *List) Model(now time.Time) any { return []any{l.view, l.day, startOfDay(now)} }
+func (l *List) Model(now time.Time) any { return []any{l.view, l.calendar.day, startOfDay(now)} }
 
 // Build returns the view switch and the meetings, for a column as wide as the window. The table keeps the order of
 // meetings. Times are shown in the device's time zone.
@@ -56,24 +55,39 @@ func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasO
 		l.updateTable(meetings)
 		return []fyne.CanvasObject{widget.NewWrappingRow(0, views), l.table}
 	}
-	today, day := startOfDay(now), l.day
+	return l.calendar.Build(meetings, now, l.view == weekView, views)
+}
+
+// Calendar is the calendar without the table. It remembers its period across redraws.
+type Calendar struct {
+	OnOpen   func(meetingID string)
+	OnChange func()    // the calendar must be built again
+	day      time.Time // a day of the displayed period; zero for today
+}
+
+// Build returns a week or a month below a row with controls and the buttons that change the period.
+func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek bool, controls ...fyne.CanvasObject) []fyne.CanvasObject {
+	today, day, unit := startOfDay(now), c.day, monthView
+	if isWeek {
+		unit = weekView
+	}
 	if day.IsZero() {
 		day = today
 	}
-	p := periodAround(day, l.view)
+	p := periodAround(day, unit)
 	show := func(day time.Time) func() {
 		return func() {
-			l.day = day
-			l.onChange()
+			c.day = day
+			c.OnChange()
 		}
 	}
 	objects := []fyne.CanvasObject{
-		widget.NewWrappingRow(8, views,
-			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(periodAround(p.first.AddDate(0, 0, -1), l.view).first)).WithIcon(icons.ChevronLeft),
+		widget.NewWrappingRow(8, append(controls,
+			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(periodAround(p.first.AddDate(0, 0, -1), unit).first)).WithIcon(icons.ChevronLeft),
 			widget.NewButton(i18n.T("schedule.today"), widget.ButtonTinted, show(time.Time{})),
 			widget.NewButton(i18n.T("schedule.next"), widget.ButtonTinted, show(p.end)).WithIcon(icons.ChevronRight),
-			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle)),
-		newCalendar(p, today, meetings, l.onOpen),
+			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle))...),
+		newCalendar(p, today, meetings, c.OnOpen),
 	}
 	if undated := len(slices.DeleteFunc(slices.Clone(meetings), func(m agenda.MeetingRow) bool { return !m.Starts.IsZero() })); undated > 0 {
 		objects = append(objects, widget.NewText(i18n.T("schedule.undated", undated), widget.StyleSecondary))
@@ -108,8 +122,6 @@ func (l *List) updateTable(meetings []agenda.MeetingRow) {
 
 func phaseColors(phase meeting.Phase) (text, background fyne.ThemeColorName) {
 	switch phase {
-	case meeting.Draft:
-		return theme.NoticeColor, theme.NoticeBackground
 	case meeting.Published:
 		return theme.AccentColor, theme.AccentBackground
 	case meeting.Open, meeting.Paused:

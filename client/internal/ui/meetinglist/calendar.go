@@ -177,7 +177,7 @@ func newEntry(m agenda.MeetingRow, day time.Time, detailed bool, onPress func())
 			when += " - " + datefmt.Time(m.Ends.Local())
 		}
 	}
-	title := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: color, MaxLines: 2}
+	title := widget.Style{Size: theme.SecondaryTextSize, Color: color, MaxLines: 2}
 	above, below := i18n.JoinWithDots(when, i18n.T(m.PhaseKey)), ""
 	if detailed {
 		title.MaxLines, above, below = 0, when, i18n.Join("\n", m.Place, i18n.T(m.PhaseKey))

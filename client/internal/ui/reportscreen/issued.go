@@ -1,0 +1,73 @@
+package reportscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// issuedPageSize is how many documents are listed at first, and how many the "show more" button adds.
+const issuedPageSize = 50
+
+// OpenIssued shows the issued documents that the user may read.
+func (a *Area) OpenIssued() {
+	a.Shell.Push(&issuedPage{Area: a, maxListed: issuedPageSize, scroll: pane.NewScroll()})
+}
+
+// OpenWithMeeting is like OpenOfficial, but first opens the meeting, unless the user takes no part in it (isExternal).
+func (a *Area) OpenWithMeeting(meetingID string, ref meeting.OfficialRef, page int, isExternal bool) {
+	if !isExternal {
+		a.OpenAgenda(meetingID)
+	}
+	a.OpenOfficial(meetingID, ref, page)
+}
+
+type issuedPage struct {
+	shell.BaseView
+	*Area
+	entries   []officialdocs.InboxEntry
+	status    agenda.Status
+	maxListed int
+	scroll    *widget.Scroll
+}
+
+func (v *issuedPage) Title() string { return i18n.T("place.documents") }
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (v *issuedPage) StartSearch() { v.Shell.OpenPlace(shell.PlaceSearch) }
+
+func (v *issuedPage) Model() any {
+	v.entries, v.status = v.Official.Issued(), v.Agenda.Meetings().Status
+	return []any{v.entries, v.status}
+}
+
+func (v *issuedPage) Draw() fyne.CanvasObject {
+	h := widget.PageHeader{Title: v.Title()}
+	if len(v.entries) == 0 {
+		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.FileText, i18n.T("issuing.none"), i18n.T("issuing.none_help"), nil))
+	}
+	h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
+	var rows []fyne.CanvasObject
+	for _, e := range v.entries[:min(len(v.entries), v.maxListed)] {
+		data := documentCard(e.Row)
+		if data.Subtitle, data.Chips = display.JoinWithDots(data.Subtitle, e.MeetingTitle), nil; e.IsNew {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
+		}
+		rows = append(rows, widget.NewCard(data, func() { v.OpenWithMeeting(e.Meeting, e.Ref, 0, e.IsExternal) }))
+	}
+	if len(v.entries) > v.maxListed {
+		rows = append(rows, widget.NewWrappingRow(0, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
+			v.maxListed += issuedPageSize
+			v.Shell.Redraw()
+		})))
+	}
+	return v.Shell.ListPage(h, v.status, v.scroll, rows...)
+}
