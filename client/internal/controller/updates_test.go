@@ -40,8 +40,8 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 		d.waitFor("a meeting never looked at", func() bool {
 			return findUpcomingMeetingRow(d, id).Unseen && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
 		})
-		if v := d.Agenda.ReadingList(); len(v.Updates) > 0 {
-			t.Errorf("updates for a meeting that was never viewed: %v", kindsOfUpdates(v.Updates))
+		if v := d.Agenda.Updates(); len(v) > 0 {
+			t.Errorf("updates for a meeting that was never viewed: %v", kindsOfUpdates(v))
 		}
 	}
 	tablet.Agenda.MarkMeetingSeen(id)

@@ -240,7 +240,7 @@ func TestBoldTextMatchesAUILabel(t *testing.T) {
 
 func TestGuidesCoverTheMainTopics(t *testing.T) {
 	for file, anchors := range map[string][]string{
-		DelegateGuideFile: {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "việc-được-giao"},
+		DelegateGuideFile: {"vào-họp-và-điểm-danh", "ghi-chú-bằng-bút", "đăng-ký-phát-biểu", "biểu-quyết", "nhiệm-vụ"},
 		ChairGuideFile:    {"mời-phát-biểu", "biểu-quyết", "kết-luận-và-giao-việc"},
 		DeskGuideFile:     {"điểm-danh", "chuẩn-bị-biểu-quyết", "biên-bản-và-thông-báo-kết-luận", "giao-việc-và-theo-dõi"},
 	} {

@@ -66,7 +66,7 @@ type MeetingRow struct {
 	StaleSitting bool
 	// StartsToday means that the meeting starts today. Unseen means that the user has never viewed the meeting.
 	StartsToday, Unseen bool
-	// Invitation is the user's response to the meeting's invitation. The user cannot change the response while the
+	// Invitation is the user's response to the meeting's invitation. A given response cannot be changed while the
 	// meeting is not loaded.
 	Invitation InvitationStatus
 	// TakenOver is set if another secretary recently took over the meeting. It is shown to the meeting's earlier

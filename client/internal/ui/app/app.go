@@ -96,7 +96,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home,
 		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits,
-		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Reports.OpenWithMeeting,
+		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Reports.OpenFromList,
 		OpenConsultation: a.Consultations.Open, OpenTask: a.Tasks.OpenTask, TaskCard: a.Tasks.TaskCard, NewCover: a.Covers.New}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
@@ -110,7 +110,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenAgenda: a.openMeetingOrShelf, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary}
+	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,

@@ -65,7 +65,6 @@ func TestSearchHitOpensPage(t *testing.T) {
 		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
 	}
 	s.Pop()
-	s.Pop()
 	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
 	// result later.
 	f.CommandErr = device.NewError("not_found")

@@ -156,7 +156,7 @@ func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (
 }
 
 func questionText(n int, q consultations.Question) fyne.CanvasObject {
-	return pane.Paragraphs(fmt.Sprintf("%d. %s", n+1, q.Text), widget.StyleStrong)
+	return pane.Paragraphs(fmt.Sprintf("%d. %s", n+1, q.Text), widget.Style{Size: theme.CardTitleTextSize})
 }
 
 // buildQuestions lists the questions and, once they are counted, the results with everybody's choice.

@@ -25,7 +25,6 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenAgenda     func(meetingID string)
 	OpenConclusion func(meetingID string, item meeting.ItemID)
 	AddToLibrary   func(t officialdocs.Target)
 	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
@@ -51,11 +50,18 @@ func (a *Area) newReportsPage(meetingID string) *reportsPage {
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
 	Commands     device.Submitter
+	Device       DeviceService
 	Agenda       AgendaService
 	Templates    TemplateService
 	Official     OfficialService
 	LoadDocument display.DocumentLoader
 	Corrections  CorrectionService
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	OpenMeeting(id string)
+	LeaveMeeting(id string)
 }
 
 // AgendaService is the part of agenda.Service that this package uses.

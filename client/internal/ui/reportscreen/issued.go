@@ -22,12 +22,14 @@ func (a *Area) OpenIssued() {
 	a.Shell.Push(&issuedPage{Area: a, maxListed: issuedPageSize, scroll: pane.NewScroll()})
 }
 
-// OpenWithMeeting is like OpenOfficial, but first opens the meeting, unless the user takes no part in it (isExternal).
-func (a *Area) OpenWithMeeting(meetingID string, ref meeting.OfficialRef, page int, isExternal bool) {
-	if !isExternal {
-		a.OpenAgenda(meetingID)
+// OpenFromList is like OpenOfficial for a screen outside the meeting. It keeps the meeting subscribed while the document is
+// open, unless the user takes no part in it (isExternal).
+func (a *Area) OpenFromList(meetingID string, ref meeting.OfficialRef, page int, isExternal bool) {
+	v := a.newOfficialPage(meetingID, ref, page)
+	if v.hasSubscribed = !isExternal; v.hasSubscribed {
+		a.Device.OpenMeeting(meetingID)
 	}
-	a.OpenOfficial(meetingID, ref, page)
+	a.Shell.Push(v)
 }
 
 type issuedPage struct {
@@ -61,7 +63,7 @@ func (v *issuedPage) Draw() fyne.CanvasObject {
 		if data.Subtitle, data.Chips = display.JoinWithDots(data.Subtitle, e.MeetingTitle), nil; e.IsNew {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 		}
-		rows = append(rows, widget.NewCard(data, func() { v.OpenWithMeeting(e.Meeting, e.Ref, 0, e.IsExternal) }))
+		rows = append(rows, widget.NewCard(data, func() { v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal) }))
 	}
 	if len(v.entries) > v.maxListed {
 		rows = append(rows, widget.NewWrappingRow(0, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {

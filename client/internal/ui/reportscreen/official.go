@@ -23,8 +23,12 @@ const officialSidebarWidth = 400
 // OpenOfficial shows an official document with the user's next step. A positive page shows the PDF at that page. The
 // caller keeps the meeting subscribed.
 func (a *Area) OpenOfficial(meetingID string, ref meeting.OfficialRef, page int) {
+	a.Shell.Push(a.newOfficialPage(meetingID, ref, page))
+}
+
+func (a *Area) newOfficialPage(meetingID string, ref meeting.OfficialRef, page int) *officialPage {
 	a.Official.Reload()
-	a.Shell.Push(&officialPage{Area: a, meetingID: meetingID, ref: ref, firstPage: page, scroll: pane.NewScroll()})
+	return &officialPage{Area: a, meetingID: meetingID, ref: ref, firstPage: page, scroll: pane.NewScroll()}
 }
 
 // officialPage shows the exact PDF of an official document, where it stands, and what the user can do. A wide screen
@@ -40,6 +44,7 @@ type officialPage struct {
 	scroll    *widget.Scroll
 	pages     *fileviewer.Pages // of view.Hash, or nil if there is no file
 	officialPageState
+	hasSubscribed   bool // see OpenFromList
 	reloadWhenShown bool // a screen that can change the text was opened on top
 }
 
@@ -76,7 +81,7 @@ func (v *officialPage) Model() any {
 
 // replaceFile shows the file that the view model now names.
 func (v *officialPage) replaceFile(before officialdocs.View) {
-	v.Close()
+	v.closePages()
 	v.pages = nil
 	v.fileReplaced = before.State == official.Submitted && v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
 	if v.view.Hash == "" {
@@ -94,6 +99,12 @@ func (a *Area) fileLoader(t officialdocs.Target) func() (display.Document, error
 func (v *officialPage) Title() string { return display.OfficialName(v.view.Row) }
 
 func (v *officialPage) Close() {
+	if v.closePages(); v.hasSubscribed {
+		v.Device.LeaveMeeting(v.meetingID)
+	}
+}
+
+func (v *officialPage) closePages() {
 	if v.pages != nil {
 		v.pages.Close()
 	}

@@ -58,7 +58,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Commands: f, Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f, Requests: f},
-		Reports:           reportscreen.Services{Commands: f, Agenda: f, Templates: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
+		Reports:           reportscreen.Services{Device: f, Commands: f, Agenda: f, Templates: f, Corrections: f, Official: &f.Official, LoadDocument: f.Document},
 		Reader:            readerscreen.Services{Commands: f, Agenda: f, Search: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f, Ink: f, LoadDocument: f.Document},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},

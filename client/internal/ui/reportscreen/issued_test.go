@@ -1,0 +1,21 @@
+package reportscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/screentest"
+)
+
+func TestIssuedDocumentIsOneStepFromItsList(t *testing.T) {
+	f := fakeAfter(memberID, issuedOnPaper...)()
+	f.Official.Entries = []officialdocs.InboxEntry{{Row: f.Official.Rows("m")[0]}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	press(s, "place.documents", "reports.kind.minutes")
+	s.ExpectCommands("open m")
+	s.GoBack()
+	s.ExpectCommands("leave m")
+	if _, ok := s.TopView().(*issuedPage); !ok {
+		t.Errorf("Back leads to %T", s.TopView())
+	}
+}
