@@ -53,7 +53,7 @@ const (
 	ResponsibilityToDecide ItemResponsibility = "decide" // the user takes part in deciding the item
 )
 
-// ReadingListView lists what the user is reading in all loaded upcoming meetings, and what to read first.
+// ReadingListView lists the user's unfinished documents in all loaded upcoming meetings.
 type ReadingListView struct {
 	// Started lists the documents that the user has opened and not finished, the last read first.
 	Started []ReadingListEntry

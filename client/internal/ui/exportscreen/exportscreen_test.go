@@ -67,7 +67,7 @@ func TestScreens(t *testing.T) {
 func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
 	s.OpenAgenda("m")
-	s.Tap(i18n.T("export.title"))
+	s.TapInMenu(i18n.T("export.title"))
 	if s.ShowsText(i18n.T("export.forms")) || s.ShowsText(i18n.T("export.archive")) {
 		t.Error("a member is offered the secretary's exports")
 	}

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/signing"
+	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -285,6 +286,7 @@ func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
 	if got := c.TopViewTypeName(); got != "*agendascreen.Page" {
 		t.Errorf("going back shows %s", got)
 	}
+	c.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
 	expectText(c.Harness, i18n.T("issuing.step_submit"), i18n.T("reports.title"))
 }
 
@@ -391,6 +393,7 @@ func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	installFileDialogs(s)
 	s.OpenAgenda("m")
+	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
 	f.RecordedCommands = nil
 	press(s, "reports.kind.invitation")
 	s.ExpectCommands("GET /v1/meetings/m/reports/invitation.pdf")

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
@@ -55,6 +56,7 @@ func TestExportGeneratedDocuments(t *testing.T) {
 		done(nil)
 	}
 	s.OpenAgenda("m")
+	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
 	s.Tap(i18n.T("reports.title"))
 	for _, paper := range []string{protocol.ReportMinutes, protocol.ReportNotice, protocol.ReportAttendance, protocol.ReportInvitation} {
 		if !s.ShowsText(i18n.T("reports.kind." + paper)) {
