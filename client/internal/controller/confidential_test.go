@@ -131,3 +131,25 @@ func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
 		return v.Status.PendingCommands == 0 && len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Items[0].Documents[0].Handling.Recall == meeting.RecallAfterItem
 	})
 }
+
+func TestCoverWorksOfflineIsNoOpeningAndEndsWithConfidentiality(t *testing.T) {
+	r, d := servertest.New(t), startDevice(t, t.TempDir())
+	d.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(d, 2)
+	d.waitFor("the cover", func() bool {
+		_, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash)
+		return err == nil
+	})
+	r.Stop()
+	if img, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash); err != nil || img.Rect.Dx() != protocol.WidthSmall {
+		t.Fatal("no cover without the server:", err)
+	}
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Watermark: true}}))
+	d.waitFor("the cover to be refused", func() bool {
+		_, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash)
+		return device.ErrorCode(err) == protocol.CodeNotFound
+	})
+	if reports := d.Device.CurrentLogin().UserCache.RecordNames(session.ActivityRecordPrefix); len(reports) > 0 {
+		t.Errorf("a cover was reported as an opening: %q", reports)
+	}
+}

@@ -77,4 +77,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
 	})
+	if d := delegate.Speakers.Debate(m.id, m.item); len(d.Speakers) != 1 || len(d.Questions) != 1 || d.Questions[0].State != floor.Answered {
+		t.Errorf("the debate is %+v, want one speaker and the answered question", d)
+	}
 }

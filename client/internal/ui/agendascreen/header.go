@@ -105,13 +105,28 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 		take(next, widget.ButtonFilled)
 	}
 	if speak := v.floorControls.Action(); speak.Run != nil {
-		buttons = append(buttons, v.actionButton(speak, widget.ButtonTinted).WithIcon(speak.Icon))
+		if len(buttons) < v.maxButtons() {
+			buttons = append(buttons, v.actionButton(speak, widget.ButtonTinted).WithIcon(speak.Icon))
+		} else {
+			menu = slices.Insert(menu, 0, speak)
+		}
 	}
-	if len(buttons) < 2 || !v.Shell.IsCompact() {
+	if len(buttons) < v.maxButtons() {
 		take(stepPrepare, widget.ButtonTinted)
 	}
 	slices.Reverse(buttons)
 	return buttons, menu
+}
+
+// maxButtons returns how many buttons the page may get in this window and phase.
+func (v *Page) maxButtons() int {
+	switch {
+	case v.Shell.IsTinyWidth():
+		return 1
+	case v.view.IsSecretary && agenda.IsSittingInProgress(v.view.Phase) && !v.Shell.IsCompact():
+		return 3
+	}
+	return 2
 }
 
 // actionButton returns a button that ignores the second tap of a double tap on the check-in, whose place it may take.
@@ -139,10 +154,7 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 		h.OnBack = v.Shell.GoBack
 	}
 	v.addTabs(&h)
-	reserved := float32(2 * buttonSlotWidth)
-	if v.view.IsSecretary && agenda.IsSittingInProgress(v.view.Phase) {
-		reserved += buttonSlotWidth
-	}
+	reserved := float32(v.maxButtons() * buttonSlotWidth)
 	switch {
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}

@@ -32,8 +32,9 @@ type itemList struct {
 	// rows holds the last card of each item, so that only changed items are rebuilt. An agenda may have 200 items.
 	rows map[meeting.ItemID]listRow
 	// The next layout puts the item anchor, unless it is "", at anchorY in the viewport.
-	anchor  meeting.ItemID
-	anchorY float32
+	anchor      meeting.ItemID
+	anchorY     float32
+	isRevealing bool // the layout chooses anchorY
 }
 
 type listRow struct {
@@ -58,8 +59,8 @@ func (l *itemList) forgetCards() {
 	}
 }
 
-// reveal scrolls to an item at the next layout, and leaves room for the item before it.
-func (l *itemList) reveal(id meeting.ItemID) { l.anchor, l.anchorY = id, 100 }
+// reveal scrolls to an item at the next layout.
+func (l *itemList) reveal(id meeting.ItemID) { l.anchor, l.isRevealing = id, true }
 
 // keepPosition makes the first visible row stay where it is, whatever changes above it.
 func (l *itemList) keepPosition(items []agenda.ItemRow) {
@@ -84,10 +85,15 @@ func (l *itemList) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	}
 	l.scroll.Resize(size)
 	if row, ok := l.rows[l.anchor]; ok {
+		if l.isRevealing && row.card.Position().Y < size.Height/3 {
+			l.anchorY = row.card.Position().Y // near the start, so show the start too
+		} else if l.isRevealing {
+			l.anchorY = size.Height / 6
+		}
 		end := l.scroll.Content.MinSize().Height - size.Height
 		l.scroll.ScrollToOffset(fyne.NewPos(0, max(min(row.card.Position().Y-l.anchorY, end), 0)))
 	}
-	l.anchor = ""
+	l.anchor, l.isRevealing = "", false
 }
 
 func (v *Page) buildList() fyne.CanvasObject {

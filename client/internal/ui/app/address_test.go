@@ -117,3 +117,16 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 		}
 	}
 }
+
+func TestTabOfAMeetingHasAnAddress(t *testing.T) {
+	h, o := &fakeHistory{request: "/meeting/m/tab/notes"}, screentest.VietnameseOptions(1)
+	o.History = h
+	s := screentest.New(t, screentest.SignedInFake(), o, screentest.TabletSize)
+	if !s.ShowsText(i18n.T("library.no_notes")) {
+		t.Error("the tab is not shown")
+	}
+	s.Tap(i18n.T("agenda.people"))
+	if s.RunQueuedWork(); h.address != "/meeting/m/tab/people" {
+		t.Errorf("address = %q", h.address)
+	}
+}

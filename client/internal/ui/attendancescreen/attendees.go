@@ -36,10 +36,10 @@ const presenceColumn = 2
 
 func attendeeColumns() []table.Column {
 	return []table.Column{
-		{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 2},
-		{Title: i18n.T("desk.person_position"), Width: 130, Stretch: 4},
-		{Title: i18n.T("attendance.title"), Width: 216},
-		{Title: i18n.T("attendance.remark"), Width: 96, Stretch: 3},
+		{Title: i18n.T("desk.person_name"), Width: 112, Stretch: 3},
+		{Title: i18n.T("desk.person_position"), Width: 96, Stretch: 5},
+		{Title: i18n.T("attendance.title"), Width: 200, Stretch: 0.5},
+		{Title: i18n.T("attendance.remark"), Width: 88, Stretch: 3},
 	}
 }
 

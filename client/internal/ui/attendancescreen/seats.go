@@ -56,7 +56,7 @@ func (v *seatingPage) Model() any {
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
 		v.zoomedSeatNumber = 0
 	}
-	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.isChoosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.CurrentLanguage()}
+	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.isChoosingLayout, v.Shell.Host.Stack.Object().Size().Width, i18n.CurrentLanguage()}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
@@ -79,11 +79,7 @@ func (v *seatingPage) Back() bool {
 }
 
 func (v *seatingPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), func() {
-		if !v.Back() {
-			v.Shell.Pop()
-		}
-	}, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	s := v.seatsView
 	switch {
 	case !s.MeetingExists:
@@ -93,7 +89,7 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 	case s.Shape == seating.NoSeatingPlan || v.isChoosingLayout:
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLayoutChoices()...), nil)
 	}
-	objects := append(v.Shell.StatusBanners(s.Status), v.buildLegend(), v.buildSeatingPlan())
+	objects := []fyne.CanvasObject{v.buildLegend(), v.buildSeatingPlan()}
 	if s.CanAssignSeats && v.selectedPerson.ID == "" {
 		objects = append(objects, v.buildSeatingPlanButtons())
 	}
@@ -108,7 +104,8 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Selected: p.ID == v.selectedPerson.ID}, choose))
 		}
 	}
-	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...), v.buildFooter())
+	body := pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...)
+	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(body, pane.BannerStack(v.Shell.StatusBanners(s.Status))), v.buildFooter())
 }
 
 // translationKeysBySeatingShape maps each seating layout to its translation key.

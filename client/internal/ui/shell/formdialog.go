@@ -42,8 +42,8 @@ func (s *Shell) ShowForm(f FormDialog) {
 			}
 		}
 	}
-	column.Objects = append(append(column.Objects, f.Objects...), widget.DialogButtons(
-		widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, dialog.Hide),
-		widget.NewButton(f.SubmitLabel, widget.ButtonFilled, submit)))
+	column.Objects = append(column.Objects, f.Objects...)
+	dialog.WithFooter(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, dialog.Hide),
+		widget.NewButton(f.SubmitLabel, widget.ButtonFilled, submit))
 	dialog.ShowOn(s.Window.Canvas())
 }

@@ -22,7 +22,7 @@ type Dialog struct {
 	OnTappedOutside func()
 
 	content fyne.CanvasObject
-	// footer holds the confirmation buttons, which stay visible while the text scrolls. It is nil in other dialogs.
+	// footer holds the buttons that stay visible while the content scrolls. It may be nil.
 	footer     fyne.CanvasObject
 	isSheet    bool // see ShowMenu
 	width      float32
@@ -43,6 +43,12 @@ type keyboardOwner interface {
 func NewDialog(content fyne.CanvasObject, width float32) *Dialog {
 	s := &Dialog{content: content, width: width}
 	s.ExtendBaseWidget(s)
+	return s
+}
+
+// WithFooter adds buttons that stay visible while the content scrolls. Call it before ShowOn.
+func (s *Dialog) WithFooter(buttons ...fyne.CanvasObject) *Dialog {
+	s.footer = DialogButtons(buttons...)
 	return s
 }
 
