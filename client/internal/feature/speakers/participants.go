@@ -63,7 +63,7 @@ func (svc *Service) InvitedUnits(meetingID string) (out []InvitedUnit) {
 	return out
 }
 
-// Debate is what has been said on an agenda item.
+// Debate holds the past speakers and the questions of an agenda item.
 type Debate struct {
 	// Speakers names each person who has finished a speech, in the order of their first one.
 	Speakers []string

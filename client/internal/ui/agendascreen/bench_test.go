@@ -25,7 +25,7 @@ func fakeWithLongAgenda() *screentest.Fake {
 	return f
 }
 
-// BenchmarkAgenda measures rebuilding a changed agenda of 40 items, and detecting an unchanged one.
+// BenchmarkAgenda measures rebuilding a changed agenda of 200 items, and detecting an unchanged one.
 func BenchmarkAgenda(b *testing.B) {
 	app := test.NewApp()
 	b.Cleanup(app.Quit)
@@ -33,6 +33,12 @@ func BenchmarkAgenda(b *testing.B) {
 	w := test.NewWindow(nil)
 	w.Resize(screentest.TabletSize)
 	f := fakeWithLongAgenda()
+	for i := len(f.MeetingView.Items); i < 200; i++ {
+		item := f.MeetingView.Items[0]
+		item.ID = meeting.ItemID(fmt.Sprint("i", i))
+		f.MeetingView.Items = append(f.MeetingView.Items, item)
+	}
+	f.MeetingView.Items[0].Documents = nil // covers would be delivered on another goroutine
 	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	s.OpenAgenda("m")

@@ -121,7 +121,7 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 // maxButtons returns how many buttons the page may get in this window and phase.
 func (v *Page) maxButtons() int {
 	switch {
-	case v.Shell.IsTinyWidth():
+	case v.Shell.IsTinyWidth(), v.view.Phase == meeting.Draft, v.view.Phase == meeting.Closed:
 		return 1
 	case v.view.IsSecretary && agenda.IsSittingInProgress(v.view.Phase) && !v.Shell.IsCompact():
 		return 3
@@ -141,9 +141,9 @@ func (v *Page) actionButton(action widget.MenuItem, kind widget.ButtonKind) *wid
 // Widths at 100 % scale.
 const (
 	// buttonSlotWidth is reserved for each button that a header may get, so that the title keeps its lines.
-	buttonSlotWidth = 195
+	buttonSlotWidth, staffButtonSlotWidth = 168, 215
 	// minWidthBesideButtons is what the navigation, the title and the menu need.
-	minWidthBesideButtons = 620
+	minWidthBesideButtons = 590
 )
 
 // buildBars returns the header, and a bar with the buttons if they do not fit beside the title.
@@ -155,6 +155,9 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	}
 	v.addTabs(&h)
 	reserved := float32(v.maxButtons() * buttonSlotWidth)
+	if v.view.IsChair || v.view.IsSecretary { // their labels are longer
+		reserved = float32(v.maxButtons() * staffButtonSlotWidth)
+	}
 	switch {
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}

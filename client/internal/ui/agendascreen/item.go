@@ -107,7 +107,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	if d.HasUnreadVersion() && !d.IsErased {
 		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
 	}
-	return widget.Column(2, widget.NewText(d.Title, widget.Style{MaxLines: 3}), widget.NewWrappingRow(6, line...))
+	return widget.Column(2, widget.NewText(d.Title, widget.Style{MaxLines: 2}), widget.NewWrappingRow(6, line...))
 }
 
 // itemTimeLeft describes how much of the item's planned time is left, or how long it has run if there is no plan.

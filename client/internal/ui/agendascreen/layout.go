@@ -8,14 +8,14 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// maxListWidth is the width of the list of items in a wide window, at 100 % scale.
-const maxListWidth = 404
+// The limits for the width of the list beside an item, at 100 % scale.
+const minListWidth, maxListWidth = 298, 404
 
 // splitLayout places a list, a line and a detail side by side. It is mirrored for the left hand.
 type splitLayout struct{ pane.FillLayout }
 
 func (splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	width := min(theme.Scaled(maxListWidth), float32(int(size.Width*0.42)))
+	width := min(theme.Scaled(maxListWidth), max(theme.Scaled(minListWidth), float32(int(size.Width*0.42))))
 	list, line, detail := float32(0), width, width
 	if theme.LeftHanded() {
 		list, line, detail = size.Width-width, size.Width-width, 0

@@ -109,7 +109,9 @@ func (v *Page) buildList() fyne.CanvasObject {
 	rows, starts, selected := make(map[meeting.ItemID]listRow, len(m.Items)), plannedStarts(m), v.SelectedItem().ID
 	for n, i := range m.Items {
 		row := l.rows[i.ID]
-		if model := newRowModel(i, starts[n], i.ID == selected); model != row.model {
+		model := newRowModel(i, starts[n], i.ID == selected)
+		model.badge.IsCurrent = i.IsCurrent || model.isSelected && m.CurrentItem == ""
+		if model != row.model {
 			row = listRow{model, model.build(func() { v.selectItem(i.ID) })}
 		}
 		rows[i.ID], objects = row, append(objects, row.card)
@@ -140,7 +142,7 @@ func (v *Page) buildDocumentLinks(i agenda.ItemRow) (out []fyne.CanvasObject) {
 
 func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
 	m := rowModel{title: display.ItemTitle(i), subtitle: itemSummary(i), isSelected: isSelected, isSubItem: i.Parent != "",
-		badge: widget.Badge{Text: i.Number, ShowsCheckMark: i.State == meeting.Done, IsCurrent: i.IsCurrent}}
+		badge: widget.Badge{Text: i.Number, ShowsCheckMark: i.State == meeting.Done}}
 	if !start.IsZero() {
 		m.subtitle = display.JoinWithDots(datefmt.Time(start.Local()), m.subtitle)
 	}

@@ -101,7 +101,7 @@ func TestDocumentOpensWithOneTap(t *testing.T) {
 		areaUnderTest(s).OpenDocument = func(_ string, d agenda.DocumentRow) { opened = d.Item }
 		s.OpenAgenda("m")
 		for _, e := range uitest.VisibleElements(s.Window.Canvas()) {
-			if e.Kind != "line" && strings.HasPrefix(e.Text, screentest.SampleDocuments("i2")[0].Title) {
+			if e.Kind != "line" && strings.HasPrefix(e.Text, "Tờ trình về dự toán") {
 				test.TapCanvas(s.Window.Canvas(), fyne.NewPos(float32(e.X+e.W/2), float32(e.Y+e.H/2)))
 			}
 		}

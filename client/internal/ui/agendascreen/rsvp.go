@@ -8,7 +8,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -21,16 +20,16 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 600)
-	column.Add(a.BuildInvitationReplyButtons(meetingID, widget.ButtonFilled, dialog.Hide))
+	column.Add(a.buildReplyButtons(meetingID, dialog.Hide))
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
-// BuildInvitationReplyButtons returns a button for each reply. onChosen, if not nil, runs first.
-func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.ButtonKind, onChosen func()) fyne.CanvasObject {
+// buildReplyButtons returns a button for each reply. onChosen runs first.
+func (a *Area) buildReplyButtons(meetingID string, onChosen func()) fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
-			if render.CallIfSet(onChosen); reply == meeting.Coming {
+			if onChosen(); reply == meeting.Coming {
 				a.Shell.ShowCommandResult(a.sendInvitationReply(meetingID, meeting.GiveRSVP{Reply: reply}))
 			} else {
 				a.openAbsenceForm(meetingID, reply)
@@ -38,7 +37,7 @@ func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.B
 		})
 	}
 	return widget.DialogButtons(button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
-		button(meeting.Coming, attendKind))
+		button(meeting.Coming, widget.ButtonFilled))
 }
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.

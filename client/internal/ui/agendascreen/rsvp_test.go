@@ -138,3 +138,12 @@ func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 		t.Error("the agenda does not show the cancellation")
 	}
 }
+
+func TestLockClosesTheReplyForm(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	chooseReply(s, "rsvp.absent")
+	s.Fake.CurrentSignInStage = device.StageLocked
+	if s.Update(); s.DialogFields() != nil {
+		t.Error("the form is shown over the lock screen")
+	}
+}

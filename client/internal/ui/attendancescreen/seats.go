@@ -217,7 +217,7 @@ func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
 	if v.zoomedSeatNumber == 0 {
 		return 0, 0, width, height
 	}
-	wide := min(v.Shell.Window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
+	wide := min(v.Shell.Host.Stack.Object().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
 	at := v.seatsView.Seats[v.zoomedSeatNumber-1].Location
 	part := func(middle, all, limit float64) (from, size float64) {
 		size = min(all, limit)

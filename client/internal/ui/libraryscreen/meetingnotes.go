@@ -13,9 +13,8 @@ import (
 func (a *Area) MeetingNotesSection(meetingID string) display.Section {
 	pages := a.Library.MeetingNotes(meetingID)
 	return display.Section{Model: pages, Draw: func() (out []fyne.CanvasObject) {
-		list := &notesPage{Area: a}
 		for _, p := range pages {
-			out = append(out, list.noteCard(meetingID, p))
+			out = append(out, a.noteCard(meetingID, p, func() {}))
 		}
 		if len(out) == 0 {
 			out = append(out, widget.EmptyState(icons.Pencil, i18n.T("library.no_notes"), i18n.T("library.notes_help"), nil))

@@ -115,7 +115,7 @@ func (v *notesPage) noteCards() (out []fyne.CanvasObject, listed, total int) {
 			out = append(out, widget.WithPadding(0, 6, widget.NewText(notesHeading(m.Meeting), widget.StyleCardTitle)))
 		}
 		for _, p := range pages {
-			out = append(out, v.noteCard(m.Meeting.ID, p))
+			out = append(out, v.noteCard(m.Meeting.ID, p, func() { v.isStale = true }))
 		}
 	}
 	return out, listed, total
@@ -131,7 +131,7 @@ func notesHeading(m protocol.MeetingSummary) string {
 	return display.JoinWithDots(m.Title, datefmt.Date(m.Starts.Local()))
 }
 
-func (v *notesPage) noteCard(meetingID string, p protocol.NotedPage) fyne.CanvasObject {
+func (a *Area) noteCard(meetingID string, p protocol.NotedPage, onOpened func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: display.JoinWithDots(p.Title, i18n.T("library.page", strconv.Itoa(p.Page))), Subtitle: p.Text, ShowChevron: true}
 	if p.Strokes > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.N("ink.strokes", p.Strokes), widget.ChipNeutral))
@@ -140,7 +140,7 @@ func (v *notesPage) noteCard(meetingID string, p protocol.NotedPage) fyne.Canvas
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("library.bookmarked"), widget.ChipNeutral).WithIcon(icons.Bookmark))
 	}
 	return widget.NewCard(data, func() {
-		v.OpenPage(meetingID, protocol.MeetingHit{Item: p.Item, Document: p.Document, Version: p.Version, Page: p.Page})
-		v.isStale = true
+		a.OpenPage(meetingID, protocol.MeetingHit{Item: p.Item, Document: p.Document, Version: p.Version, Page: p.Page})
+		onOpened()
 	})
 }

@@ -35,7 +35,7 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
 		}
 		if offersInvitation { // many offices send it without issuing it here
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("reports.kind.invitation"), Subtitle: i18n.T("issuing.download"), Compact: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("reports.kind.invitation"), Subtitle: i18n.T("issuing.download")}
 			out = append(out, widget.NewCard(data, func() {
 				(&reportsPage{Area: a, meetingID: m.ID}).export(meeting.OfficialRef{Type: official.Invitation}, "pdf")
 			}))

@@ -35,6 +35,8 @@ func TestClockUpdatesStopOnClose(t *testing.T) {
 func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	for s.RunOneQueuedFunc(200 * time.Millisecond) { // the covers on home arrive
+	}
 	for range 100 {
 		s.ScheduleUpdate()
 	}

@@ -79,6 +79,9 @@ func (s *Shell) ResetToFirstView() {
 
 // resetStack replaces the stack with the first view of the current stage.
 func (s *Shell) resetStack() {
+	for _, overlay := range slices.Backward(slices.Clone(s.Window.Canvas().Overlays().List())) {
+		overlay.Hide() // a dialog must not stay over the lock screen
+	}
 	s.closeAllViews()
 	s.lastDrawnModel = nil
 	if s.ballotOverlay != nil {
