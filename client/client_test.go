@@ -56,7 +56,7 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	var s settings
 	s.parseInitialPrefs("en 2 150")
-	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
+	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5, Mouse: systemPreferences().Mouse}
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("first start: %+v", p)
 	}
@@ -80,7 +80,7 @@ func TestPreferencesAreSavedAndKeptWithinLimits(t *testing.T) {
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
 		t.Errorf("first start: %+v", p)
 	}
-	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
+	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5, Mouse: systemPreferences().Mouse}
 	s.savePreferences(prefs, want)
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("%+v, want %+v", p, want)

@@ -119,10 +119,11 @@ func fullScreenToggler() func() {
 	return nil
 }
 
-// systemPreferences returns defaultPrefs with the text size, contrast and motion settings of the browser or the system.
+// systemPreferences returns defaultPrefs with the density, text size, contrast and motion settings of the browser or the system.
 func systemPreferences() shell.Preferences {
 	matches := func(query string) bool { return js.Global().Call("matchMedia", query).Get("matches").Bool() }
 	p := defaultPrefs
+	p.Mouse = matches("(pointer: fine)") && !matches("(any-pointer: coarse)")
 	p.Still = matches("(prefers-reduced-motion: reduce)")
 	p.Contrast = matches("(prefers-contrast: more), (forced-colors: active)")
 	// Safari on iOS reports the system's text size only through its own font keyword.

@@ -54,5 +54,10 @@ func roomPageOpener(func() shell.Preferences) func(baseURL, meetingID string, sh
 // collector does not scan. By default, discarded pages could double the heap.
 func limitMemory() { debug.SetGCPercent(20) }
 
-// systemPreferences returns defaultPrefs, because Fyne does not report the system's accessibility settings.
-func systemPreferences() shell.Preferences { return defaultPrefs }
+// systemPreferences returns defaultPrefs with the density for the device. Fyne does not report the system's
+// accessibility settings.
+func systemPreferences() shell.Preferences {
+	p := defaultPrefs
+	p.Mouse = !fyne.CurrentDevice().IsMobile() && !hasTouchScreen()
+	return p
+}

@@ -26,6 +26,7 @@ type settings struct {
 	Projector bool   `help:"Run full screen as the projector and follow the open meeting. Sign in with a projector account." env:"PHONGHOP_PROJECTOR"`
 	Data      string `help:"Folder for cached documents and settings; \"-\" stores nothing." placeholder:"DIR" env:"PHONGHOP_DATA"`
 	Lang      string `help:"User interface language: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
+	Density   string `help:"Size of the controls: touch or mouse. By default the input device chooses." enum:",touch,mouse" default:"" env:"PHONGHOP_DENSITY"`
 	Version   bool   `help:"Print the version and exit."`
 
 	// Size is a hidden flag, used only for scripted screenshots.
@@ -166,7 +167,10 @@ func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	}
 	p.Cover = prefs.BoolWithFallback(coverPagePreferenceKey+prefs.keySuffix, false)
 	p.LeftHand = prefs.BoolWithFallback(leftHandedPreferenceKey+prefs.keySuffix, false)
-	p.Mouse = prefs.Bool(mousePreferenceKey + prefs.keySuffix)
+	p.Mouse = prefs.BoolWithFallback(mousePreferenceKey+prefs.keySuffix, system.Mouse)
+	if s.Density != "" {
+		p.Mouse = s.Density == "mouse"
+	}
 	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, system.Still)
 	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, system.Contrast)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
@@ -196,7 +200,8 @@ func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preference
 	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
 	// A value that equals the system's is not stored, so that it keeps following the system.
 	system := systemPreferences()
-	for key, same := range map[string]bool{fontScalePreferenceKey: p.Scale == system.Scale, reduceMotionPreferenceKey: p.Still == system.Still, contrastPreferenceKey: p.Contrast == system.Contrast} {
+	for key, same := range map[string]bool{fontScalePreferenceKey: p.Scale == system.Scale, reduceMotionPreferenceKey: p.Still == system.Still,
+		contrastPreferenceKey: p.Contrast == system.Contrast, mousePreferenceKey: p.Mouse == system.Mouse} {
 		if same && inBrowser {
 			to.RemoveValue(key + to.keySuffix)
 		}

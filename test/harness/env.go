@@ -169,6 +169,9 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 	at := h.API.Address
 	at.Fingerprint = h.API.keyPin.Fingerprint()
 	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, spec.Name)}
+	if spec.Role != "secretary" { // these windows stand for tablets
+		args = append(args, "--density", "touch")
+	}
 	if spec.Role == "projector" {
 		args = append(args, "--projector")
 	}

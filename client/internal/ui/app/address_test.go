@@ -99,7 +99,7 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 		s.Update()
 		s.Tap(i18n.T("desk.title"))
 	}
-	if len(loaded) != 2 || loaded[0] != "/console/desk" {
+	if len(loaded) != 2 || loaded[0] != "/desk" {
 		t.Errorf("loaded %q", loaded)
 	}
 }

@@ -63,7 +63,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		"agenda":   {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenAgenda("m") }},
 		"item":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
 		"settings": {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings() }},
-		"own PIN":  {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings(); s.Tap(i18n.T("signin.change_pin")) }},
+		"own PIN":  {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenAccountMenu(); s.Tap(i18n.T("signin.change_pin")) }},
 		"search":   {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
 		"help":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenHelp() }},
 	} {

@@ -67,8 +67,8 @@ func (c *comparePage) setAlignControlsVisible(enabled bool) {
 // drawAlignControls shows which pages are paired and the buttons that change the pairing.
 func (c *comparePage) drawAlignControls() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
-		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newerPage), widget.StyleStrong),
-		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newerPage), widget.StyleBody),
+		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleBody),
 	}
 	for _, w := range c.alignmentActions() {
 		b := widget.NewButton(i18n.T(w.labelTranslationKey), widget.ButtonTinted, w.run).WithIcon(w.icon)

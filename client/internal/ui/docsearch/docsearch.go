@@ -257,7 +257,7 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	case v.HitCount == 0 && len(v.Own) > 0:
 		say(i18n.N("search.hits", len(v.Own)))
 	case v.HitCount == 0:
-		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	case v.HasMore:
 		say(i18n.T("search.first", v.HitCount))
 	default:

@@ -195,7 +195,7 @@ func (v *page) warnings() (out []fyne.CanvasObject) {
 		subjects[w.Code] = append(subjects[w.Code], w.What)
 	}
 	for _, code := range codes {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("export.warning."+code, strings.Join(subjects[code], "; ")), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("export.warning."+code, strings.Join(subjects[code], "; ")), "", nil))
 	}
 	return out
 }

@@ -100,11 +100,11 @@ func TestArchiveNeedsTheDossierCodes(t *testing.T) {
 	}
 }
 
-func TestBrowserDownloadsEverythingFromTheSettings(t *testing.T) {
+func TestBrowserDownloadsEverythingFromTheAccountMenu(t *testing.T) {
 	got, options := "", withSaving(screentest.VietnameseOptions(1))
 	options.DownloadURL = func(name, url string) { got = name + " from " + url }
 	s := screentest.New(t, member(), options, desktopSize)
-	s.OpenSettings()
+	s.Tap("Hòa") // the account menu
 	s.Tap(i18n.T("export.all"))
 	s.Tap(i18n.T("export.save_zip"))
 	if s.RunQueuedWork(); got != "data from /e" || s.Fake.LastExportRequest.Meeting != "" {

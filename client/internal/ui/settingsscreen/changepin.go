@@ -68,7 +68,7 @@ func (v *changePINPage) buildFieldsIfNeeded() {
 
 func (v *changePINPage) Draw() fyne.CanvasObject {
 	v.buildFieldsIfNeeded()
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	objects := []fyne.CanvasObject{widget.NewText(v.currentUser.Name, widget.StyleHeading)}
 	if v.err != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))

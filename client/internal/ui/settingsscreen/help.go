@@ -81,7 +81,7 @@ func (v *helpPage) roles() []string {
 func (v *helpPage) Title() string { return i18n.T("help.inside") }
 
 func (v *helpPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("help.inside"))
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		sections := append(v.guideSection(), v.roleSections()...)
 		if wide {
@@ -152,5 +152,5 @@ func (v *guidePage) Title() string { return i18n.T("help.inside") }
 func (v *guidePage) TypedKey(e *fyne.KeyEvent) { v.view.HandleKey(e) }
 
 func (v *guidePage) Draw() fyne.CanvasObject {
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.view, nil)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.view, nil)
 }

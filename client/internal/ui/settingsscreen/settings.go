@@ -46,7 +46,7 @@ func (v *settingsPage) Model() any {
 func (v *settingsPage) Title() string { return i18n.T("common.settings") }
 
 func (v *settingsPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("common.settings"))
+	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	var objects []fyne.CanvasObject
 	if v.currentUser.ID != "" {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),

@@ -48,7 +48,7 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 			o := screentest.VietnameseOptions(1)
 			o.Consoles.Ballot = over.Factory
 			s := screentest.New(t, f, o, screentest.TabletSize)
-			s.OpenSettings()
+			screentest.ScreensOf[*Area](s).OpenAccountMenu()
 			s.Tap(i18n.T("signin.sign_out"))
 			for _, text := range c.says {
 				if !s.DialogShowsText(text) {
@@ -81,7 +81,7 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 			f := p.fake()
 			f.UnsentCounts = votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 3}
 			s := screentest.New(t, f, p.options, p.size)
-			s.OpenSettings()
+			screentest.ScreensOf[*Area](s).OpenAccountMenu()
 			s.Tap(i18n.T("signin.sign_out"))
 			s.AssertScreenshot(p.name)
 		})

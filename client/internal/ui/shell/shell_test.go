@@ -34,9 +34,9 @@ func TestClockUpdatesStopOnClose(t *testing.T) {
 
 func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	f := screentest.SignedInFake()
+	f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil // their covers would load in the background
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	for s.RunOneQueuedFunc(200 * time.Millisecond) { // the covers on home arrive
-	}
+	s.RunQueuedWork()
 	for range 100 {
 		s.ScheduleUpdate()
 	}

@@ -66,7 +66,7 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
 	case j.roomsView.JoiningRowKey != "":
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("join.connecting"), "", nil))
 	case j.roomsView.ErrorCode != "":
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
 		objects = append(objects, shell.UpdateBanners(j.roomsView.UpdateURL)...)

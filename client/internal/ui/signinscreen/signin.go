@@ -227,11 +227,11 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
 	case v.signInView.ErrorCode == "" && v.signInView.SetsProfile:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("signin.sets_profile"), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("signin.sets_profile"), "", nil)}
 	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "too_many_attempts", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
 		return nil
 	case v.signInView.ErrorCode == "admission_accepted":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 	}
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 }

@@ -52,7 +52,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 		change := widget.NewButton(ask.YesLabel, widget.ButtonTinted, func() {
 			v.Shell.Confirm(ask, func() { v.all.Load(v.Shell.Host, request, nil) })
 		})
-		objects = append(objects, widget.NewPanel(widget.Column(8, widget.NewText(b.HolderName, widget.StyleStrong),
+		objects = append(objects, widget.NewPanel(widget.Column(8, widget.NewText(b.HolderName, widget.StyleBody),
 			widget.NewText(describeCertificate(b.Certificate), widget.StyleBody), helpText(i18n.T(stateKey, b.ByName, datefmt.Date(day))),
 			widget.NewWrappingRow(theme.Gap, change))))
 	}

@@ -33,7 +33,7 @@ func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Siz
 	s := New(pane.NewStack(widget.Column(0)), Services{Commands: h, Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
 		h.ID, desktest.FakeFileDialog{}, func() {})
 	t.Cleanup(s.Close)
-	w := test.NewTempWindow(t, s.Object())
+	w := test.NewTempWindow(t, s.host.Stack.Object())
 	w.SetPadded(false)
 	w.Resize(size)
 	return desktest.Driver{T: t, Host: s.host, Canvas: w.Canvas()}

@@ -178,6 +178,9 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 // would push the content down just as the user is about to press a button.
 func (ed *Editor) buildFooter() fyne.CanvasObject {
 	optional := slices.DeleteFunc([]fyne.CanvasObject{ed.selectionBar(), ed.documentsSection.TotalProgressRow()}, func(o fyne.CanvasObject) bool { return o == nil })
+	if len(optional) > 0 {
+		optional = []fyne.CanvasObject{widget.NewPanel(widget.Column(8, optional...))}
+	}
 	return pane.BannerStack(append(optional, ed.Meeting.Notices()...))
 }
 

@@ -103,7 +103,7 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 		for _, y := range f.tops(h, margin) {
 			for _, x := range []float32{(f.size.Width - w) / 2, f.size.Width - w - margin, margin} {
 				b := Bounds{x, y, w, h}
-				if cost := controlCost*b.overlap(f.controls...) + b.overlap(f.content...) + distanceCost*(f.size.Height-y); cost < lowestCost {
+				if cost := controlCost*b.overlap(f.controls...) + b.overlap(f.content...) + distanceCost*(f.size.Height-y-h) + h; cost < lowestCost {
 					best, lowestCost = b, cost
 				}
 			}

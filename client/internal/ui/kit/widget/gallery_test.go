@@ -126,6 +126,8 @@ func statesGallery() fyne.CanvasObject {
 		rows.Add(row)
 	}
 	out.Add(rows)
+	out.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FilePenLine}, Title: "Dự thảo kết luận chờ duyệt", IsWaiting: true, ShowChevron: true}, func() {}))
+	out.Add(widget.NewBanner(widget.BannerInfo, i18n.T("state.restricted_now"), "", nil))
 	out.Add(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
 	out.Add(widget.NewBanner(widget.BannerError, i18n.Refusal("pdf_encrypted"), i18n.T("common.retry"), func() {}))
 	return widget.NewScroll(widget.WithPadding(galleryGap, galleryGap, out))

@@ -1,0 +1,107 @@
+package widget_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/navigation"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/uitest"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+func showInWindow(t *testing.T, o theme.Options, size fyne.Size, build func(fyne.Canvas) fyne.CanvasObject) fyne.Canvas {
+	uitest.App(o)
+	w := test.NewTempWindow(t, nil)
+	w.SetPadded(false)
+	w.SetContent(container.New(pane.FillLayout{}, build(w.Canvas())))
+	w.Resize(size)
+	return w.Canvas()
+}
+
+func positionOf(o fyne.CanvasObject) fyne.Position {
+	return fyne.CurrentApp().Driver().AbsolutePositionForObject(o)
+}
+
+func TestNoticeLeavesEveryControlReachable(t *testing.T) {
+	rows, notices, taps := widget.Column(0), widget.Column(0), 0
+	var list *widget.Scroll
+	var send *widget.Button
+	c := showInWindow(t, theme.Options{}, fyne.NewSize(360, 640), func(fyne.Canvas) fyne.CanvasObject {
+		for range 40 {
+			rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() { taps++ }))
+		}
+		list, send = widget.NewScroll(rows), widget.NewButton("Gửi", widget.ButtonFilled, nil)
+		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, list, send), notices)
+	})
+	size, notice, last := list.Size(), widget.NewBanner(widget.BannerOffline, "Mất kết nối", "", nil), rows.Objects[39]
+	notices.Add(notice)
+	c.Content().Refresh()
+	if list.Size() != size || positionOf(notice).Y+notice.Size().Height > positionOf(send).Y {
+		t.Error("the notice resizes the list or covers the button")
+	}
+	list.ScrollToBottom()
+	end := positionOf(last)
+	if end.Y+last.Size().Height > positionOf(notice).Y+0.5 {
+		t.Error("the last row stays below the notice")
+	}
+	notices.RemoveAll()
+	if c.Content().Refresh(); positionOf(last) != end {
+		t.Error("the list moves when the notice goes")
+	}
+	if test.TapCanvas(c, end.AddXY(100, 20)); taps != 1 {
+		t.Error("the last row cannot be tapped")
+	}
+}
+
+func TestDoubleClickDoesNotUndoItself(t *testing.T) {
+	uitest.App(theme.Options{})
+	synctest.Test(t, func(t *testing.T) {
+		undone, click := false, &fyne.PointEvent{AbsolutePosition: fyne.NewPos(300, 500)}
+		undo := widget.NewBanner(widget.BannerSuccess, "Đã xóa", "Hủy thao tác", func() { undone = true }).Parts()[0].(*widget.Button)
+		widget.NewButton("Xóa", widget.ButtonTinted, nil).Tapped(click)
+		time.Sleep(300 * time.Millisecond)
+		if undo.Tapped(click); undone {
+			t.Error("the second click undid the first")
+		}
+		time.Sleep(widget.DoubleTapGuardDelay)
+		if undo.Tapped(click); !undone {
+			t.Error("a later click does not undo")
+		}
+	})
+}
+
+func TestGalleryPage(t *testing.T) {
+	entries := []navigation.Entry{{Icon: icons.House, Label: "Trang chủ", Count: 3, IsFrequent: true},
+		{Icon: icons.Calendar, Label: "Phiên họp", IsSelected: true, IsFrequent: true}, {Icon: icons.Library, Label: "Thư viện"}}
+	for name, form := range map[string]navigation.Form{"rail": navigation.Rail, "sidebar": navigation.Sidebar, "phone": navigation.BottomBar} {
+		size := fyne.NewSize(1024, 480)
+		if form == navigation.BottomBar {
+			size.Width = 360
+		}
+		var toast *widget.Toast
+		c := showInWindow(t, theme.Options{Mode: theme.Light, Mouse: form == navigation.Sidebar}, size, func(c fyne.Canvas) fyne.CanvasObject {
+			header := widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12", Subtitle: "Thứ Hai, 28/12/2026", Menu: make([]widget.MenuItem, 1),
+				Actions: []fyne.CanvasObject{widget.NewButton("Tôi có mặt", widget.ButtonFilled, nil)},
+				Tabs:    []string{"Chương trình", "Thành phần"}, IsCompact: form == navigation.BottomBar}.Build(c)
+			bar := navigation.New(navigation.Model{Form: form, Size: size, Office: "UBND thành phố Hải Lam", Entries: entries,
+				Account: navigation.Entry{Icon: icons.CircleUser, Label: "Thước"}}, c, nil)
+			page := widget.NewTopMiddleBottomLayout(header, widget.Column(0), bar)
+			if form != navigation.BottomBar {
+				page = container.NewBorder(nil, nil, container.NewGridWrap(fyne.NewSize(form.Thickness(), size.Height), bar), nil, widget.Column(0, header))
+			}
+			toast = widget.NewToast(page)
+			return toast.Object()
+		})
+		toast.Show(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
+		uitest.AssertSnapshot(t, "gallery-page-"+name, c, nil)
+	}
+}
