@@ -62,7 +62,7 @@ type App struct {
 	autoOpenedMeetingID string                     // ID of the meeting that was opened automatically
 	consoleCheckedFor   string                     // the autoOpenedMeetingID that autoOpenChairConsole has handled
 	servedMeetingID     string                     // ID of the meeting in session that the user has open as its secretary
-	skipAutoOpen        bool                       // an address has opened a meeting, so going back must stop at the meeting list
+	skipAutoOpen        bool                       // the user or an address has opened a meeting, so going back must stop at home
 	pendingSearchHit    *selectedSearchHit         // search hit or address waiting for its data, or nil
 	routeToRestore      *shell.SavedScreenLocation // route saved by the previous run, until it has been restored
 	pendingAddress      string                     // address of a place that waits for the user's roles

@@ -23,6 +23,11 @@ import (
 // to the meeting list.
 func (a *App) autoOpenMeeting() {
 	if _, list := a.Shell.TopView().(*homescreen.Page); !list {
+		for _, v := range a.Shell.Views() { // the user may have entered the meeting before it began
+			if p, ok := v.(*agendascreen.Page); ok && !a.skipAutoOpen && p.MeetingID != a.autoOpenedMeetingID {
+				a.skipAutoOpen = agenda.IsSittingInProgress(a.agenda.ListedMeeting(p.MeetingID).Phase)
+			}
+		}
 		return
 	}
 	if a.skipAutoOpen {

@@ -117,3 +117,14 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 		t.Error("the room list is not shown after leaving the room")
 	}
 }
+
+func TestLeavingAMeetingThatBeganMeanwhileStopsAtHome(t *testing.T) {
+	s := screentest.New(t, fakeWithoutAutoOpen(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	s.Fake.MeetingsView.AutoOpenID = "m"
+	s.Update()
+	s.OpenPlace(shell.PlaceHome)
+	if s.Update(); len(s.Views()) != 1 {
+		t.Errorf("%T opened by itself", s.TopView())
+	}
+}
