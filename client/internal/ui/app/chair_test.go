@@ -130,7 +130,7 @@ func TestChairNeedsFewTaps(t *testing.T) {
 	tap(i18n.T("vote.chair.pose"), false)
 	tap(i18n.T("vote.chair.open"), false)
 	tap("Tán thành", true)
-	tap(i18n.T("vote.confirm"), true)
+	tap(i18n.T("vote.send"), true)
 	see(i18n.T("vote.turnout", 1, 1))
 	tap(i18n.T("vote.chair.close"), false)
 	tap(i18n.T("vote.chair.announce"), false)

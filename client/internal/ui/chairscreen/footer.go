@@ -22,7 +22,7 @@ const (
 // stageLabelKeys holds the names of the stages from chair.StagePresenting on.
 var stageLabelKeys = []string{"reader.presenting", "chair.discussion", "vote.title", "conclusion.title"}
 
-// alternativeLabelKeys holds the short labels of the tinted button.
+// alternativeLabelKeys holds the short labels for the tinted button and for a tiny window.
 var alternativeLabelKeys = map[chair.StepKind]string{
 	chair.StepShowVoteQuestion: "vote.title", chair.StepReviewConclusion: "conclusion.title", chair.StepNextItem: "chair.next_short",
 }
@@ -58,6 +58,9 @@ func (f *footer) bigButtonLabel() string {
 			return label
 		}
 	}
+	if key, ok := alternativeLabelKeys[step.Kind]; ok && step.Enabled && f.screen.shell.IsTinyWidth() {
+		return i18n.T(key)
+	}
 	return nextStepButtonLabel(step)
 }
 
@@ -65,7 +68,7 @@ func (f *footer) bigButtonLabel() string {
 func (f *footer) bigButtonSize() fyne.Size {
 	width := min(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingX+2*footerGap)-theme.ControlSize(), theme.Scaled(bigButtonWidth))
 	if f.screen.shell.IsTinyWidth() {
-		return fyne.NewSize(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingY), theme.Scaled(tinyBigButtonHeight))
+		return fyne.NewSize(f.screen.windowSize().Width-theme.Scaled(4), theme.Scaled(tinyBigButtonHeight))
 	}
 	return fyne.NewSize(width, theme.Scaled(bigButtonHeight))
 }
@@ -76,7 +79,7 @@ func (f *footer) build() fyne.CanvasObject {
 	s, big := f.screen, f.next.button.WithHeight(widget.ButtonHeightLarge)
 	if big.Hidden = s.view.NextStep.Kind == ""; s.shell.IsTinyWidth() {
 		big.WithHeight(widget.ButtonHeightNormal) // for its smaller type; the menu is in the header
-		return widget.WithPadding(footerPaddingY, footerPaddingY, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
+		return widget.WithPadding(2, 2, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
 	}
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithLabelBeside()
 	row := []fyne.CanvasObject{more, widget.Column(0)}

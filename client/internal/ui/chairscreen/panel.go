@@ -74,7 +74,7 @@ func (p *panel) activity() (caption, name string) {
 	case s.floor.View().Speaker.ID != "":
 		return i18n.T("floor.speaks"), s.floor.View().Speaker.Name
 	case s.view.Stage == chair.StageVote:
-		return i18n.T("chair.no_speaker"), i18n.T("vote.title")
+		return i18n.T("agenda.item", s.floor.View().ItemNumber), i18n.T("vote.title")
 	case s.view.Presenting.PresenterName != "":
 		return i18n.T("reader.tab_presented"), s.view.Presenting.PresenterName
 	default:
@@ -142,7 +142,9 @@ func (p *panel) build() fyne.CanvasObject {
 func (p *panel) buildActivity() fyne.CanvasObject {
 	caption, name := p.activity()
 	who := widget.Column(0, widget.NewText(caption, widget.StyleSecondary), widget.NewText(name, widget.StyleCardTitle))
-	return widget.NewTightPanel(widget.WithPadding(12, 10, widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)))
+	card := widget.NewTightPanel(widget.WithPadding(12, 10, widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)))
+	card.Hidden = p.screen.floor.View().Item == "" && p.screen.hasSidePanel()
+	return card
 }
 
 func (p *panel) buildQueue(count int) fyne.CanvasObject {

@@ -97,6 +97,7 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 				big, page := s.footer.next.button, screentest.FindAll[*pageview.PageView](r.harness)[0]
 				return []any{r.harness.LastDrawnObject(), page.Size(), big.Size(), fyne.CurrentApp().Driver().AbsolutePositionForObject(big)}
 			}
+			s.shell.Update() // the first draw has chosen the zoom
 			before, controls := layout(), findAll[fyne.Widget](c)
 			r.floor.Speaker.Remaining -= time.Second
 			if s.shell.Update(); !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -28,6 +29,9 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
 	add(vote.Text != "", false, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+	if vote.Text != "" && v.NextStep.Kind == chair.StepAnnounceResult {
+		rows[len(rows)-1].ShowChevron = false // so that the result is not clamped
+	}
 	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
 	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
 		item, _ := s.currentItem()

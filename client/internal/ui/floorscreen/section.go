@@ -102,13 +102,13 @@ func (c *Section) build() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	objects = append(objects, c.buildCurrentSpeaker()...)
-	objects = append(objects, c.buildQueue()...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
 	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonPlain, c.openQueueOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.NewWrappingRow(8, enter, more))...))
+	objects = append(objects, widget.NewWrappingRow(8, enter, more)) // above the queue, which may be long
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, c.buildQueue()...)...))
 }
 
 // buildCurrentSpeaker shows the current speaker and their time.

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -105,7 +106,7 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 		corner = append(corner, r.presentingChip())
 	}
 	corner = slices.DeleteFunc(corner, func(o fyne.CanvasObject) bool { return o == nil || r.isTinyWindow })
-	return r.withOverlays(pane.WithCornerObjects(area, corner...), toolbar)
+	return r.withOverlays(widget.NewBar(pane.WithCornerObjects(area, corner...)).WithColors(theme.GreyBackground, ""), toolbar)
 }
 
 // consoleToolbar builds the toolbar that floats over the page.

@@ -298,6 +298,9 @@ func (r *Page) togglePanel(p sidePanelKind) {
 		p = noPanel
 	}
 	r.Shell.Window.Canvas().Unfocus() // a removed field must not keep the focus
+	if r.isTinyWindow {
+		r.Shell.HideToast() // a panel leaves no room for it
+	}
 	r.openSidePanel = p
 	r.scroll.Offset = fyne.NewPos(0, 0)
 	if p != pagesPanel {

@@ -80,9 +80,9 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	if s.ShowsText(line) {
 		t.Error("the signers are also shown on page 2")
 	}
-	r.togglePanel(morePanel)
-	if !s.ShowsText(line) {
-		t.Error("the signers are missing from the tools panel")
+	r.showToolsMenu()
+	if !s.DialogShowsText(line) {
+		t.Error("the signers are missing from the tools menu")
 	}
 	s.Tap(line)
 	if r.openSidePanel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {

@@ -25,7 +25,7 @@ func (s *Shell) ShowSuccess(text string) { s.showToast(widget.BannerSuccess, tex
 // ShowSuccessWithAction is like ShowSuccess, with a button that closes the toast and calls action.
 func (s *Shell) ShowSuccessWithAction(text, actionLabel string, action func()) {
 	s.showToast(widget.BannerSuccess, text, actionLabel, func() {
-		s.hideToast()
+		s.HideToast()
 		action()
 	})
 }
@@ -42,7 +42,7 @@ func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...an
 
 func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, action func()) {
 	banner := widget.NewBanner(kind, text, actionLabel, action)
-	s.hideToast()
+	s.HideToast()
 	s.toast.Show(banner)
 	duration := toastDuration
 	if action != nil {
@@ -51,14 +51,14 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	s.toastTimer = time.AfterFunc(duration, func() {
 		mainthread.Do(func() {
 			if s.toast.Message() == banner && !s.IsClosed() {
-				s.hideToast()
+				s.HideToast()
 			}
 		})
 	})
 }
 
-// hideToast removes the toast, if there is one.
-func (s *Shell) hideToast() {
+// HideToast removes the toast, if there is one.
+func (s *Shell) HideToast() {
 	if s.toast.Message() != nil {
 		s.toastTimer.Stop()
 		s.toast.Show(nil)

@@ -95,9 +95,8 @@ func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
 	o.view.CurrentItem = ""
-	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
-	if c.stack.Depth() != 1 {
+	c, _ := showChairPanel(t, o, lightTheme, tabletSize, nil)
+	if c.OpenAllVotes(); c.VoteCount() != 4 || c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
@@ -106,8 +105,7 @@ func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 		t.Error("the secretary does not reach it")
 	}
 	o.view = votesView()
-	_, canvas = showChairPanel(t, o, lightTheme, tabletSize, nil)
-	if len(findAll[*widget.Button](canvas)) != 0 {
+	if c.Refresh(); c.VoteCount() != 0 {
 		t.Error("a list of nothing is offered")
 	}
 }
@@ -167,6 +165,7 @@ func TestRepeatVoteShowsNewVote(t *testing.T) {
 	}
 	o.err = device.NewError("bad_state")
 	o.view = votesView(announcedVoteRow())
+	c.stack.Clear()
 	c.OpenVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.repeat")
 	if !showsText(canvas, i18n.Refusal("bad_state")) {

@@ -65,7 +65,7 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 		}
 	case *Text, *Chip, *Icon, *fynewidget.Separator:
 		f.content = append(f.content, seen)
-	case *Floating, *Card:
+	case *Floating, *Card, *fynewidget.GridWrap:
 		*controls = append(*controls, seen)
 	case interface{ Parts() []fyne.CanvasObject }:
 		children = o.Parts()
