@@ -30,7 +30,7 @@ func (a *App) OpenChairConsole(meetingID string) {
 	a.Shell.Refresh()
 }
 
-// autoOpenChairConsole takes whoever runs the sitting from the automatically opened meeting to its console, once the
+// autoOpenChairConsole takes the user who runs the sitting from the automatically opened meeting to its console, once the
 // meeting has loaded.
 func (a *App) autoOpenChairConsole() {
 	id := a.autoOpenedMeetingID

@@ -14,6 +14,7 @@ import (
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/app"
@@ -65,7 +66,7 @@ func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
 	s.waitFor("the room", func() bool { return c.Device.Stage() == device.StageSignIn })
 	c.Device.ConfirmKeyCode()
 	c.Device.SignInAs(who, servertest.PIN, false)
-	s.waitFor("the meetings", func() bool { return c.Agenda.Meetings().Loaded })
+	s.waitFor("the meetings", func() bool { v := c.Agenda.Meetings(); return v.Loaded && v.Status.ConnState == session.ConnLive })
 	return c
 }
 

@@ -46,7 +46,11 @@ func (s *Screen) refreshHeader() {
 		if v.HiddenFromProjector {
 			middle.WithIcon(icons.Lock)
 		}
-		return bar.NewHeader(headerHeight, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
+		height := float32(headerHeight)
+		if s.shell.IsTinyWidth() {
+			height = bar.CompactHeight
+		}
+		return bar.NewHeader(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -68,11 +69,19 @@ func (p *panel) refresh() {
 	}
 }
 
-// activity says what goes on in the room: a vote, a speech or a presentation.
+// speaker returns who has the floor. Once voting has started, the panel shows the vote instead.
+func (p *panel) speaker() speakers.Speaker {
+	if v := p.screen.view; v.Stage == chair.StageVote && v.NextStep.Kind != chair.StepOpenVote {
+		return speakers.Speaker{}
+	}
+	return p.screen.floor.View().Speaker
+}
+
+// activity returns the current activity: a vote, a speech or a presentation.
 func (p *panel) activity() (caption, name string) {
 	switch s := p.screen; {
-	case s.floor.View().Speaker.ID != "":
-		return i18n.T("floor.speaks"), s.floor.View().Speaker.Name
+	case p.speaker().ID != "":
+		return i18n.T("floor.speaks"), p.speaker().Name
 	case s.view.Stage == chair.StageVote:
 		return i18n.T("agenda.item", s.floor.View().ItemNumber), i18n.T("vote.title")
 	case s.view.Presenting.PresenterName != "":
@@ -84,7 +93,7 @@ func (p *panel) activity() (caption, name string) {
 
 // refreshClock shows the speaker's time, or else the time that is left to vote.
 func (p *panel) refreshClock() {
-	speaker, text, fraction, color := p.screen.floor.View().Speaker, p.screen.voteStatus().TimeLeft, float32(0), theme.AccentColor
+	speaker, text, fraction, color := p.speaker(), p.screen.voteStatus().TimeLeft, float32(0), theme.AccentColor
 	if speaker.ID != "" {
 		text, _ = display.SpeakerTime(speaker)
 	}
@@ -101,7 +110,7 @@ func (p *panel) refreshClock() {
 // refreshSummary updates the summary, whose height depends only on the window.
 func (p *panel) refreshSummary(caption, name string) {
 	s, line := p.screen, i18n.JoinWithDots(caption, name)
-	if s.view.Stage == chair.StageVote {
+	if s.view.Stage == chair.StageVote && p.speaker().ID == "" {
 		line = cmp.Or(s.voteStatus().Text, line)
 	}
 	waiting := s.view.Waiting

@@ -130,7 +130,7 @@ func (s *Screen) closingSheet(action func()) func() {
 	}
 }
 
-// showMessages tells the user what has changed since the view before.
+// showMessages shows a toast for a change since the previous view.
 func (s *Screen) showMessages(before chair.ConsoleView) {
 	switch v := s.view; {
 	case v.SecretaryActingWithoutConsent.ID != "" && before.SecretaryActingWithoutConsent.ID == "":

@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Console surrounds the page, in place of the reader's bars, for whoever runs the meeting.
+// Console surrounds the page, in place of the reader's bars, for the user who runs the meeting.
 type Console interface {
 	// Refresh updates the console without touching the page. It returns false if the user may no longer use it.
 	Refresh() bool

@@ -84,7 +84,9 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 	lowest := max(f.size.Height-height-margin, 0)
 	tops := []float32{lowest, min(margin, lowest)}
 	for _, c := range f.controls {
-		tops = append(tops, c.Y-height-margin)
+		if tops = append(tops, c.Y-height-margin); !f.isLasting {
+			tops = append(tops, c.Y+c.Height+margin)
+		}
 	}
 	slices.Sort(tops)
 	return slices.DeleteFunc(slices.Compact(tops), func(y float32) bool { return y < 0 || y > lowest })
