@@ -36,6 +36,9 @@ type panel struct {
 	callButtons         [maxQueueRows]*stepButton
 }
 
+// panelWidth returns the width at 100 % scale. The panel does not shrink with small text, or its rows would wrap.
+func panelWidth() float32 { return pane.SidebarWidth / min(theme.Scale(), 1) }
+
 func newPanel(s *Screen) *panel {
 	p := &panel{screen: s, side: pane.NewComponent(), inSheet: pane.NewComponent(), summary: pane.NewComponent(),
 		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: widget.NewProgressBar()}
@@ -138,7 +141,7 @@ func (p *panel) build() fyne.CanvasObject {
 	for i, row := range rows {
 		cards = append(cards, widget.NewCard(row, actions[i]))
 	}
-	width := theme.Scaled(pane.SidebarWidth - 2*panelPadding)
+	width := theme.Scaled(panelWidth() - 2*panelPadding)
 	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
 	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
 		all := widget.Column(panelPadding, slices.Concat([]fyne.CanvasObject{p.buildActivity(), p.buildQueue(count)}, cards)...)

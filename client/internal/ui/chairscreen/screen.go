@@ -85,7 +85,7 @@ func (s *Screen) Refresh() bool {
 func (s *Screen) Frame(page fyne.CanvasObject) fyne.CanvasObject {
 	bottom := s.footer.content.Object()
 	if s.hasSidePanel() {
-		page = pane.WithSidebar(page, s.panel.scroll, pane.SidebarWidth)
+		page = pane.WithSidebar(page, s.panel.scroll, panelWidth())
 	} else {
 		bottom = widget.Column(0, s.panel.summary.Object(), bottom)
 	}

@@ -13,12 +13,16 @@ import (
 
 // withOverlays puts the current notice, and toolbar unless it is nil, over the lower end of the page area.
 func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
+	notice := r.buildNotice()
+	if notice != nil && r.panelCoversPage() && !r.isTinyWindow { // there is no page to keep in place, and a panel is full of controls
+		return widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice))
+	}
 	l := overlayLayout{page: r.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
 		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
 	}
-	withNotice := widget.WithNotices(area, r.buildNotice())
+	withNotice := widget.WithNotices(area, notice)
 	l.overlays = append(l.overlays, withNotice.Objects[1:]...)
 	return container.New(l, withNotice)
 }
