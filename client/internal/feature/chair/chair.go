@@ -171,7 +171,6 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			continue
 		case v.State == meeting.AcceptingBallots:
 			st.Kind, st.LabelTranslationKey, st.command = StepCloseVote, "vote.chair.close", meeting.CloseVote{Item: item, Vote: v.ID}
-			st.NeedsConfirmation = v.Voted.Len() < len(v.Roll.Voters)
 			return st
 		case v.State == meeting.PollClosed:
 			st.Kind, st.LabelTranslationKey = StepCountingBallots, "vote.chair.counting"

@@ -34,7 +34,7 @@ func TestOnlyCloseMeetingIsOfferedAfterLastItem(t *testing.T) {
 
 func TestClosingAVoteNamesWhoIsDisconnected(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelTranslationKey: "vote.chair.close", Vote: "v1", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelTranslationKey: "vote.chair.close", Vote: "v1", Enabled: true}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		r.votes = busySitting().votes
 		pressButton(t, c, i18n.T("vote.chair.close"))

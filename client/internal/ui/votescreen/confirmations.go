@@ -43,7 +43,7 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 			continue
 		case r.State == meeting.QuestionDisplayed && !r.CannotPassReason.Empty():
 			return openVoteConfirmation(r), true
-		case r.State == meeting.AcceptingBallots && (len(r.NotYetVoted) > 0 || r.VotedCount < r.VoterCount):
+		case r.State == meeting.AcceptingBallots && len(r.NotYetVoted) > 0:
 			return closeVoteConfirmation(r), true
 		}
 	}
