@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/waitingbar"
@@ -32,7 +33,7 @@ type panel struct {
 	scroll                 *widget.Scroll
 	// The clocks and the progress bar are updated in place, so that a tick rebuilds nothing.
 	clock, summaryClock *widget.Text
-	progress            *widget.ProgressBar
+	progress            *progress.Bar
 	callButtons         [maxQueueRows]*stepButton
 }
 
@@ -41,7 +42,7 @@ func panelWidth() float32 { return pane.SidebarWidth / min(theme.Scale(), 1) }
 
 func newPanel(s *Screen) *panel {
 	p := &panel{screen: s, side: pane.NewComponent(), inSheet: pane.NewComponent(), summary: pane.NewComponent(),
-		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: widget.NewProgressBar()}
+		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: progress.NewBar()}
 	p.scroll = widget.NewScroll(widget.WithPadding(panelPadding, panelPadding, p.side.Object()))
 	p.side.ParentScroll = func() *widget.Scroll { return p.scroll }
 	for i := range p.callButtons {

@@ -8,7 +8,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -116,14 +116,14 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 	if v.finder.QueryField.Text() != "đầu tư" || !v.finder.SearchAllDocuments {
 		t.Errorf("the running search is not restored: %q", v.finder.QueryField.Text())
 	}
-	var rows []*widget.DocumentExcerptRow
+	var rows []*excerpt.Row
 	for _, o := range v.finder.BuildResultList() {
 		c, ok := o.(*fyne.Container)
 		if !ok {
 			continue
 		}
 		for _, inner := range c.Objects {
-			if e, ok := inner.(*widget.DocumentExcerptRow); ok {
+			if e, ok := inner.(*excerpt.Row); ok {
 				rows = append(rows, e)
 			}
 		}

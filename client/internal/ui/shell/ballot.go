@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // BallotOverlay covers all screens while a vote needs the user's input.
@@ -47,6 +48,9 @@ func (s *Shell) refreshBallot() {
 	s.toast.AvoidControls()
 	if s.isBallotOpen() && !before {
 		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
+		if menu, ok := s.Window.Canvas().Overlays().Top().(*widget.Dialog); ok && menu.IsSheet() {
+			menu.Hide() // other dialogs may hold typed text
+		}
 	}
 }
 

@@ -140,7 +140,7 @@ func (d Driver) ShowsText(text string) bool {
 
 // DragHandleAlongPath drags a handle through the given canvas positions. As in Fyne's drivers, the relative position of
 // each event refers to where the handle started.
-func DragHandleAlongPath(handle *widget.DragHandle, path ...fyne.Position) {
+func DragHandleAlongPath(handle *sortable.DragHandle, path ...fyne.Position) {
 	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(handle)
 	for _, at := range path {
 		handle.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from), AbsolutePosition: at}})
@@ -234,7 +234,7 @@ func RowCard(l *sortable.List, id string) *widget.Card {
 }
 
 // RowDragHandle returns the drag handle of a list's row, or nil if the row is not rendered.
-func RowDragHandle(l *sortable.List, id string) *widget.DragHandle {
+func RowDragHandle(l *sortable.List, id string) *sortable.DragHandle {
 	_, grip := l.RowWidgets(id)
 	return grip
 }

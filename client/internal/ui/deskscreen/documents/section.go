@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -85,8 +86,8 @@ type Section struct {
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options}
-	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, fileSizesByUploadID: map[string]int64{},
-		totalProgressRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
+	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*progress.Row{}, fileSizesByUploadID: map[string]int64{},
+		totalProgressRow: progress.NewRow(icons.Upload, i18n.T("desk.all_title"))}
 	d.DocumentList = sortable.NewList(m.Host.Lifecycle, options.SelectedItemScroll)
 	d.DocumentList.OnTap = func(id string) { d.openDocument(m.SelectedItemID, meeting.DocumentID(id)) }
 	d.DocumentList.OnMove = func(id string, to sortable.DropTarget) { d.moveDocument(m.SelectedItemID, meeting.DocumentID(id), to) }

@@ -67,8 +67,6 @@ func describeByType(w fyne.Widget) Description {
 		return describeBallotButton(w)
 	case *widget.Card:
 		return describeCard(w.Data())
-	case *widget.DragHandle:
-		return Description{Role: RoleButton, Name: i18n.T("a11y.move")}
 	case pressable:
 		s, ok := w.(interface{ Selected() bool })
 		return Description{Role: RoleButton, Pressed: pressedIf(ok && s.Selected())}

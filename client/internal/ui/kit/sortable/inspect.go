@@ -6,7 +6,7 @@ import "phonghop/client/internal/ui/kit/widget"
 func (l *List) Rows() []Row { return l.rows }
 
 // RowWidgets returns the widgets of a row, or nil if the row is not rendered.
-func (l *List) RowWidgets(id string) (*widget.Card, *widget.DragHandle) {
+func (l *List) RowWidgets(id string) (*widget.Card, *DragHandle) {
 	if w, ok := l.widgetsByRowID[id]; ok {
 		return w.card, w.handle
 	}

@@ -61,7 +61,7 @@ type cachedRowHeight struct {
 
 // rowWidgets holds the widgets of a rendered row.
 type rowWidgets struct {
-	handle *widget.DragHandle
+	handle *DragHandle
 	card   *widget.Card
 	row    Row
 }
@@ -239,7 +239,7 @@ func (l *List) layoutRow(i int, r Row) {
 }
 
 func (l *List) newRowWidgets(r Row) *rowWidgets {
-	w := &rowWidgets{handle: widget.NewDragHandle(), card: widget.NewCard(r.Card, nil)}
+	w := &rowWidgets{handle: NewDragHandle(), card: widget.NewCard(r.Card, nil)}
 	if l.OnTap != nil {
 		w.card.OnTapped = func() { l.OnTap(r.ID) }
 	}

@@ -159,7 +159,7 @@ func (b *Button) padding() float32 { return theme.Scaled(20) }
 
 // iconWidthForButtonWidth returns the icon's width for a button width, or 0 if the icon would force words to break.
 func (b *Button) iconWidthForButtonWidth(width float32) float32 {
-	if icon := b.iconWidth(); b.label == "" || width >= b.NaturalWidth() || width-icon-2*b.padding() >= minTextWidth {
+	if icon := b.iconWidth(); b.label == "" || width >= b.NaturalWidth() || width-icon-2*b.padding() >= MinTextWidth {
 		return icon
 	}
 	return 0

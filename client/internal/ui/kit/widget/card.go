@@ -83,7 +83,7 @@ func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.canBePressed() }
 // TypedShortcut implements fyne.Shortcutable. Unhandled shortcuts are forwarded to the canvas.
 func (c *Card) TypedShortcut(s fyne.Shortcut) {
 	if c.OnShortcut == nil || !c.OnShortcut(s) {
-		forwardShortcut(&c.Pressable, s)
+		ForwardShortcut(&c.Pressable, s)
 	}
 }
 
@@ -157,7 +157,7 @@ type cardMetrics struct {
 // then the badge and chevron move above it.
 const (
 	minTextWidthBesideChips = 120
-	minTextWidth            = 160
+	MinTextWidth            = 160
 )
 
 func (c *Card) measure(width float32) cardMetrics {
@@ -191,7 +191,7 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
 	}
 	available := width - p.textX - p.padding - p.chevronWidth
-	if available < minTextWidth && (p.badgeSize > 0 || p.chevronWidth > 0) {
+	if available < MinTextWidth && (p.badgeSize > 0 || p.chevronWidth > 0) {
 		p.textX, p.headerHeight = p.padding, max(p.badgeSize, p.chevronWidth)+theme.Scaled(8)
 		available = width - 2*p.padding
 	}

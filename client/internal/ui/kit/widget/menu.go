@@ -36,3 +36,6 @@ func NewSheet(content fyne.CanvasObject) *Dialog {
 	sheet.isSheet = true
 	return sheet
 }
+
+// IsSheet reports whether NewSheet created the dialog.
+func (s *Dialog) IsSheet() bool { return s.isSheet }

@@ -30,6 +30,9 @@ type PageHeader struct {
 	IsCompact bool
 }
 
+// minWidthForTitleBesideButtons is at 100 % scale. Only a phone with large text is narrower.
+const minWidthForTitleBesideButtons = 260
+
 // Build returns the header. Its menu opens on c. A title of more than two lines is clamped, and the menu shows it whole.
 func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	style, padX, padY := StyleTitle, float32(24), float32(10)
@@ -54,7 +57,12 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	if len(h.Menu) > 0 {
 		row = append(row, NewIconButton(icons.Ellipsis, i18n.T("common.more_actions"), func() { ShowMenu(c, h.Menu...) }).WithoutLabel())
 	}
-	rows := []fyne.CanvasObject{WithPadding(padX, padY, Row(padY, titleAt, row...))}
+	top := Row(padY, titleAt, row...)
+	if len(row) > 1 && c.Size().Width < theme.Scaled(minWidthForTitleBesideButtons) {
+		row[titleAt], padX = Column(0), 4
+		top = Column(0, Row(0, titleAt, row...), WithPadding(padX, 0, titles))
+	}
+	rows := []fyne.CanvasObject{WithPadding(padX, padY, top)}
 	if h.IsCompact && len(h.Actions) > 0 {
 		rows = append(rows, WithPadding(16, 6, NewWrappingRow(8, h.Actions...)))
 	}

@@ -22,8 +22,3 @@ func (b *Banner) Parts() []fyne.CanvasObject {
 	}
 	return []fyne.CanvasObject{b.action}
 }
-
-// Parts returns the row's buttons; at most one is visible.
-func (r *ProgressRow) Parts() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.cancelButton, r.retryButton}
-}

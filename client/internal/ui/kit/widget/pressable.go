@@ -101,8 +101,8 @@ func ForwardKey(focused any, e *fyne.KeyEvent) {
 	}
 }
 
-// forwardShortcut sends a shortcut that the focused widget does not handle to its canvas.
-func forwardShortcut(focused any, s fyne.Shortcut) {
+// ForwardShortcut sends a shortcut that the focused widget does not handle to its canvas.
+func ForwardShortcut(focused any, s fyne.Shortcut) {
 	if c, ok := canvasOf(focused).(fyne.Shortcutable); ok {
 		c.TypedShortcut(s)
 	}
@@ -177,3 +177,6 @@ func PlaceFocusRing(ring *canvas.Rectangle, size fyne.Size) {
 	const out = 3
 	render.Place(ring, -out, -out, size.Width+2*out, size.Height+2*out)
 }
+
+// IsHovered reports whether the mouse is over the widget.
+func (p *Pressable) IsHovered() bool { return p.hovered }

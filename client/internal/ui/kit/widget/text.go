@@ -261,7 +261,7 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 			line, wide = word, alone
 			continue
 		}
-		pieces := breakWord(word, s, width)
+		pieces := BreakWord(word, s, width)
 		lines = append(lines, pieces[:len(pieces)-1]...)
 		line = pieces[len(pieces)-1]
 		wide = s.Measure(line).Width
@@ -269,9 +269,9 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 	return append(lines, line)
 }
 
-// breakWord splits a word that is wider than a line, such as a URL or file name. Text is NFC, so an accented letter is
+// BreakWord splits a word that is wider than a line, such as a URL or file name. Text is NFC, so an accented letter is
 // one rune.
-func breakWord(word string, s Style, width float32) []string {
+func BreakWord(word string, s Style, width float32) []string {
 	var pieces []string
 	font := s.font()
 	for rest := []rune(word); len(rest) > 0; {

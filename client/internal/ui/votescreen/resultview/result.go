@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
@@ -90,7 +91,7 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 	}
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
-		bar := widget.NewProgressBar()
+		bar := progress.NewBar()
 		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won])
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
 		stretch := 0

@@ -1,4 +1,5 @@
-package widget
+// Package progress shows how far an operation has come: a Bar, or a Row with a title and buttons.
+package progress
 
 import (
 	"fyne.io/fyne/v2"
@@ -8,35 +9,36 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
-// ProgressState is the state of the operation shown in a ProgressRow.
-type ProgressState int
+// State is the state of the operation shown in a Row.
+type State int
 
 // Progress states.
 const (
-	Running ProgressState = iota
+	Running State = iota
 	Done
 	Failed
 	Warning // done, but the user must check the result
 )
 
-// ProgressBar is a plain bar that shows a fraction.
-type ProgressBar struct {
+// Bar is a plain bar that shows a fraction.
+type Bar struct {
 	fynewidget.BaseWidget
 	fraction float32
 	color    fyne.ThemeColorName
 }
 
-// NewProgressBar creates a bar that is 8 units high, in the accent colour.
-func NewProgressBar() *ProgressBar {
-	b := &ProgressBar{color: theme.AccentColor}
+// NewBar creates a bar that is 8 units high, in the accent colour.
+func NewBar() *Bar {
+	b := &Bar{color: theme.AccentColor}
 	b.ExtendBaseWidget(b)
 	return b
 }
 
 // Set sets the fraction, clamped to 0..1, and the theme colour.
-func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
+func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
 	fraction = min(max(fraction, 0), 1)
 	if b.fraction == fraction && b.color == color {
 		return
@@ -46,7 +48,7 @@ func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
 }
 
 // CreateRenderer implements fyne.Widget.
-func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
+func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
 	background, part := render.NewRect(), render.NewRect()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -61,8 +63,8 @@ func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(b, layout, minSize, refresh, background, part)
 }
 
-// ProgressRow shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
-type ProgressRow struct {
+// Row shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
+type Row struct {
 	fynewidget.BaseWidget
 	// OnCancel is called to stop a running operation, and OnRetry to repeat a failed one. A nil callback hides its
 	// button.
@@ -70,36 +72,36 @@ type ProgressRow struct {
 	OnRetry  func()
 
 	icon                      icons.Name
-	title, detail             *Text
-	bar                       *ProgressBar
-	state                     ProgressState
-	cancelButton, retryButton *IconButton
-	visibleButton             *IconButton
+	title, detail             *widget.Text
+	bar                       *Bar
+	state                     State
+	cancelButton, retryButton *widget.IconButton
+	visibleButton             *widget.IconButton
 }
 
-// NewProgressRow creates a row with zero progress.
-func NewProgressRow(icon icons.Name, title string) *ProgressRow {
-	r := &ProgressRow{icon: icon, title: NewText(title, StyleBody), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
-	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
-	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
+// NewRow creates a row with zero progress.
+func NewRow(icon icons.Name, title string) *Row {
+	r := &Row{icon: icon, title: widget.NewText(title, widget.StyleBody), detail: widget.NewText("", widget.StyleSecondary), bar: NewBar()}
+	r.cancelButton = widget.NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
+	r.retryButton = widget.NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
 	return r
 }
 
 // Set updates the state, the fraction done (0 to 1) and the detail text.
-func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) {
-	same := r.state == state && r.bar.fraction == min(max(fraction, 0), 1) && r.detail.text == detail
+func (r *Row) Set(state State, fraction float32, detail string) {
+	same := r.state == state && r.bar.fraction == min(max(fraction, 0), 1) && r.detail.Text() == detail
 	if r.state = state; same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
+	color := map[State]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
 	r.Refresh()
 }
 
-func (r *ProgressRow) button() *IconButton {
+func (r *Row) button() *widget.IconButton {
 	switch {
 	case r.state == Running && r.OnCancel != nil:
 		return r.cancelButton
@@ -110,7 +112,7 @@ func (r *ProgressRow) button() *IconButton {
 	}
 }
 
-// progressMetrics holds the text layout of a ProgressRow at one width.
+// progressMetrics holds the text layout of a Row at one width.
 type progressMetrics struct {
 	textX, textWidth          float32
 	titleHeight, detailHeight float32
@@ -118,7 +120,7 @@ type progressMetrics struct {
 	height                    float32
 }
 
-func (r *ProgressRow) measure(width float32) progressMetrics {
+func (r *Row) measure(width float32) progressMetrics {
 	p := progressMetrics{textX: theme.Scaled(16 + 28 + 14)}
 	p.textWidth = width - p.textX - theme.Scaled(16)
 	high := theme.Scaled(28)
@@ -126,7 +128,7 @@ func (r *ProgressRow) measure(width float32) progressMetrics {
 		p.textWidth -= b.MinSize().Width
 		high = max(high, b.MinSize().Height)
 	}
-	if p.textWidth < minTextWidth {
+	if p.textWidth < widget.MinTextWidth {
 		p.textX, p.textWidth, p.headerHeight = theme.Scaled(16), width-2*theme.Scaled(16), high+theme.Scaled(8)
 	}
 	p.textWidth = max(p.textWidth, 1)
@@ -140,10 +142,10 @@ func (r *ProgressRow) measure(width float32) progressMetrics {
 }
 
 // HeightFor implements Wrapping.
-func (r *ProgressRow) HeightFor(width float32) float32 { return r.measure(width).height }
+func (r *Row) HeightFor(width float32) float32 { return r.measure(width).height }
 
 // CreateRenderer implements fyne.Widget.
-func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
+func (r *Row) CreateRenderer() fyne.WidgetRenderer {
 	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -160,14 +162,14 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(r.title, p.textX, y, p.textWidth, p.titleHeight)
 		render.Place(r.detail, p.textX, y+p.titleHeight, p.textWidth, p.detailHeight)
 		render.Place(r.bar, p.textX, y+p.titleHeight+p.detailHeight+theme.Scaled(6), p.textWidth, theme.Scaled(8))
-		for _, b := range []*IconButton{r.cancelButton, r.retryButton} {
+		for _, b := range []*widget.IconButton{r.cancelButton, r.retryButton} {
 			m := b.MinSize()
 			render.Place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
 		}
 	}
 	refresh := func() {
 		border, ink, name := theme.SeparatorColor, theme.AccentColor, r.icon
-		detail := StyleSecondary
+		detail := widget.StyleSecondary
 		switch r.state {
 		case Done:
 			ink, name = theme.PositiveColor, icons.CircleCheck
@@ -184,8 +186,13 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		r.cancelButton.Hidden, r.retryButton.Hidden = r.button() != r.cancelButton, r.button() != r.retryButton
 	}
 	minSize := func() fyne.Size {
-		w := float32(MinWrapWidth)
+		w := float32(widget.MinWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
 	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.cancelButton, r.retryButton)
+}
+
+// Parts returns the row's buttons; at most one is visible.
+func (r *Row) Parts() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.cancelButton, r.retryButton}
 }

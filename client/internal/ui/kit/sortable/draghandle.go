@@ -1,17 +1,20 @@
-package widget
+package sortable
 
 import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // DragHandle is the handle for dragging a row with the mouse or a finger. It is 40 units wide and as high as its row.
 // It takes focus during a drag, so that Escape cancels the drag.
 type DragHandle struct {
-	Pressable
+	widget.Pressable
 	// OnDrag is called with the pointer's canvas position during a drag. The drag ends with either OnDrop or OnCancel.
 	OnDrag   func(pos fyne.Position)
 	OnDrop   func()
@@ -80,7 +83,7 @@ func (g *DragHandle) TypedKey(e *fyne.KeyEvent) {
 // TypedShortcut implements fyne.Shortcutable.
 func (g *DragHandle) TypedShortcut(s fyne.Shortcut) {
 	if g.OnShortcut == nil || !g.OnShortcut(s) {
-		forwardShortcut(&g.Pressable, s)
+		widget.ForwardShortcut(&g.Pressable, s)
 	}
 }
 
@@ -89,7 +92,7 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceFocusRing(ring, size)
+		widget.PlaceFocusRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
@@ -98,7 +101,7 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		switch {
 		case g.isDragging:
 			fill = theme.AccentBackground
-		case g.hovered:
+		case g.IsHovered():
 			fill = theme.DisabledBackground
 		}
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
@@ -106,4 +109,9 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		icon.Set(icons.GripVertical, theme.SecondaryTextColor)
 	}
 	return render.NewRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.ControlSize()) }, refresh, ring, background, icon.Raster)
+}
+
+// Describe implements a11y.Describer.
+func (*DragHandle) Describe() a11y.Description {
+	return a11y.Description{Role: a11y.RoleButton, Name: i18n.T("a11y.move")}
 }

@@ -1,4 +1,5 @@
-package widget
+// Package excerpt shows pressable parts of a document's text: a Row for a search hit, and a Passage.
+package excerpt
 
 import (
 	"strings"
@@ -8,12 +9,13 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
-// DocumentExcerptRow is a pressable row that shows a page number and a line of a document with some words highlighted.
+// Row is a pressable row that shows a page number and a line of a document with some words highlighted.
 // It wraps and is at least 56 units high.
-type DocumentExcerptRow struct {
-	Pressable
+type Row struct {
+	widget.Pressable
 	pageNumber                             string
 	textBefore, highlightedText, textAfter string
 	selected                               bool
@@ -30,43 +32,43 @@ type textSegment struct {
 	x, w        float32
 }
 
-// NewDocumentExcerptRow creates an excerpt row; a selected row has a highlighted background.
-func NewDocumentExcerptRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *DocumentExcerptRow {
-	e := &DocumentExcerptRow{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
+// NewRow creates an excerpt row; a selected row has a highlighted background.
+func NewRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *Row {
+	e := &Row{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
 }
 
 // Text returns the whole line.
-func (e *DocumentExcerptRow) Text() string {
+func (e *Row) Text() string {
 	return strings.TrimSpace(e.textBefore + " " + e.highlightedText + " " + e.textAfter)
 }
 
-func (e *DocumentExcerptRow) style(highlighted bool) Style {
+func (e *Row) style(highlighted bool) widget.Style {
 	if highlighted {
-		return StyleStrong
+		return widget.StyleStrong
 	}
-	return StyleBody
+	return widget.StyleBody
 }
 
-func (e *DocumentExcerptRow) pageNumberWidth() float32 { return theme.Scaled(52) }
+func (e *Row) pageNumberWidth() float32 { return theme.Scaled(52) }
 
-func (e *DocumentExcerptRow) lineHeight() float32 {
+func (e *Row) lineHeight() float32 {
 	return fyne.MeasureText("Ậg", theme.Size(theme.BodyTextSize), fyne.TextStyle{Bold: true}).Height
 }
 
 // textWidth returns the width left for text in a row of the given width.
-func (e *DocumentExcerptRow) textWidth(width float32) float32 {
+func (e *Row) textWidth(width float32) float32 {
 	return max(width-e.pageNumberWidth()-theme.Scaled(12), 1)
 }
 
 // wrapLines breaks the text into lines no wider than the given width.
-func (e *DocumentExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
+func (e *Row) wrapLines(available float32) (lines [][]textSegment) {
 	if e.lines != nil && e.width == available && e.fontSize == theme.Size(theme.BodyTextSize) {
 		return e.lines
 	}
-	space := StyleBody.Measure(" ").Width
+	space := widget.StyleBody.Measure(" ").Width
 	var line []textSegment
 	x := float32(0)
 	for _, part := range []struct {
@@ -75,7 +77,7 @@ func (e *DocumentExcerptRow) wrapLines(available float32) (lines [][]textSegment
 	}{{e.textBefore, false}, {e.highlightedText, true}, {e.textAfter, false}} {
 		style := e.style(part.marked)
 		for _, whole := range strings.Fields(part.text) {
-			for _, word := range breakWord(whole, style, available) {
+			for _, word := range widget.BreakWord(whole, style, available) {
 				w := style.Measure(word).Width
 				if x > 0 && x+2*space+w > available {
 					lines, line, x = append(lines, line), nil, 0
@@ -103,17 +105,17 @@ func appendWord(line []textSegment, x, w, space float32, word string, highlighte
 }
 
 // HeightFor implements Wrapping.
-func (e *DocumentExcerptRow) HeightFor(width float32) float32 {
+func (e *Row) HeightFor(width float32) float32 {
 	return max(theme.Scaled(56), float32(len(e.wrapLines(e.textWidth(width))))*e.lineHeight()+theme.Scaled(20))
 }
 
 // CreateRenderer implements fyne.Widget.
-func (e *DocumentExcerptRow) CreateRenderer() fyne.WidgetRenderer {
+func (e *Row) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, number := render.NewRect(), render.NewRect(), &canvas.Text{}
 	d := &render.Renderer{Size: e.Size}
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceFocusRing(ring, size)
+		widget.PlaceFocusRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.BodyTextSize) {
 			e.lines = e.wrapLines(available)
 			e.width, e.fontSize = available, theme.Size(theme.BodyTextSize)
@@ -128,23 +130,23 @@ func (e *DocumentExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 		switch {
 		case e.selected:
 			fill = theme.AccentBackground
-		case e.hovered:
+		case e.IsHovered():
 			fill = theme.DisabledBackground
 		}
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
-		SetCanvasText(number, e.pageNumber, Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor, Align: fyne.TextAlignTrailing})
+		widget.SetCanvasText(number, e.pageNumber, widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor, Align: fyne.TextAlignTrailing})
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildTextSegments()...)
 	}
 	d.OnMinSize = func() fyne.Size {
-		w := float32(MinWrapWidth)
+		w := float32(widget.MinWrapWidth)
 		return fyne.NewSize(w, e.HeightFor(max(w, e.Size().Width)))
 	}
 	return d.Init()
 }
 
 // buildTextSegments creates a text object for each run and a background for each highlighted run.
-func (e *DocumentExcerptRow) buildTextSegments() (out []fyne.CanvasObject) {
+func (e *Row) buildTextSegments() (out []fyne.CanvasObject) {
 	for _, line := range e.lines {
 		for _, p := range line {
 			if p.highlighted {
@@ -157,14 +159,14 @@ func (e *DocumentExcerptRow) buildTextSegments() (out []fyne.CanvasObject) {
 			if p.highlighted {
 				s = s.Colored(theme.NoticeColor)
 			}
-			SetCanvasText(t, p.text, s)
+			widget.SetCanvasText(t, p.text, s)
 			out = append(out, t)
 		}
 	}
 	return out
 }
 
-func (e *DocumentExcerptRow) placeTextSegments(objects []fyne.CanvasObject, top float32) {
+func (e *Row) placeTextSegments(objects []fyne.CanvasObject, top float32) {
 	i, h := 0, e.lineHeight()
 	for n, line := range e.lines {
 		for _, p := range line {
