@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"image"
 
-	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/test/harness"
@@ -23,6 +22,7 @@ const (
 type scenario struct {
 	*harness.Env
 	chair           harness.Person
+	delegateAPI     *harness.Client
 	meetingID       string
 	item            meeting.ItemID
 	presentedPage   meeting.PageRef
@@ -48,7 +48,7 @@ func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string
 	}{
 		{"the chair, a delegate and the projector open their windows", s.openWindows},
 		{"the chair opens the meeting and starts the first item", s.openMeeting},
-		{"the chair and the delegate open the presented page", s.openPresentedPage},
+		{"the delegate opens the presented page", s.openPresentedPage},
 		{"the chair turns to page 2", s.newPageTurnStep(2)},
 		{"the chair turns to page 3", s.newPageTurnStep(3)},
 		{"a delegate joins late and sees the same page", s.addLateDelegate},
@@ -113,23 +113,22 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	if s.followerWatcher, err = s.API.WatchFollowers(ctx, s.meetingID, string(s.item)); err != nil {
 		return err
 	}
-	err = s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.StartPresenting(ctx, s.meetingID, s.item, s.chair, s.presentedPage) })
+	err = s.doAndWaitForChange(ctx, s.screens, func() (err error) {
+		if err = s.API.StartPresenting(ctx, s.meetingID, s.item, s.chair, s.presentedPage); err == nil {
+			s.delegateAPI, err = s.CheckIn(ctx, initialWindows[1], s.meetingID)
+		}
+		return err
+	})
 	if err != nil {
 		return err
 	}
 	return s.waitForFollowerCount(ctx, 1)
 }
 
-// openPresentedPage opens the page that is being presented, by tapping the primary button on each screen. It skips the
-// projector, which shows that page automatically.
+// openPresentedPage taps the delegate's primary button. The chair and the projector show the presented page by themselves.
 func (s *scenario) openPresentedPage(ctx context.Context) error {
-	for _, sc := range s.screens {
-		if sc.Spec.Role == "projector" {
-			continue
-		}
-		if err := s.tapPrimaryButton(ctx, sc); err != nil {
-			return err
-		}
+	if err := s.tapPrimaryButton(ctx, s.screens[1]); err != nil {
+		return err
 	}
 	return s.waitForFollowerCount(ctx, 1)
 }
@@ -160,8 +159,11 @@ func (s *scenario) newPageTurnStep(page int) func(context.Context) error {
 }
 
 // addLateDelegate opens a window for a delegate who arrives late. The server must count the delegate as following the
-// presenter, and one tap must open the presented page.
+// presenter, and after the check-in one tap must open the presented page.
 func (s *scenario) addLateDelegate(ctx context.Context) error {
+	if _, err := s.CheckIn(ctx, lateDelegateWindow, s.meetingID); err != nil {
+		return err
+	}
 	if err := s.openWindow(ctx, lateDelegateWindow); err != nil {
 		return err
 	}
@@ -177,14 +179,7 @@ func (s *scenario) letDelegateSpeak(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	own := s.API.NewSession()
-	if err := own.SignIn(ctx, delegate); err != nil {
-		return err
-	}
-	if err := own.SendCommand(ctx, s.meetingID, meeting.RecordPresence{As: attendance.Present}); err != nil {
-		return err
-	}
-	if err := own.SendCommand(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
+	if err := s.delegateAPI.SendCommand(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
 		return err
 	}
 	return s.doAndWaitForChange(ctx, s.screens[2:3], func() error {

@@ -4,9 +4,9 @@ import "image"
 
 // A primary button is a filled area in a saturated colour, in every theme. These are its minimum dimensions in pixels.
 const (
-	minButtonWidth      = 150
-	minButtonHeight     = 12 // rows that contain no text
-	minButtonSaturation = 60 // minimum spread between the RGB channels, out of 255
+	minButtonWidth      = 120 // more than the navigation rail
+	minButtonHeight     = 12  // rows that contain no text
+	minButtonSaturation = 60  // minimum spread between the RGB channels, out of 255
 )
 
 // sameColourPixelRun is a horizontal run of pixels of one colour.

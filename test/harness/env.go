@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"phonghop/shared/discovery"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // Person is a sample user, as listed by `phonghop-server demo --json`.
@@ -63,6 +65,15 @@ type WindowSpec struct {
 	Mobile bool
 }
 
+// densityVariable returns the environment variable for the size of the controls. A secretary has a mouse, and all other
+// windows stand for tablets.
+func (s WindowSpec) densityVariable() string {
+	if s.Role == "secretary" && !s.Mobile {
+		return "PHONGHOP_DENSITY=mouse"
+	}
+	return "PHONGHOP_DENSITY=touch"
+}
+
 // CreateSampleData creates the sample data directory and sets People. extraArgs holds extra arguments for
 // `phonghop-server demo`.
 func (h *Env) CreateSampleData(ctx context.Context, extraArgs ...string) error {
@@ -95,6 +106,19 @@ func (h *Env) PersonFor(spec WindowSpec) (Person, error) {
 		}
 	}
 	return Person{}, fmt.Errorf("the sample has no %s number %d", spec.Role, spec.Index+1)
+}
+
+// CheckIn records the presence of the sample user that spec selects, and returns a session of that user.
+func (h *Env) CheckIn(ctx context.Context, spec WindowSpec, meetingID string) (*Client, error) {
+	p, err := h.PersonFor(spec)
+	if err != nil {
+		return nil, err
+	}
+	own := h.API.NewSession()
+	if err := own.SignIn(ctx, p); err != nil {
+		return nil, err
+	}
+	return own, own.SendCommand(ctx, meetingID, meeting.RecordPresence{As: attendance.Present})
 }
 
 // StartServer starts the server and waits until it is healthy. Port 0 selects a free port.
@@ -169,13 +193,10 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 	at := h.API.Address
 	at.Fingerprint = h.API.keyPin.Fingerprint()
 	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, spec.Name)}
-	if spec.Role != "secretary" { // these windows stand for tablets
-		args = append(args, "--density", "touch")
-	}
 	if spec.Role == "projector" {
 		args = append(args, "--projector")
 	}
-	return h.Start(spec.Name, h.clientProgram(spec), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
+	return h.Start(spec.Name, h.clientProgram(spec), args, append(slices.Clone(env), spec.densityVariable(), "PHONGHOP_PIN="+p.PIN))
 }
 
 // WaitFor polls a condition until it is true. It returns an error if StepTimeout passes, if the condition returns an

@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -32,6 +33,7 @@ type Window struct {
 type VisibleElement struct {
 	Kind       string // the widget's type, or "line" for a line of text
 	Text       string // its visible text
+	Name       string // of an icon button; searches use it if there is no text
 	X, Y, W, H int
 	Focused    bool `json:"focused"` // it or a descendant has the keyboard focus
 }
@@ -55,7 +57,7 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 		}
 	}
 	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "PHONGHOP_DEVICE_SOCKET="+w.deviceSocket(),
-		"XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
+		spec.densityVariable(), "XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
 	if args == nil {
 		w.Client, err = h.StartClient(spec, w.env)
 	} else {
@@ -146,6 +148,7 @@ func (w *Window) WaitUntilTextGone(ctx context.Context, substring string) error 
 func bestMatchingElement(elements []VisibleElement, substring string, kind []string) (VisibleElement, bool) {
 	var found []VisibleElement
 	for _, t := range elements {
+		t.Text = cmp.Or(t.Text, t.Name)
 		if strings.Contains(t.Text, substring) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
 			found = append(found, t)
 		}

@@ -47,7 +47,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 				return err
 			}
 			return runAll(
-				c.tap(c.delegate, "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an"),
+				c.openNextMeeting(c.delegate),
 				c.tap(c.delegate, "To trinh bo sung"),
 				c.waitForText(c.delegate, "1/1"),
 			)

@@ -19,6 +19,9 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
 			spec := harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 900, Height: 520, Mobile: mobile}
+			if !mobile {
+				spec.Height = 380 // the form must not fit at the mouse density either
+			}
 			w, err := c.OpenWindow(c.ctx, spec)
 			if err == nil && mobile {
 				err = w.Resize(c.ctx, spec.Width, spec.Height)
@@ -30,7 +33,8 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			place := c.label("desk.place")
 			c.run(
 				step{"a drag on a button scrolls", func() error {
-					return runAll(c.tap(w, c.label("desk.title")), c.dragUp(w, c.label("schedule.move"), "widget.Button"))
+					return runAll(c.openNextMeeting(w), c.tapButton(w, c.label("desk.title")),
+						c.dragUp(w, c.label("schedule.move"), "widget.Button"))
 				}},
 				step{"a drag on a text field scrolls", func() error {
 					return runAll(c.tap(w, c.label("schedule.move")), c.dragUp(w, place, "input.TextField"))

@@ -127,7 +127,7 @@ func (m *firstMeeting) setUpRoom() error {
 
 func (m *firstMeeting) signIn() (err error) {
 	m.clicks++ // picking the room from the list, which needs multicast
-	m.secretary, err = m.OpenWindow(m.ctx, harness.WindowSpec{Name: "secretary", Width: 1366, Height: 768}, "--server", m.API.Address.URL(), "--data", filepath.Join(m.Dir, "secretary"))
+	m.secretary, err = m.OpenWindow(m.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1366, Height: 768}, "--server", m.API.Address.URL(), "--data", filepath.Join(m.Dir, "secretary"))
 	if err != nil {
 		return err
 	}

@@ -20,8 +20,8 @@ func (c *scenario) addItem() (err error) {
 	}
 	s := c.secretary
 	return runAll(
-		c.tap(s, c.meetingTitle),
-		c.tap(s, c.label("desk.title")),
+		c.openNextMeeting(s),
+		c.tapButton(s, c.label("desk.title")),
 		c.tap(s, c.label("desk.add_item")),
 		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, addedItemTitle),
@@ -39,13 +39,13 @@ func (c *scenario) openMeeting() (err error) {
 	}
 	w := c.chair
 	return runAll(
-		c.tap(w, c.meetingTitle),
+		c.openNextMeeting(w),
 		c.tap(w, c.label("chair.title")),
 		c.press(w, c.label("chair.open_meeting")),
 		c.press(w, c.label("attendance.open_anyway")),
 		c.press(w, c.label("chair.start_item", "1")),
-		c.waitForText(w, c.label("presenter.take")),
-		c.press(w, c.label("presenter.take")), // the item starts with its reporter
+		c.waitForText(w, "1/14"),
+		c.chooseFromMenu(w, "reader.presenting", "presenter.take"), // the item starts with its reporter
 	)
 }
 
@@ -169,8 +169,8 @@ func (c *scenario) killServerWhileDrawing() error {
 			other, err = c.OpenWindow(c.ctx, spec, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, spec.Name))
 			return err
 		},
-		func() error { return c.tap(other, c.meetingTitle)() },
-		func() error { return c.tap(other, c.label("agenda.enter_presented"))() },
+		func() error { return c.press(other, c.label("attendance.i_am_here"))() },
+		func() error { return other.PressButton(c.ctx, c.label("agenda.enter_presented")) },
 		func() error { return c.tap(other, c.label("ink.write"))() },
 		func() error { return c.waitForLine(other, firstDrawnLine)() },
 		func() error { return c.waitForLine(other, secondDrawnLine)() },
@@ -181,8 +181,7 @@ func (c *scenario) killServerWhileDrawing() error {
 func (c *scenario) closeMeeting() error {
 	w := c.chair
 	return runAll(
-		c.tap(w, c.label("common.more")),
-		c.tap(w, c.label("chair.close_meeting")),
+		c.chooseFromMenu(w, "common.more", "chair.close_meeting"),
 		c.waitForText(w, c.label("chair.close_ask")),
 		c.press(w, c.label("chair.close_meeting")),
 		c.waitUntilTextGone(w, c.label("chair.close_ask")),

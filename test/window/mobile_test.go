@@ -34,8 +34,8 @@ func TestMobileDriver(t *testing.T) {
 	s := &tabletScenario{scenario: &scenario{
 		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
 		meetingTitle:  "Phiên họp thường kỳ tháng 11 năm 2026",
-		itemTitle:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
-		documentTitle: "Báo cáo · 14 trang",
+		itemTitle:     "Báo cáo tình hình kinh tế",
+		documentTitle: "14 trang",
 	}}
 	if err := sharedFixtures.BuildMobileClient(); err != nil {
 		t.Fatal(err)
@@ -67,7 +67,7 @@ func (s *tabletScenario) openDocument() (err error) {
 		steps = append(steps, s.tap(d, string(digit)))
 	}
 	return runAll(append(steps, s.tap(d, s.label("pin.enter")),
-		s.pressSlowly(s.meetingTitle), s.tap(d, s.itemTitle), s.tap(d, s.documentTitle), s.waitForText(d, "/14"))...)
+		s.pressSlowly(s.label("home.open_documents")), s.tap(d, s.itemTitle), s.tap(d, s.documentTitle), s.waitForText(d, "/14"))...)
 }
 
 // pressSlowly returns a step that holds a finger on a text for over half a second.

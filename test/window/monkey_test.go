@@ -39,6 +39,9 @@ func TestMonkey(t *testing.T) {
 		{Name: "secretary", Role: "secretary", Width: 1280, Height: 800},
 	} {
 		w, err := h.OpenWindow(t.Context(), s)
+		if err == nil {
+			err = w.Tap(t.Context(), labelLookup(t)("home.open_documents"))
+		}
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -37,13 +37,13 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 		step{"a delegate makes a request, and the secretary sees it", func() error {
 			d, s := c.delegate, c.secretary
 			return runAll(
-				c.tap(d, c.label("service.title")),
+				c.chooseFromMenu(d, "common.more_actions", "service.title"),
 				c.tap(d, c.label("service.kind.water")),
 				c.waitForText(d, c.label("service.state.called")),
 				func() error { c.Server.Kill(); return nil },
 				c.tap(d, c.label("service.kind.pen")),
 				func() error { return c.RestartServer(c.ctx) },
-				c.tap(s, c.label("service.title")),
+				c.chooseFromMenu(s, "common.more_actions", "service.title"),
 				c.waitForText(s, c.label("service.kind.pen")),
 				c.tap(s, c.label("service.seen")),
 				c.waitForText(d, c.label("service.state.seen")),
@@ -53,7 +53,7 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			s := c.secretary
 			return runAll(
 				c.tap(s, c.label("common.back")),
-				c.tap(s, c.label("notes.title")),
+				c.chooseFromMenu(s, "common.more_actions", "notes.title"),
 				c.typeText(s, "De nghi bo sung so lieu"),
 				c.pressKeys(s, "Return"),
 				c.waitForText(s, "De nghi bo sung so lieu"),

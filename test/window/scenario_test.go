@@ -6,6 +6,7 @@ import (
 	"image"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,8 +32,8 @@ func TestTypicalMeeting(t *testing.T) {
 	c := &scenario{
 		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
 		meetingTitle:  "Phiên họp thường kỳ tháng 11 năm 2026",
-		itemTitle:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
-		documentTitle: "Báo cáo · 14 trang",
+		itemTitle:     "Báo cáo tình hình kinh tế",
+		documentTitle: "14 trang",
 	}
 	c.run(
 		step{"a delegate joins with a PIN", c.joinAsNewDevice},
@@ -100,13 +101,29 @@ func (c *scenario) tap(w *harness.Window, text string) func() error {
 	return func() error { return w.Tap(c.ctx, text) }
 }
 
+// tapButton is like tap, but ignores headings and navigation entries with the same text.
+func (c *scenario) tapButton(w *harness.Window, label string) func() error {
+	return func() error { return w.Tap(c.ctx, label, "widget.Button") }
+}
+
+// chooseFromMenu returns a step that opens a menu and taps an entry. It takes translation keys.
+func (c *scenario) chooseFromMenu(w *harness.Window, menuKey, entryKey string) func() error {
+	return func() error {
+		return runAll(
+			func() error { return w.Tap(c.ctx, c.label(menuKey), "widget.IconButton") },
+			func() error { return w.Tap(c.ctx, c.label(entryKey), "widget.Card") },
+		)
+	}
+}
+
+// openNextMeeting returns a step that goes from home to the page of the next meeting.
+func (c *scenario) openNextMeeting(w *harness.Window) func() error {
+	return c.tapButton(w, c.label("home.open_documents"))
+}
+
 // press returns a step that taps a button once, and waits until it is gone.
 func (c *scenario) press(w *harness.Window, label string) func() error {
 	return func() error { return w.PressLastButton(c.ctx, label) }
-}
-
-func (c *scenario) pressAndConfirm(w *harness.Window, label string) func() error {
-	return func() error { return w.PressAndConfirm(c.ctx, label) }
 }
 
 // waitForText returns a step that waits for a text.
@@ -151,14 +168,14 @@ func (c *scenario) joinAsNewDevice() (err error) {
 		c.typeText(d, who.PIN),
 		c.pressKeys(d, "Return"),
 		c.waitForText(d, c.meetingTitle),
-		c.waitForText(d, who.Name),
+		c.waitForText(d, who.Name[strings.LastIndex(who.Name, " ")+1:]), // the rail shows the given name
 	)
 }
 
 func (c *scenario) readDocument() error {
 	d := c.delegate
 	return runAll(
-		c.tap(d, c.meetingTitle),
+		c.openNextMeeting(d),
 		c.tap(d, c.itemTitle),
 		c.tap(d, c.documentTitle),
 		c.waitForText(d, "1/14"),

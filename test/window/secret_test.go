@@ -95,7 +95,7 @@ func (s *secretVote) openWindows() (err error) {
 		return err
 	}
 	return runAll(s.tap(s.delegate, s.label("attendance.i_am_here")), s.tap(s.secondDelegate, s.label("attendance.i_am_here")),
-		s.tap(s.chair, s.meetingTitle), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
+		s.waitForText(s.chair, s.label("vote.chair.pose")))
 }
 
 // showQuestion shows the vote's question and opens the vote with the chair's primary button.
@@ -182,18 +182,17 @@ func (s *secretVote) restartServerAndWaitForBallots() error {
 		func() error { return s.RestartServer(s.ctx) },
 		s.waitForText(s.delegate, s.label("vote.counted")),
 		s.waitForText(s.secondDelegate, s.label("vote.counted")),
-		s.waitForText(s.chair, s.label("vote.counted")),
+		s.waitForText(s.chair, s.label("vote.counted")), // in a notice, which need not be dismissed
 		func() error { s.maybeSaveScreenshots("counted"); return nil },
 		s.tap(s.delegate, s.label("vote.dismiss")),
 		s.tap(s.secondDelegate, s.label("vote.dismiss")),
-		s.tap(s.chair, s.label("vote.dismiss")),
 	)
 }
 
 func (s *secretVote) announceResult() error {
 	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
 	return runAll(
-		s.pressAndConfirm(s.chair, closeLabel),
+		s.press(s.chair, closeLabel), // everybody present has voted, so nothing is asked
 		s.waitForText(s.chair, announceLabel),
 		func() error { s.maybeSaveScreenshots("closed"); return nil },
 		func() error {
@@ -202,7 +201,7 @@ func (s *secretVote) announceResult() error {
 			}
 			return nil
 		},
-		s.pressAndConfirm(s.chair, announceLabel),
+		s.press(s.chair, announceLabel),
 	)
 }
 

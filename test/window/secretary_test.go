@@ -127,6 +127,7 @@ func (w *keyboardSession) openSecretaryWindow() (err error) {
 	w.secretary = w.window
 	return runAll(
 		w.waitForText(w.window, w.meetingTitle),
+		w.tabToAndPressEnter(w.label("home.open_documents"), w.label("agenda.people")),
 		w.tabToAndPressEnter(w.label("desk.title"), w.label("desk.edit_details")),
 	)
 }

@@ -57,7 +57,7 @@ func BenchmarkStart(b *testing.B) {
 	b.ReportMetric(middle.Seconds()/maxStartupTime.Seconds(), "page/limit")
 }
 
-// openMeetingAndPresent makes the chair open the sample meeting and present a page.
+// openMeetingAndPresent makes the chair open the sample meeting and present a page, and checks the delegate in.
 func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	chair, err := h.PersonFor(harness.WindowSpec{Role: "chair"})
 	if err != nil {
@@ -78,7 +78,11 @@ func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	if !ok {
 		return errors.New("the sample's agenda has no document")
 	}
-	return h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1})
+	err = h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1})
+	if err == nil {
+		_, err = h.CheckIn(ctx, harness.WindowSpec{Role: "delegate"}, id)
+	}
+	return err
 }
 
 func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {

@@ -33,8 +33,8 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 		return c.waitForText(s, text)
 	}
 	return runAll(
-		c.tap(s, c.meetingTitle),
-		c.tap(s, c.label("desk.title")),
+		c.openNextMeeting(s),
+		c.tapButton(s, c.label("desk.title")),
 		c.tap(s, c.label("desk.add_item")),
 		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, "Uyr ban nhaan daam"),

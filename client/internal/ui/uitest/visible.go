@@ -21,6 +21,8 @@ type Element struct {
 	Y    int    `json:"y"`
 	W    int    `json:"w"`
 	H    int    `json:"h"`
+	// Name is the accessible name of an icon button, which may show no text.
+	Name string `json:"name,omitempty"`
 	// Focused reports whether the element or a descendant has focus.
 	Focused bool `json:"focused,omitempty"`
 }
@@ -91,6 +93,9 @@ func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rec
 		}
 		s.elements[i] = s.newElement(strings.TrimPrefix(fmt.Sprintf("%T", o), "*"), words, seen)
 		s.elements[i].Focused = held
+		if b, ok := o.(*widget.IconButton); ok {
+			s.elements[i].Name = b.Name()
+		}
 		return words
 	}
 	return ""
