@@ -30,20 +30,17 @@ const (
 
 // nextStep chooses the page's one filled button.
 func nextStep(m agenda.MeetingView) step {
-	presides := m.IsChair && !m.IsDeputyChair
 	switch {
 	case m.Phase == meeting.Draft && m.IsSecretary:
 		return stepPrepare
 	case m.Phase == meeting.Draft, m.Phase == meeting.Closed:
 		return stepNone
-	case presides && agenda.IsSittingInProgress(m.Phase):
+	case m.IsChair && !m.IsDeputyChair: // opening the sitting checks the chair in
 		return stepChair
 	case m.CheckIn.NeedsCheckIn():
 		return stepCheckIn
 	case canAnswerInvitation(m) && m.Invitation.NeedsAnswer():
 		return stepAnswer
-	case presides:
-		return stepChair
 	case hasPresentedPage(m):
 		return stepFollow
 	}

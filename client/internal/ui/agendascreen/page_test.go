@@ -36,6 +36,7 @@ func TestNextStep(t *testing.T) {
 		"late":                 {view{Phase: meeting.Open, CheckIn: arrived, Presenting: shown}, stepCheckIn},
 		"present":              {view{Phase: meeting.Open, Invitation: invited, Presenting: shown}, stepFollow},
 		"outside the audience": {view{Phase: meeting.Open, Presenting: shown, CurrentItemHidden: true}, stepNone},
+		"chair on the day":     {view{Phase: meeting.Published, IsChair: true, CheckIn: arrived}, stepChair},
 		"chair in the sitting": {view{Phase: meeting.Open, IsChair: true, CheckIn: arrived, Presenting: shown}, stepChair},
 		"deputy chair":         {view{Phase: meeting.Open, IsChair: true, IsDeputyChair: true, Presenting: shown}, stepFollow},
 		"closed":               {view{Phase: meeting.Closed, IsChair: true, IsSecretary: true}, stepNone},
