@@ -42,10 +42,10 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 	hasFigures := slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
-	add(hasDesk, "desk", icons.Pencil, deskKey, func() { a.Home.OpenSecretaryConsole("") })
-	add(hasFigures, "statistics", icons.ChartColumn, "stats.title", a.openStatistics)
-	add(v.Me.IsAdmin, "server", icons.Monitor, "server_status.title", a.openServerConsole)
-	add(v.Me.Has(roster.Auditor), "audit", icons.Eye, "audit.title", a.Home.OpenAuditLog)
+	add(hasDesk, shell.PlaceDesk, icons.Pencil, deskKey, func() { a.Home.OpenSecretaryConsole("") })
+	add(hasFigures, shell.PlaceStatistics, icons.ChartColumn, "stats.title", a.openStatistics)
+	add(v.Me.IsAdmin, shell.PlaceServer, icons.Monitor, "server_status.title", a.openServerConsole)
+	add(v.Me.Has(roster.Auditor), shell.PlaceAudit, icons.Eye, "audit.title", a.Home.OpenAuditLog)
 	return out
 }
 

@@ -119,7 +119,7 @@ func (a *Area) deskButton(v agenda.MeetingsView) *widget.Button {
 	if !v.CanCreate || a.OpenSecretaryConsole == nil {
 		return nil
 	}
-	return widget.NewButton(i18n.T("desk.title"), widget.ButtonFilled, func() { a.OpenSecretaryConsole("") })
+	return widget.NewButton(i18n.T("desk.title"), widget.ButtonFilled, func() { a.Shell.OpenPlace(shell.PlaceDesk) })
 }
 
 // emptyState says why no meeting is shown. It offers firstStep, which may be nil, only once the list has loaded.

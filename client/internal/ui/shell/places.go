@@ -31,6 +31,14 @@ const (
 	PlaceSearch    PlaceID = "search" // only the sidebar lists it; otherwise home has a button
 )
 
+// The places that a role adds.
+const (
+	PlaceDesk       PlaceID = "desk"
+	PlaceStatistics PlaceID = "statistics"
+	PlaceServer     PlaceID = "server"
+	PlaceAudit      PlaceID = "audit"
+)
+
 // Place is an entry of the navigation.
 type Place struct {
 	ID       PlaceID
