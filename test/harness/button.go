@@ -2,11 +2,10 @@ package harness
 
 import "image"
 
-// A primary button is a filled area in a saturated colour, in every theme. These are its minimum dimensions in pixels.
+// A primary button is a filled area in the accent colour. These are its minimum dimensions in pixels.
 const (
-	minButtonWidth      = 120 // more than the navigation rail
-	minButtonHeight     = 12  // rows that contain no text
-	minButtonSaturation = 60  // minimum spread between the RGB channels, out of 255
+	minButtonWidth  = 120
+	minButtonHeight = 12 // rows that contain no text
 )
 
 // sameColourPixelRun is a horizontal run of pixels of one colour.
@@ -22,12 +21,12 @@ type colourArea struct {
 	first, last int
 }
 
-// FindPrimaryButton returns the centre of the largest filled area in a saturated colour.
+// FindPrimaryButton returns the centre of the largest filled area in the accent colour.
 func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 	areas := map[sameColourPixelRun]*colourArea{}
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		for _, r := range saturatedPixelRuns(img, y) {
+		for _, r := range accentPixelRuns(img, y) {
 			a := areas[r]
 			if a == nil || y-a.last > 80 {
 				a = &colourArea{first: y}
@@ -47,9 +46,9 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 	return at, ok
 }
 
-// saturatedPixelRuns returns the horizontal stretches of one saturated colour in row y that are wide enough to be a
+// accentPixelRuns returns the horizontal stretches of the accent colour in row y that are wide enough to be a
 // button.
-func saturatedPixelRuns(img *image.RGBA, y int) []sameColourPixelRun {
+func accentPixelRuns(img *image.RGBA, y int) []sameColourPixelRun {
 	var all []sameColourPixelRun
 	b := img.Bounds()
 	for x := b.Min.X; x < b.Max.X; {
@@ -58,7 +57,7 @@ func saturatedPixelRuns(img *image.RGBA, y int) []sameColourPixelRun {
 			x++
 		}
 		r.to = x
-		if r.to-r.from >= minButtonWidth && isSaturated(r.colour) {
+		if r.to-r.from >= minButtonWidth && isAccent(r.colour) {
 			all = append(all, r)
 		}
 	}
@@ -70,6 +69,8 @@ func colourAt(img *image.RGBA, x, y int) [3]byte {
 	return [3]byte{img.Pix[p], img.Pix[p+1], img.Pix[p+2]}
 }
 
-func isSaturated(c [3]byte) bool {
-	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= minButtonSaturation
+// isAccent reports whether c is the accent colour of the light or the dark theme. The match is exact, because the cover of
+// a document may have a similar colour.
+func isAccent(c [3]byte) bool {
+	return c == [3]byte{0x08, 0x4C, 0x7A} || c == [3]byte{0x8C, 0xC8, 0xF0}
 }

@@ -9,7 +9,7 @@ import (
 
 var (
 	dark = color.RGBA{22, 25, 30, 255}
-	blue = color.RGBA{143, 200, 240, 255}
+	blue = color.RGBA{140, 200, 240, 255}
 	grey = color.RGBA{40, 44, 50, 255}
 )
 
@@ -64,6 +64,7 @@ func TestFindPrimaryButton(t *testing.T) {
 	fill(img, image.Rect(10, 10, 400, 100), blue)
 	fill(img, image.Rect(12, 12, 398, 98), grey)
 	fill(img, image.Rect(10, 150, 400, 240), grey)
+	fill(img, image.Rect(420, 10, 620, 120), color.RGBA{17, 85, 136, 255}) // nor is the cover of a slide
 	if at, ok := FindPrimaryButton(img); ok {
 		t.Fatalf("found a button at %v, want none", at)
 	}
