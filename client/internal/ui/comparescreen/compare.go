@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -27,6 +28,7 @@ import (
 // mapping is loaded, or after the user shifts the pages by hand, pages are paired by page number plus the user's
 // offset.
 type comparePage struct {
+	shell.FullWindowView
 	*Area
 	meetingID  string
 	item       meeting.ItemID

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -31,6 +32,7 @@ const windowSizeAtNormalScale = 560
 // Page is the view for the room's shared screen. It has no controls and shows only what the whole room may
 // see.
 type Page struct {
+	shell.FullWindowView
 	*Area
 	projectorView     chair.ProjectorView
 	pageView          *pageview.PageView
@@ -180,9 +182,6 @@ func (p *Page) Close() {
 	p.pageView.Close()
 	p.Shell.ApplyTheme(0)
 }
-
-// TypedRune implements shell.View.
-func (p *Page) TypedRune(rune) {}
 
 // TypedKey toggles full-screen mode on F11 or F.
 func (p *Page) TypedKey(e *fyne.KeyEvent) {

@@ -283,3 +283,9 @@ func TestProjectorAccountOpensProjectorView(t *testing.T) {
 		t.Errorf("a projector account sees %T", s.TopView())
 	}
 }
+
+func TestProjectorHasNoNavigation(t *testing.T) {
+	if s := showProjector(t, screentest.ProjectorSize, func(*chair.ProjectorView) {}); isOnScreen(s, i18n.T("place.home")) {
+		t.Error("the projector shows the navigation")
+	}
+}
