@@ -81,6 +81,13 @@ func (b *Button) WithDoubleTapGuard() *Button {
 	return b
 }
 
+// IgnoringSecondTap makes the button ignore the second tap of a double tap, and returns it. Use it for a button that the
+// first tap may bring under the finger.
+func (b *Button) IgnoringSecondTap() *Button {
+	b.ignoresSecondTap = true
+	return b
+}
+
 // SetLabel changes the label. If the button has double-tap protection, it then ignores presses briefly.
 func (b *Button) SetLabel(label string) {
 	if b.label == label {

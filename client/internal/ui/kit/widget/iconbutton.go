@@ -21,6 +21,7 @@ type IconButton struct {
 	label, name     string // name is the label before it was removed
 	labelBesideIcon bool
 	selected        bool
+	chip            *Chip // drawn in place of the icon and label; may be nil
 }
 
 // NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
@@ -39,6 +40,13 @@ func NewIconButton(icon icons.Name, label string, onTapped func()) *IconButton {
 func (b *IconButton) WithLabelBeside() *IconButton {
 	b.labelBesideIcon = true
 	b.Refresh()
+	return b
+}
+
+// AsChip makes the button look like a chip with its current icon and label, and returns it. Call it before the button
+// is shown. The touch target keeps its height.
+func (b *IconButton) AsChip(kind ChipKind) *IconButton {
+	b.chip = NewChip(b.label, kind).WithIcon(b.icon)
 	return b
 }
 
@@ -119,6 +127,9 @@ func (b *IconButton) size() fyne.Size {
 	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}
+	if b.chip != nil {
+		return fyne.NewSize(max(side, b.chip.NaturalWidth()), side)
+	}
 	word := b.style().Measure(b.label)
 	if b.labelBesideIcon {
 		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
@@ -146,8 +157,26 @@ func (b *IconButton) HeightFor(width float32) float32 {
 	return max(m.Height, NewText(b.label, b.style()).HeightFor(b.labelWidth(width))+theme.Scaled(12))
 }
 
+func (b *IconButton) newChipRenderer() fyne.WidgetRenderer {
+	ring := render.NewRect()
+	layout := func(size fyne.Size) {
+		PlaceFocusRing(ring, size)
+		w := min(b.chip.NaturalWidth(), size.Width)
+		h := b.chip.HeightFor(w)
+		render.Place(b.chip, (size.Width-w)/2, (size.Height-h)/2, w, h)
+	}
+	refresh := func() {
+		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
+		b.chip.Refresh()
+	}
+	return render.NewRenderer(b, layout, b.size, refresh, ring, b.chip)
+}
+
 // CreateRenderer implements fyne.Widget.
 func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
+	if b.chip != nil {
+		return b.newChipRenderer()
+	}
 	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	word := NewText(b.label, b.style())
 	layout := func(size fyne.Size) {

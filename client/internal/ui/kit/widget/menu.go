@@ -26,7 +26,7 @@ func ShowMenu(c fyne.Canvas, items ...MenuItem) {
 		}))
 		rows.Add(Divider())
 	}
-	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide))
+	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide).IgnoringSecondTap())
 	sheet.ShowOn(c)
 }
 

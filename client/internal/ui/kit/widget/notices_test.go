@@ -79,6 +79,26 @@ func TestDoubleClickDoesNotUndoItself(t *testing.T) {
 	})
 }
 
+func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
+	uitest.App(theme.Options{})
+	for _, at := range []fyne.Position{{X: 350, Y: 20}, {X: 40, Y: 780}} { // the backdrop, and the button that closes
+		synctest.Test(t, func(t *testing.T) {
+			w := test.NewTempWindow(t, nil)
+			c := w.Canvas()
+			w.SetContent(widget.NewButton("Khác", widget.ButtonPlain, func() { widget.ShowMenu(c, widget.MenuItem{Label: "In"}) }))
+			w.Resize(fyne.NewSize(384, 820))
+			test.TapCanvas(c, at)
+			if test.TapCanvas(c, at); c.Overlays().Top() == nil {
+				t.Errorf("the second click at %v closed the menu", at)
+			}
+			time.Sleep(widget.DoubleTapGuardDelay)
+			if test.TapCanvas(c, at); c.Overlays().Top() != nil {
+				t.Errorf("a later click at %v does not close the menu", at)
+			}
+		})
+	}
+}
+
 func TestGalleryPage(t *testing.T) {
 	entries := []navigation.Entry{{Icon: icons.House, Label: "Trang chủ", Count: 3, IsFrequent: true},
 		{Icon: icons.Calendar, Label: "Phiên họp", IsSelected: true, IsFrequent: true}, {Icon: icons.Library, Label: "Thư viện"}}
