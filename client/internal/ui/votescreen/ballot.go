@@ -164,6 +164,10 @@ func (b *Ballot) dismiss() {
 func (b *Ballot) Refresh() {
 	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
+		if ok && b.minimized && isResultOutdated(b.view, v) {
+			b.dismiss()
+			return
+		}
 		if b.isShown = ok; ok {
 			b.setView(v)
 		}
@@ -193,6 +197,17 @@ func (b *Ballot) Refresh() {
 	}
 	b.updateCounters()
 	b.storeDraft()
+}
+
+// isResultOutdated reports whether the sitting has just left the item of a result that was already shown. A result whose
+// ballot list is wrong is never outdated.
+func isResultOutdated(shown, latest votes.BallotView) bool {
+	return shown.State == meeting.Announced && latest.State == meeting.Announced && shown.Item.IsCurrent && !latest.Item.IsCurrent &&
+		!hasWrongBallotList(latest)
+}
+
+func hasWrongBallotList(v votes.BallotView) bool {
+	return v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid
 }
 
 // opensAsBanner reports whether a vote first appears as a banner, so that it covers nothing.

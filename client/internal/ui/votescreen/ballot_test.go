@@ -79,11 +79,28 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 		t.Error("want the document, with a notice and without the choice")
 	}
 	switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))(b)
+	if showsText(canvas, b.view.Question) {
+		t.Error("the receipt quotes the question, which reads as a result")
+	}
 	if showsText(canvas, i18n.T("vote.unsent_notice")) || !showsText(canvas, i18n.T("vote.counted")) {
 		t.Error("the banner does not report that the ballot has arrived")
 	}
 	d.views = append(d.views, modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))
 	if b.Refresh(); !b.IsModal() || b.view.Vote != "next" {
 		t.Error("the banner hides the next ballot")
+	}
+}
+
+func TestResultBannerLeavesWithItsItem(t *testing.T) {
+	for check, stays := range map[votes.BallotListCheck]bool{newlyOpenedBallot().BallotListCheck: false, votes.BallotMissingFromList: true} {
+		d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, check)}}
+		d.views[0].Item.IsCurrent = true
+		b, _ := showBallot(t, d, lightTheme, tabletSize)
+		b.Open(d.views[0].VoteRef)
+		b.minimize()
+		d.views[0].Item.IsCurrent = false
+		if b.Refresh(); b.IsShown() != stays {
+			t.Errorf("check %v: shown = %t", check, b.IsShown())
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -63,6 +64,11 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
 	case v.MayVote:
 		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
+	case v.BallotState == votes.BallotCounted && !v.IsWrittenOpinion:
+		// Most questions start with "Approve", so "Recorded: <question>" would read as the choice or the result.
+		if text, action = i18n.T("vote.counted"), i18n.T("common.open"); !v.CountedAt.IsZero() {
+			text = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
+		}
 	default:
 		text, action = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question), i18n.T("common.open")
 	}

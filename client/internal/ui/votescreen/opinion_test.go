@@ -242,3 +242,19 @@ func TestOpinionScreenshots(t *testing.T) {
 		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)
 	})
 }
+
+func TestSentOpinionReplacesItsForm(t *testing.T) {
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
+	b.Open(opinionBallot().VoteRef)
+	d.views[0] = answeredOpinion()
+	b.Refresh()
+	remark := answeredOpinion().OwnBallot.Remark
+	if !showsText(canvas, i18n.T("vote.ahead.answered")) || !showsText(canvas, remark) || b.HasUnsentInput() {
+		t.Error("the opinion does not look sent")
+	}
+	tapButton(t, canvas, "consultation.change_answer")
+	if b.remarkField == nil || b.remarkField.Text() != remark {
+		t.Error("changing the opinion loses its remark")
+	}
+}

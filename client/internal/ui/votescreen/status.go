@@ -14,6 +14,8 @@ type Status struct {
 	Text string
 	// TimeLeft is "" unless the vote is open and has a time limit.
 	TimeLeft string
+	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
+	Turnout float32
 }
 
 // Status describes the given vote of the running item, or else the item's last vote.
@@ -29,6 +31,9 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	case vote.State.IsVoid():
 		s.Text = i18n.T("vote.state." + string(vote.State))
 	case vote.State == meeting.AcceptingBallots:
+		if !vote.IsWrittenOpinion {
+			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
+		}
 		if s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount); vote.HasDeadline && !vote.IsWrittenOpinion {
 			s.TimeLeft = i18n.FormatDuration(vote.RemainingTime)
 		}

@@ -44,7 +44,7 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State.IsVoid())
-		wrong := v.BallotListCheck != p.ballotListCheck && (v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid)
+		wrong := v.BallotListCheck != p.ballotListCheck && hasWrongBallotList(v)
 		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
 		if (ended || wrong) && p.firstShownOrder > newest {
 			newest, u.voteWithUnseenUpdate = p.firstShownOrder, at
