@@ -1,6 +1,8 @@
 package minutesscreen
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -27,6 +29,9 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), ShowChevron: true}
 	if conclusion.Revision > 0 {
 		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), ShowChevron: true}
+		if conclusion.ApprovedAt.IsZero() {
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral)}
+		}
 	}
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
@@ -49,6 +54,7 @@ type conclusionPage struct {
 	conclusionView conclusions.View
 	tasks          display.Section
 	scroll         *widget.Scroll
+	revisedAt      time.Time // when a new revision last replaced the text that the user was reading
 }
 
 func (v *conclusionPage) Title() string { return i18n.T("conclusion.title") }
@@ -61,7 +67,11 @@ type conclusionModel struct {
 }
 
 func (v *conclusionPage) Model() any {
+	shown := v.conclusionView.Item.Conclusion.Revision
 	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
+	if shown > 0 && shown != v.conclusionView.Item.Conclusion.Revision && !v.Shell.NeedsFullRedraw() {
+		v.revisedAt = time.Now()
+	}
 	m := v.conclusionView
 	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
@@ -115,7 +125,7 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive).WithIcon(icons.Check))
 		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.ApprovedAt)))
 	} else if isCurrent {
-		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipWaiting))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))
 	}
 	if conclusion.IsCorrection {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
@@ -127,19 +137,26 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 }
 
 // buttons returns the buttons for the actions that the user can take next. The first button is highlighted as the
-// primary action.
+// primary action until the conclusion is approved.
 func (v *conclusionPage) buttons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
 		kind := widget.ButtonTinted
-		if len(out) == 0 {
+		if len(out) == 0 && v.conclusionView.Item.Conclusion.ApprovedAt.IsZero() {
 			kind = widget.ButtonFilled
 		}
-		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
+		button := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
+		if key == "conclusion.mend" { // it takes the place of the buttons that approve and save
+			button.IgnoringSecondTap()
+		}
+		out = append(out, button)
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
 	if v.conclusionView.CanApprove {
 		add("conclusion.approve", icons.Check, func() {
+			if time.Since(v.revisedAt) < widget.DoubleTapGuardDelay {
+				return // the tap was meant for the previous text
+			}
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))
 		})
 	}

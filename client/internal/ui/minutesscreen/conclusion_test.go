@@ -2,6 +2,7 @@ package minutesscreen
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -10,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -86,6 +88,9 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 	f.MeetingView.Items[1] = f.ConclusionView.Item
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
+	if !s.ShowsText(i18n.T("conclusion.open")) {
+		t.Error("the agenda shows a draft as the conclusion")
+	}
 	s.Tap(i18n.T("conclusion.title"))
 	if !s.ShowsText("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.ShowsText(screentest.SampleConclusion) {
 		t.Error("the conclusion is not shown in full")
@@ -133,4 +138,20 @@ func TestConclusionScreenshots(t *testing.T) {
 			s.AssertScreenshot(name)
 		})
 	}
+}
+
+func TestChairDoesNotApproveTextThatHasJustChanged(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+		f.ConclusionView.CanApprove = true
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		screensUnderTest(s).OpenConclusion("m", "i2")
+		f.ConclusionView.Item.Conclusion.Revision = 3
+		s.Update()
+		s.Tap(i18n.T("conclusion.approve"))
+		s.ExpectCommands()
+		time.Sleep(widget.DoubleTapGuardDelay)
+		s.Tap(i18n.T("conclusion.approve"))
+		s.ExpectCommands(meeting.ApproveConclusion{Item: "i2", Number: 3})
+	})
 }
