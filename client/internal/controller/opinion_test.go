@@ -88,13 +88,14 @@ func TestWrittenOpinions(t *testing.T) {
 
 func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
+	h.member.waitFor("the prepared vote", func() bool { v, _ := findVoteInAgenda(h.member, h.voteRef); return v.IsUndecided })
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().Result != nil })
 	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.State == meeting.Tallied })
-	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
+	if v, _ := findVoteInAgenda(h.member, h.voteRef); !v.IsUndecided || v.Verdict != "" || !v.ResultText.Empty() {
 		t.Error("the result is shown before it was announced")
 	}
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -26,6 +27,7 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 
 func (c MeetingContext) invitation() InvitationStatus {
 	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
+	out.CanAnswer = out.CanAnswer && c.State.Attendance.LatestEntry(c.Me).As != attendance.Present
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out
 }

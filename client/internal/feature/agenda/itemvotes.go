@@ -10,11 +10,13 @@ import (
 	"phonghop/shared/replica"
 )
 
-// ItemVote is a vote as the agenda shows it: an announced result, or a request for a written opinion before the
-// meeting.
+// ItemVote is a vote as the agenda shows it: a question for the sitting, an announced result, or a request for a written
+// opinion before the meeting.
 type ItemVote struct {
 	VoteRef
 	Question string
+	// IsUndecided marks a vote of the sitting that has no announced result yet. Only its question is known.
+	IsUndecided bool
 	// ResultAnnounced means that Verdict and ResultText hold the result.
 	ResultAnnounced bool
 	Verdict         poll.Verdict
@@ -25,7 +27,8 @@ type ItemVote struct {
 	Deadline                      time.Time // zero if the vote is closed manually
 }
 
-// itemVotes lists an item's vote results that still count, and the requests for a written opinion that the user may answer.
+// itemVotes lists an item's undecided votes, its results that still count, and the requests for a written opinion
+// that the user may answer.
 func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
@@ -38,6 +41,8 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.UserGaveOpinion = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
 			row.NeedsOpinion, row.Deadline = !row.UserGaveOpinion && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
+		case !v.Plan.InAdvance && !v.WasAnnounced() && !v.State.IsVoid() && c.State.Phase != meeting.Closed:
+			row.IsUndecided = true
 		default:
 			continue
 		}

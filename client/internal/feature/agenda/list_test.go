@@ -7,6 +7,8 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -47,5 +49,17 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
 	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {
 		t.Errorf("the room is named twice: %q", places[0])
+	}
+}
+
+func TestInvitationNeedsNoAnswerAfterCheckIn(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.MustExecute("van", meeting.Publish{})
+	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Present})
+	for who, want := range map[meeting.PersonID]bool{"ngan": false, "tuong": true} {
+		if got := NewMeetingContext(m.View(who), "m", agendatest.CommandTime).invitation().NeedsAnswer(); got != want {
+			t.Errorf("%s needs to answer = %t", who, got)
+		}
 	}
 }

@@ -122,11 +122,13 @@ func itemTimeLeft(item agenda.ItemRow) string {
 	return i18n.T("overview.left", planned-used, planned)
 }
 
-// voteCard builds the card of a vote. The card shows the result, or says that the user is asked for a written opinion.
+// voteCard builds the card of a vote. It shows the question, the result, or that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion},
 		Title: display.TruncateForPreview(v.Question), ShowChevron: true}
 	switch {
+	case v.IsUndecided:
+		data.Title, data.ShowChevron, onTap = i18n.Join(": ", i18n.T("vote.title"), data.Title), false, nil
 	case v.ResultAnnounced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
 	case v.UserGaveOpinion:

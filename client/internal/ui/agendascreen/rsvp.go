@@ -24,19 +24,20 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
-// buildReplyButtons returns a button for each reply. onChosen runs first.
-func (a *Area) buildReplyButtons(meetingID string, onChosen func()) fyne.CanvasObject {
+// buildReplyButtons returns a button for each reply, and one to give none.
+func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
-			if onChosen(); reply == meeting.Coming {
+			if closeDialog(); reply == meeting.Coming {
 				a.Shell.ShowCommandResult(a.sendInvitationReply(meetingID, meeting.GiveRSVP{Reply: reply}))
 			} else {
 				a.openAbsenceForm(meetingID, reply)
 			}
-		})
+		}).IgnoringSecondTap()
 	}
-	return widget.DialogButtons(button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
+	return widget.DialogButtons(widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
+		button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
 		button(meeting.Coming, widget.ButtonFilled))
 }
 

@@ -95,3 +95,13 @@ func TestVoteScreenshots(t *testing.T) {
 		s.AssertScreenshot("meetings-asked-vi")
 	})
 }
+
+func TestPreparedVoteIsListedButOpensNothing(t *testing.T) {
+	f := fakeWithVotes()
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{Question: "Thông qua dự toán", IsUndecided: true}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenItem("m", "i1")
+	if title := "Biểu quyết: Thông qua dự toán"; !s.ShowsText(title) || tapCardsWithTitlePrefix(s, title) != 0 {
+		t.Error("want a row that cannot be tapped")
+	}
+}
