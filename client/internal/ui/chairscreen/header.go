@@ -29,14 +29,10 @@ func (s *Screen) refreshHeader() {
 	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, v.Status.ConnState, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
 	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
 		items := []bar.Item{headerButton(icons.List, long, short, s.openAgenda)}
-		if q, icon := v.Quorum, icons.Users; s.shell.IsTinyWidth() {
+		if s.shell.IsTinyWidth() {
 			items = append(items, bar.Item{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
 		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
-			if !q.IsMet() {
-				icon = icons.TriangleAlert
-			}
-			items = append(items, headerButton(icon, i18n.T("chair.present", q.Present, q.Members), fmt.Sprint(q.Present, "/", q.Members),
-				func() { s.links.OpenAttendance(s.meetingID) }))
+			items = append(items, s.attendanceChip())
 		}
 		if v.Exists {
 			items = append(items, bar.Item{s.timeChip, nil})
@@ -52,6 +48,18 @@ func (s *Screen) refreshHeader() {
 		}
 		return bar.NewHeader(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
 	})
+}
+
+// attendanceChip is green with a quorum, and opens the attendance list.
+func (s *Screen) attendanceChip() bar.Item {
+	q, icon, kind := s.view.Quorum, icons.Users, widget.ChipPositive
+	if !q.IsMet() {
+		icon, kind = icons.TriangleAlert, widget.ChipNegative
+	}
+	open := func() { s.links.OpenAttendance(s.meetingID) }
+	full := widget.NewIconButton(icon, i18n.T("chair.present", q.Present, q.Members), open).AsChip(kind)
+	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)
+	return bar.Item{full, short, full.IconOnly().AsChip(kind)}
 }
 
 func headerButton(icon icons.Name, long, short string, onTapped func()) bar.Item {

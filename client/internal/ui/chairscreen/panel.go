@@ -95,11 +95,13 @@ func (p *panel) activity() (caption, name string) {
 	}
 }
 
-// refreshClock shows the speaker's time, or else the time that is left to vote.
+// refreshClock shows the speaker's time, or else the time that is left to vote and the turnout.
 func (p *panel) refreshClock() {
-	speaker, text, fraction, color := p.speaker(), p.screen.voteStatus().TimeLeft, float32(0), theme.AccentColor
+	vote := p.screen.voteStatus()
+	speaker, text, fraction, color := p.speaker(), vote.TimeLeft, vote.Turnout, theme.AccentColor
 	if speaker.ID != "" {
 		text, _ = display.SpeakerTime(speaker)
+		fraction = 0
 	}
 	if speaker.HasTimeLimit {
 		if fraction = float32(speaker.Elapsed) / float32(max(speaker.Elapsed+speaker.Remaining, 1)); speaker.Remaining < 0 {
@@ -166,7 +168,7 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 	rows := []fyne.CanvasObject{widget.NewCard(heading, s.closingSheet(s.openQueue))}
 	for i, w := range v.Queue[:count] {
 		const maxDetailRunes = 22 // one line beside the button
-		detail := cmp.Or(w.Topic, w.Position)
+		detail := cmp.Or(w.Topic, w.FullPosition())
 		if w.Kind != floor.NewPoint {
 			detail = i18n.T("floor.kind." + string(w.Kind))
 		}

@@ -110,7 +110,7 @@ func (s *Screen) hasSidePanel() bool {
 }
 
 func (s *Screen) showSheet(content fyne.CanvasObject) {
-	s.sheet = widget.NewSheet(widget.Column(8, content, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet)))
+	s.sheet = widget.NewSheet(widget.Column(8, content, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet).IgnoringSecondTap()))
 	s.sheet.ShowOn(s.shell.Window.Canvas())
 }
 
@@ -142,6 +142,8 @@ func (s *Screen) showMessages(before chair.ConsoleView) {
 		s.shell.ShowSuccessWithAction(i18n.T("chair.opened"), i18n.T("chair.undo"), s.undoOpening)
 	case v.Status.ConnState == session.ConnOffline && before.Status.ConnState != session.ConnOffline:
 		s.shell.ShowToast(i18n.T("chair.offline"))
+	case before.CanUndoSittingOpening && !v.CanUndoSittingOpening, before.ItemToReturnTo.ID != "" && v.ItemToReturnTo.ID == "":
+		s.shell.HideToastWithAction() // it offers an undo that is no longer possible
 	}
 }
 

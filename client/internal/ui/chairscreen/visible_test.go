@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
@@ -163,5 +164,36 @@ func TestBusyConsoleScreenshots(t *testing.T) {
 			showConsole(t, r, p.options, p.size)
 			r.harness.AssertScreenshot(p.name)
 		})
+	}
+}
+
+func TestUndoIsOfferedOnlyWhileItIsPossible(t *testing.T) {
+	r := &fakeConsoleServices{view: viewOfMeetingInProgress()}
+	s, c := showConsole(t, r, theme.Options{}, screentest.TabletSize)
+	for _, undoable := range []chair.ConsoleView{viewAfterOpeningMeeting(), viewAfterMovingToNextItem()} {
+		for i, view := range []chair.ConsoleView{undoable, viewOfMeetingInProgress()} {
+			r.view = view
+			if s.shell.Update(); isTextInView(c, i18n.T("chair.undo")) != (i == 0) {
+				t.Errorf("undo is offered = %t", i != 0)
+			}
+		}
+	}
+}
+
+func TestQueueNamesTheSpeakersUnit(t *testing.T) {
+	r := busySitting()
+	r.floor.Queue[0].Position, r.floor.Queue[0].Unit = "Giám đốc", "Sở Y tế"
+	if _, c := showConsole(t, r, theme.Options{}, screentest.TabletSize); !isTextInView(c, "Giám đốc Sở Y tế") {
+		t.Error("the unit is missing")
+	}
+}
+
+func TestAttendanceIsGreenWithAQuorum(t *testing.T) {
+	r := busySitting()
+	r.view.Quorum.Present, r.view.Quorum.Members, r.view.Quorum.Needed = 13, 19, 13
+	_, c := showConsole(t, r, theme.Options{}, screentest.TabletSize)
+	want := widget.NewChip(i18n.T("chair.present", 13, 19), widget.ChipPositive).WithIcon(icons.Users)
+	if !slices.ContainsFunc(findAll[*widget.Chip](c), want.HasSameAppearance) {
+		t.Error("there is no green chip")
 	}
 }

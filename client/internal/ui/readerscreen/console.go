@@ -118,7 +118,9 @@ func (r *Page) consoleToolbar() fyne.CanvasObject {
 	case isDrawing && r.isTinyWindow:
 		return widget.NewTightPanel(widget.Row(0, -1, pen.buildAnnotateToggleButton(), r.panelButton(icons.Ellipsis, "common.more", inkPanel)))
 	case isDrawing:
-		if row = append(row, pen.buildAnnotateToggleButton()); isWide {
+		read := pen.buildAnnotateToggleButton()
+		read.SetSelected(false) // only the tool beside it is selected
+		if row = append(row, read); isWide {
 			row = append(row, pen.toolButtons(3)...)
 		}
 		row = append(row, r.panelButton(icons.Ellipsis, "reader.tools", inkPanel), pen.undoButton().WithoutLabel())

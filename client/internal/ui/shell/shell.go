@@ -65,6 +65,7 @@ type Shell struct {
 	pagesWithPrompts   *fyne.Container
 	toast              *widget.Toast
 	toastTimer         *time.Timer
+	toastHasAction     bool
 	layers             *fyne.Container // the frame and the ballot overlay
 	promptColumn       *fyne.Container // the footer and the prompts
 	prompts            []func()        // each updates one prompt

@@ -45,7 +45,7 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	s.HideToast()
 	s.toast.Show(banner)
 	duration := toastDuration
-	if action != nil {
+	if s.toastHasAction = action != nil; s.toastHasAction {
 		duration = toastWithActionDuration
 	}
 	s.toastTimer = time.AfterFunc(duration, func() {
@@ -62,6 +62,13 @@ func (s *Shell) HideToast() {
 	if s.toast.Message() != nil {
 		s.toastTimer.Stop()
 		s.toast.Show(nil)
+	}
+}
+
+// HideToastWithAction removes the toast if it has a button.
+func (s *Shell) HideToastWithAction() {
+	if s.toastHasAction {
+		s.HideToast()
 	}
 }
 
