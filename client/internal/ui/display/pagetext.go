@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/protocol"
 )
 
@@ -62,4 +63,9 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 		}
 	}
 	return out
+}
+
+// PageRectOf converts a box of a page's text, given as left, top, right and bottom in points.
+func PageRectOf(box [4]float64) pageview.PageRect {
+	return pageview.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
 }

@@ -127,7 +127,7 @@ func (p *annotator) setEnabled(enabled bool) {
 	p.view.SetDrawingEnabled(enabled)
 	r.barsHidden = false
 	if enabled {
-		r.reflow.enabled = false
+		r.reflow.Enabled = false
 		r.openSidePanel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
 	} else if p.inkState.Target.IsShared {

@@ -98,7 +98,7 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 	switch {
 	case r.openSidePanel != noPanel || r.readerView.Position.IsZero() || r.textLayer.actionBar() != nil:
 		return r.withOverlays(area, nil)
-	case r.reflow.enabled && toolbar != nil:
+	case r.reflow.Enabled && toolbar != nil:
 		return widget.NewTopMiddleBottomLayout(nil, r.withOverlays(area, nil), container.NewCenter(toolbar))
 	}
 	corner := []fyne.CanvasObject{r.annotator.layerChip(), r.presenterViewportButton(), r.annotator.buildOldVersionNotesButton()}

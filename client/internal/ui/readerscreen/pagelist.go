@@ -193,7 +193,7 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		if e.Page > 0 {
 			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goToPage(e.Page) }
 		}
-		out = append(out, withIndent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
+		out = append(out, widget.Indent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
 	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
 		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonTinted, func() {
@@ -202,13 +202,6 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		}))
 	}
 	return out
-}
-
-func withIndent(indent float32, o fyne.CanvasObject) fyne.CanvasObject {
-	if indent == 0 {
-		return o
-	}
-	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, indent), o)
 }
 
 // buildBookmarkRows lists the user's bookmarks in the meeting.

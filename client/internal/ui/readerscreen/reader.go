@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reflowview"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -142,7 +143,7 @@ type readerModel struct {
 	Search                         reader.SearchView
 	CurrentHitIndex, MaxListedHits int
 	Annotator                      annotatorState
-	Reflow                         reflowState
+	Reflow                         reflowview.State
 	TextLayer                      textLayerState
 	Tabs                           []tabState
 	SpeakerControlsState           any
@@ -171,7 +172,7 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil, r.IsConsole()}
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.Load(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil, r.IsConsole()}
 	if r.doc != nil {
 		r.lastModel.Signatures = r.doc.Signatures()
 	}
@@ -221,7 +222,7 @@ func (r *Page) Close() {
 	r.pages.close()
 	r.documentFinder.Close()
 	r.tabs.saveViewState()
-	r.reflow.close()
+	r.reflow.Close()
 	r.textLayer.close()
 	r.annotator.close()
 	r.closeAdjacentPages()
@@ -234,7 +235,7 @@ func (r *Page) TypedKey(e *fyne.KeyEvent) {
 		r.documentFinder.GoToAdjacentHit(1)
 		return
 	}
-	if !r.reflow.typedKey(e) {
+	if !r.reflow.isShowing() || !r.reflow.TypedKey(e) {
 		r.pageView.TypedKey(e)
 	}
 }
@@ -284,7 +285,7 @@ func (r *Page) Back() bool {
 		r.Shell.Refresh()
 	case r.annotator.view.IsDrawingEnabled():
 		r.annotator.setEnabled(false)
-	case r.reflow.enabled:
+	case r.reflow.Enabled:
 		r.reflow.exitReflowMode()
 	default:
 		return false
@@ -324,8 +325,8 @@ func (r *Page) Draw() fyne.CanvasObject {
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
 	case r.doc == nil:
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
-	case r.reflow.enabled:
-		middle = r.reflow.draw(middle)
+	case r.reflow.Enabled:
+		middle = r.reflow.Draw(middle)
 	}
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)

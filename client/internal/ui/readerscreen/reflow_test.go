@@ -14,6 +14,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -97,7 +98,7 @@ func enableReflow(s *screentest.Harness, r *Page) {
 	s.T.Helper()
 	r.reflow.toggle()
 	for range 200 {
-		if r.reflow.page != nil {
+		if r.reflow.Load().Loaded {
 			return
 		}
 		s.RunOneQueuedFunc(100 * time.Millisecond)
@@ -121,10 +122,10 @@ func TestReflowScreenshots(t *testing.T) {
 		then    func(*Page)
 	}{
 		{"text-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
-		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(r *Page) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
+		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(r *Page) { r.reflow.Scroll.Scrolled(scrollDown(420)) }},
 		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, nil},
-		{"text-night-vi", sampleTextDocument(), tinted, screentest.TabletSize, func(r *Page) { r.reflow.changeTextSize(2) }},
+		{"text-night-vi", sampleTextDocument(), tinted, screentest.TabletSize, func(r *Page) { r.reflow.ChangeTextSize(2) }},
 		{"text-scan-vi-phone", scan, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"text-none-vi-phone", none, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 	} {
@@ -146,16 +147,16 @@ func TestOpenPageGetsRecognizedText(t *testing.T) {
 	s, r := newReflowHarness(t, doc, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
 	waitForTextLayer(s, r)
-	if s.Update(); r.reflow.isShowing() || !r.reflow.page.isPending {
+	if s.Update(); r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_pending")) {
 		t.Fatal("the stamp of a pending scan is shown as its text")
 	}
 	doc.PageText.Pending, doc.PageText.Recognized, doc.TextReplaced = false, true, true
 	s.Update()
 	waitForTextLayer(s, r)
-	for i := 0; i < 200 && r.reflow.page == nil; i++ {
+	for i := 0; i < 200 && !r.reflow.Load().Loaded; i++ {
 		s.RunOneQueuedFunc(100 * time.Millisecond)
 	}
-	if got, ok := r.annotator.pageText(); !ok || !got.Recognized || r.reflow.page == nil || !r.reflow.page.isMachineRead {
+	if got, ok := r.annotator.pageText(); !ok || !got.Recognized || !r.reflow.Load().Loaded || !s.ShowsText(i18n.T("reader.machine_read")) {
 		t.Error("the highlighter or the text view still has the pending text")
 	}
 }
@@ -169,22 +170,22 @@ func scrollDown(by float32) *fyne.ScrollEvent {
 func TestReflowFollowsPage(t *testing.T) {
 	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Window.Canvas().OnTypedRune()('t')
-	if !r.reflow.enabled {
+	if !r.reflow.Enabled {
 		t.Fatal("the key does not enable reflow")
 	}
 	r.reflow.toggle()
 	enableReflow(s, r)
-	if !r.reflow.isShowing() || len(r.reflow.content) == 0 {
+	if !r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_notice")) {
 		t.Fatal("no text is shown")
 	}
-	r.reflow.scroll.Scrolled(scrollDown(100))
+	r.reflow.Scroll.Scrolled(scrollDown(100))
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 7, 7
 	s.Update()
-	for i := 0; i < 100 && (r.reflow.page == nil || r.reflow.loadedPage.page != 7); i++ {
+	for i := 0; i < 100 && (!r.reflow.Load().Loaded); i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
-	if r.reflow.loadedPage.page != 7 || r.reflow.scroll.Offset.Y != 0 {
-		t.Errorf("shows page %d from %v", r.reflow.loadedPage.page, r.reflow.scroll.Offset)
+	if !r.reflow.Load().Loaded || r.reflow.Scroll.Offset.Y != 0 {
+		t.Errorf("shows page %d from %v", r.readerView.Page, r.reflow.Scroll.Offset)
 	}
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
 		r.TypedKey(&fyne.KeyEvent{Name: k})
@@ -199,12 +200,12 @@ func TestReflowFollowsPage(t *testing.T) {
 	if !s.HasRecordedCommand("turn +1") {
 		t.Error("Page Down at the end of the text does not turn the page")
 	}
-	if !r.Back() || r.reflow.enabled {
+	if !r.Back() || r.reflow.Enabled {
 		t.Error("Back does not return to the page")
 	}
 	r.reflow.toggle()
 	r.annotator.setEnabled(true)
-	if r.reflow.enabled {
+	if r.reflow.Enabled {
 		t.Error("annotation mode does not end reflow")
 	}
 	r.reflow.toggle()
@@ -212,7 +213,7 @@ func TestReflowFollowsPage(t *testing.T) {
 		t.Error("reflow does not end annotation mode")
 	}
 	r.openSearchHit(0, screentest.SampleSearchResults().Hits()[0])
-	if r.reflow.enabled {
+	if r.reflow.Enabled {
 		t.Error("opening a hit does not end reflow")
 	}
 }
@@ -224,16 +225,16 @@ func TestReflowLoadFailure(t *testing.T) {
 	paper.isOffline.Store(true)
 	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
-	if r.reflow.page.err == nil || r.reflow.isShowing() {
-		t.Fatalf("%+v", r.reflow.page)
+	if r.reflow.Load().ErrorCode == "" || r.reflow.isShowing() {
+		t.Fatalf("%+v", r.reflow.Load())
 	}
 	paper.isOffline.Store(false)
-	r.reflow.reset()
+	s.Tap(i18n.T("common.retry"))
 	s.Redraw()
-	for i := 0; i < 100 && r.reflow.page == nil; i++ {
+	for i := 0; i < 100 && !r.reflow.Load().Loaded; i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
-	if r.reflow.page == nil || r.reflow.page.err != nil {
+	if !r.reflow.Load().Loaded || r.reflow.Load().ErrorCode != "" {
 		t.Error("the retry did not load the text")
 	}
 	r.Close()

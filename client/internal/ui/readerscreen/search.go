@@ -83,7 +83,7 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	if r.openSidePanel == searchPanel && r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
-	r.reflow.enabled = false // hits are highlighted only on the page image
+	r.reflow.Enabled = false // hits are highlighted only on the page image
 	at := h.Position.Place
 	var err error
 	switch {
@@ -114,7 +114,7 @@ func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 			continue
 		}
 		for _, b := range h.LineRectangles {
-			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.documentFinder.CurrentHitIndex})
+			marks = append(marks, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: i == r.documentFinder.CurrentHitIndex})
 		}
 	}
 	return marks
@@ -123,10 +123,6 @@ func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 // scrollToHit scrolls a hit into view if its page is shown.
 func (r *Page) scrollToHit(h reader.SearchHit) {
 	if h.Hash == r.documentHash && h.Position.Place.Page == r.pageView.Page() && len(h.LineRectangles) > 0 {
-		r.pageView.ScrollIntoView(boxToRect(h.LineRectangles[0]))
+		r.pageView.ScrollIntoView(display.PageRectOf(h.LineRectangles[0]))
 	}
-}
-
-func boxToRect(box [4]float64) pageview.PageRect {
-	return pageview.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
 }

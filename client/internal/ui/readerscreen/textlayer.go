@@ -106,7 +106,7 @@ func (w *textLayer) setText(t protocol.PageText) {
 	}
 	for i, l := range t.Lines {
 		for _, word := range l.Words {
-			w.words = append(w.words, pageview.PageWord{Rect: boxToRect(word.Box), LineIndex: i})
+			w.words = append(w.words, pageview.PageWord{Rect: display.PageRectOf(word.Box), LineIndex: i})
 		}
 	}
 }
@@ -132,7 +132,7 @@ func (w *textLayer) show() {
 	var links []pageview.PageRect
 	if w.loadedPage.page == r.pageView.Page() {
 		for _, l := range w.text.Links {
-			links = append(links, boxToRect(l.Box))
+			links = append(links, display.PageRectOf(l.Box))
 		}
 	}
 	r.pageView.SetLinks(r.pageView.Page(), links)

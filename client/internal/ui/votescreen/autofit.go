@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -72,7 +73,7 @@ func (r *autoSizedContentRenderer) Refresh()           { r.scroll.Refresh() }
 func (r *autoSizedContentRenderer) Layout(size fyne.Size) {
 	r.buildLargestContentThatFits(size)
 	h := min(r.contentHeight, size.Height)
-	setBounds(r.scroll, 0, (size.Height-h)/2, size.Width, h)
+	render.Place(r.scroll, 0, (size.Height-h)/2, size.Width, h)
 	if at := r.scrollOffset(size.Height); at != r.scroll.Offset.Y {
 		r.scroll.Offset.Y = at
 		r.scroll.Refresh()

@@ -436,7 +436,7 @@ func (b *Ballot) selectionText(selection []int) string {
 
 // statusIcon returns a large icon on a tinted circle.
 func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
-	return newStatusIcon(icon, color, backgroundColors[color])
+	return widget.NewRoundIcon(icon, color, backgroundColors[color])
 }
 
 // resultPage shows the announced result and whether the user's secret ballot is in the published list.

@@ -140,9 +140,9 @@ func (r *overlayRenderer) Layout(size fyne.Size) {
 	r.backdrop.Resize(size)
 	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.SeparatorColor), 1
 	r.background.CornerRadius = theme.Scaled(theme.CornerRadius)
-	setBounds(r.background, x, y, w, h)
-	setBounds(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
-	setBounds(r.footer, x+pad, y+h-pad-footer+theme.Scaled(12), w-2*pad, max(footer-theme.Scaled(12), 0))
+	render.Place(r.background, x, y, w, h)
+	render.Place(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
+	render.Place(r.footer, x+pad, y+h-pad-footer+theme.Scaled(12), w-2*pad, max(footer-theme.Scaled(12), 0))
 }
 
 func (r *overlayRenderer) Refresh() {
@@ -151,11 +151,6 @@ func (r *overlayRenderer) Refresh() {
 		o.Refresh()
 	}
 	render.Repaint(r.overlay) // the canvas does not know the new objects yet
-}
-
-func setBounds(o fyne.CanvasObject, x, y, w, h float32) {
-	o.Move(fyne.NewPos(x, y))
-	o.Resize(fyne.NewSize(w, h))
 }
 
 // inputBlockingBackdrop absorbs all pointer input, so that nothing below can be pressed by accident.

@@ -140,7 +140,7 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 
 // EmptyState returns the placeholder for an empty list: an icon, a title, optional help and an optional action.
 func EmptyState(icon icons.Name, title, help string, action *Button) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{newRoundIcon(icon), NewText(title, StyleHeading.Centered())}
+	objects := []fyne.CanvasObject{NewRoundIcon(icon, theme.AccentColor, theme.AccentBackground), NewText(title, StyleHeading.Centered())}
 	if help != "" {
 		objects = append(objects, NewText(help, StyleSecondary.Centered()))
 	}
@@ -158,8 +158,9 @@ type roundIcon struct {
 	foreground fyne.ThemeColorName
 }
 
-func newRoundIcon(icon icons.Name) *roundIcon {
-	p := &roundIcon{icon: icon, fill: theme.AccentBackground, foreground: theme.AccentColor}
+// NewRoundIcon returns a large, centred icon in a tinted circle.
+func NewRoundIcon(icon icons.Name, foreground, fill fyne.ThemeColorName) fyne.CanvasObject {
+	p := &roundIcon{icon: icon, fill: fill, foreground: foreground}
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -167,7 +168,7 @@ func newRoundIcon(icon icons.Name) *roundIcon {
 func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
 	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		side, inner := theme.Scaled(80), theme.Scaled(36)
+		side, inner := theme.Scaled(80), theme.Scaled(42)
 		render.Place(background, (size.Width-side)/2, 0, side, side)
 		render.Place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
 	}
