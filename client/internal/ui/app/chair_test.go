@@ -70,7 +70,7 @@ func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
 	return c
 }
 
-func startSitting(t *testing.T) *liveSitting {
+func startSitting(t *testing.T, members int) *liveSitting {
 	s := &liveSitting{T: t, room: servertest.New(t)}
 	c := s.signIn(servertest.Secretary)
 	id, err := c.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp", Place: "Hội trường", Starts: time.Now()})
@@ -83,9 +83,9 @@ func startSitting(t *testing.T) *liveSitting {
 	s.waitFor("the document", func() bool { return len(c.Device.SessionView().Meetings[id].Contents[item].Documents) == 1 })
 	for _, cmd := range []meeting.Command{
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: members > 1}},
 		meeting.Publish{}, meeting.AllowActing{Person: servertest.Secretary, On: true}, meeting.OpenSitting{},
-		meeting.RecordPresence{People: []meeting.PersonID{servertest.Chair}, As: attendance.Present},
+		meeting.RecordPresence{People: []meeting.PersonID{servertest.Chair, servertest.Delegate}, As: attendance.Present},
 		meeting.SetItemState{Item: item, To: meeting.Running},
 		meeting.RequestFloor{Item: item, Person: servertest.Delegate, Type: floor.NewPoint},
 	} {
@@ -98,7 +98,12 @@ func startSitting(t *testing.T) *liveSitting {
 }
 
 func TestChairNeedsFewTaps(t *testing.T) {
-	s, queue := startSitting(t), make(chan func(), 4096)
+	t.Run("all have voted", func(t *testing.T) { runSitting(t, 1, "vote.chair.announce") })
+	t.Run("a member has not voted", func(t *testing.T) { runSitting(t, 2, "vote.chair.close_and_announce") })
+}
+
+func runSitting(t *testing.T, members int, lastTapKey string) {
+	s, queue := startSitting(t, members), make(chan func(), 4096)
 	uitest.App(theme.Options{})
 	defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
 	c, w, o := s.signIn(servertest.Chair), test.NewTempWindow(t, nil), screentest.VietnameseOptions(1)
@@ -132,10 +137,13 @@ func TestChairNeedsFewTaps(t *testing.T) {
 	tap(i18n.T("vote.chair.open"), false)
 	tap("Tán thành", true)
 	tap(i18n.T("vote.send"), true)
-	see(i18n.T("vote.turnout", 1, 1))
+	see(i18n.T("vote.turnout", 1, members))
 	tap(i18n.T("vote.chair.close"), false)
-	tap(i18n.T("vote.chair.announce"), false)
-	s.waitFor("the result", func() bool { return s.secretary.Votes.ListVotes(s.id).Votes[0].State == meeting.Announced })
+	tap(i18n.T(lastTapKey), false)
+	s.waitFor("the result", func() bool {
+		a.Shell.Update()
+		return s.secretary.Votes.ListVotes(s.id).Votes[0].State == meeting.Announced
+	})
 
 	a.Shell.GoBack()
 	if a.Shell.Update(); a.Address() != "/meeting/"+s.id {

@@ -16,6 +16,7 @@ import (
 // Lengths at 100 % scale. The big button has room for two lines.
 const (
 	bigButtonWidth, bigButtonHeight, tinyBigButtonHeight = 340, 68, 52
+	maxBigButtonWidth                                    = 420
 	footerPaddingX, footerPaddingY, footerGap            = 10, 6, 8
 )
 
@@ -66,7 +67,8 @@ func (f *footer) bigButtonLabel() string {
 
 // bigButtonSize depends only on the window.
 func (f *footer) bigButtonSize() fyne.Size {
-	width := min(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingX+2*footerGap)-theme.ControlSize(), theme.Scaled(bigButtonWidth))
+	width := min(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingX+2*footerGap)-theme.ControlSize(),
+		min(max(theme.Scaled(bigButtonWidth), f.screen.windowSize().Width/3), theme.Scaled(maxBigButtonWidth)))
 	if f.screen.shell.IsTinyWidth() {
 		return fyne.NewSize(f.screen.windowSize().Width-theme.Scaled(4), theme.Scaled(tinyBigButtonHeight))
 	}
@@ -86,7 +88,7 @@ func (f *footer) build() fyne.CanvasObject {
 	if s.shell.IsCompact() {
 		more.WithoutLabel()
 	} else {
-		free := s.windowSize().Width - theme.Scaled(bigButtonWidth+2*footerPaddingX+3*footerGap) - more.NaturalWidth()
+		free := s.windowSize().Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
 		if other := f.alternative.button; other.Label() != "" {
 			width := min(other.NaturalWidth(), free)
 			row, free = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other)), free-width

@@ -38,8 +38,9 @@ type Screen struct {
 	meetingID string
 	pageStack *pane.Stack // the window's
 
-	view          chair.ConsoleView
-	announcements []requests.Announcement
+	view           chair.ConsoleView
+	announcements  []requests.Announcement
+	voteToAnnounce meeting.VoteID // see announceIfCounted
 
 	floor       *floorscreen.Section
 	votes       *votescreen.ChairPanel
@@ -70,6 +71,7 @@ func New(sh *shell.Shell, services Services, links Links, meetingID string) *Scr
 func (s *Screen) Refresh() bool {
 	before := s.view
 	s.view, s.announcements = s.services.Chair.ConsoleView(s.meetingID), s.services.Announcements.Announcements(s.meetingID)
+	s.announceIfCounted()
 	s.floor.Refresh()
 	s.votes.Refresh()
 	s.refreshHeader()

@@ -1,10 +1,13 @@
 package chairscreen
 
 import (
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -42,6 +45,8 @@ func (s *Screen) runStep(st chair.Step) {
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
 		s.shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
+	case asksAboutVote && st.Kind == chair.StepCloseVote:
+		s.confirmClosingVote(voteQuestion, st)
 	case asksAboutVote:
 		s.shell.Confirm(voteQuestion, do)
 	case st.Kind == chair.StepNextItem || st.Kind == chair.StepEndLastItem:
@@ -50,6 +55,40 @@ func (s *Screen) runStep(st chair.Step) {
 		s.shell.Confirm(stepConfirmation(st, s.view.Items), do)
 	default:
 		do()
+	}
+}
+
+// confirmClosingVote asks before closing a vote, and offers to announce its result as soon as that is counted.
+func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
+	text := widget.Column(theme.Gap, widget.NewText(q.Title, widget.StyleHeading), widget.NewText(q.HelpText, widget.StyleBody))
+	dialog := widget.NewDialog(widget.NewScroll(text), 620)
+	button := func(label string, kind widget.ButtonKind, announces bool) fyne.CanvasObject {
+		b := widget.NewButton("", kind, func() {
+			dialog.Hide()
+			err := s.services.Chair.PerformStep(s.meetingID, st)
+			if err == nil && announces {
+				s.voteToAnnounce = st.Vote
+			}
+			s.shell.ShowCommandResult(err)
+		}).WithDoubleTapGuard()
+		b.SetLabel(label)
+		return b
+	}
+	dialog.WithFooter(widget.NewButton(q.NoLabel, widget.ButtonPlain, dialog.Hide), button(q.YesLabel, widget.ButtonTinted, false),
+		button(i18n.T("vote.chair.close_and_announce"), widget.ButtonFilled, true))
+	dialog.ShowOn(s.shell.Window.Canvas())
+}
+
+// announceIfCounted announces voteToAnnounce. It gives up if the vote stays open, the sitting moves on or the connection
+// is lost, because a result must not appear when the chair no longer expects it.
+func (s *Screen) announceIfCounted() {
+	switch st := s.view.NextStep; {
+	case s.voteToAnnounce == "":
+	case st.Vote != s.voteToAnnounce, s.view.Status.ConnState.IsDisconnected(), st.Kind == chair.StepCloseVote && st.Enabled:
+		s.voteToAnnounce = ""
+	case st.Kind == chair.StepAnnounceResult && st.Enabled:
+		s.voteToAnnounce = ""
+		s.shell.ShowErrorToast(s.services.Chair.PerformStep(s.meetingID, st))
 	}
 }
 

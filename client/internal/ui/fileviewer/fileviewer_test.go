@@ -14,6 +14,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s.Tap(i18n.T("inbox.submit_documents") + ": " + f.Submissions[0].Title)
 	if !s.TapIcon(i18n.T("submission.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
@@ -38,6 +39,7 @@ func TestScreenReaderGetsThePageText(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3, PageText: screentest.PageWithText("Budget")}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s.Tap(i18n.T("inbox.submit_documents") + ": " + f.Submissions[0].Title)
 	s.TapIcon(i18n.T("submission.read"))
 	r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
 	r.WaitFor("Budget", s.RunOneQueuedFunc)

@@ -229,7 +229,7 @@ func TestReflowLoadFailure(t *testing.T) {
 		t.Fatalf("%+v", r.reflow.Load())
 	}
 	paper.isOffline.Store(false)
-	s.Tap(i18n.T("common.retry"))
+	s.TapIcon(i18n.T("common.retry"))
 	s.Redraw()
 	for i := 0; i < 100 && !r.reflow.Load().Loaded; i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)
