@@ -110,9 +110,12 @@ func (a *App) openRequestedAddress() {
 		return
 	}
 	address := cmp.Or(a.Shell.Options.History.TakeRequest(), a.pendingAddress)
-	if a.pendingAddress = ""; address == "" {
-		return
+	if a.pendingAddress = ""; address != "" {
+		a.openAddress(address)
 	}
+}
+
+func (a *App) openAddress(address string) {
 	console, meetingID, at := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
 	if !a.Shell.OpenPlace(place) {

@@ -2,7 +2,6 @@ package app
 
 import (
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
@@ -11,7 +10,7 @@ import (
 // saveRoute saves the user's current location in the app (the route), if it has changed. The next run of the app
 // restores that location.
 func (a *App) saveRoute() {
-	if a.Shell.Options.LastScreenStore == nil || a.routeToRestore != nil {
+	if a.Shell.Options.LastScreenStore == nil || a.routeToRestore != nil || a.pendingAddress != "" {
 		return
 	}
 	now := a.currentRoute()
@@ -21,23 +20,20 @@ func (a *App) saveRoute() {
 	}
 }
 
-// currentRoute returns the user's current location in the app. A route describes only the agenda screen and the
-// document reader; other screens are not recorded.
+// currentRoute returns the user's current location in the app. The reader is not saved as an address, because that does
+// not say whether it follows the presenter.
 func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 	route.Person = a.agenda.CurrentUser().ID
 	for _, v := range a.Shell.Views() {
-		switch v := v.(type) {
-		case *agendascreen.Page:
-			route.Meeting = v.MeetingID
-		case *readerscreen.Page:
-			if a.Consultations.IsConsultation(v.MeetingID()) { // it has no agenda to restore
-				continue
-			}
-			route.Meeting, route.ReaderOpen = v.MeetingID(), true
+		if v, ok := v.(*readerscreen.Page); ok && !a.Consultations.IsConsultation(v.MeetingID()) { // a poll has no agenda
+			route.Meeting = v.MeetingID()
 			if own := v.OwnPosition(); !own.IsZero() {
 				route.IsReadingIndependently, route.Position = true, own
 			}
 		}
+	}
+	if route.Meeting == "" {
+		route.Address = a.Address()
 	}
 	return route
 }
@@ -48,7 +44,12 @@ func (a *App) loadRoute() {
 		return
 	}
 	a.routeLoaded = true
-	if at, ok := a.Shell.Options.LastScreenStore.Load(); ok && at.Meeting != "" && at.Person == a.agenda.CurrentUser().ID {
+	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
+	switch at, ok := a.Shell.Options.LastScreenStore.Load(); {
+	case !ok || !isHome || at.Person != a.agenda.CurrentUser().ID || a.pendingAddress != "":
+	case at.Address != "":
+		a.openAddress(at.Address)
+	case at.Meeting != "":
 		a.routeToRestore = &at
 		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
 	}
@@ -63,14 +64,14 @@ func (a *App) restoreRoute() {
 		return
 	}
 	if len(a.Shell.Views()) == 1 {
-		if _, list := a.Shell.Views()[0].(*homescreen.Page); !list || a.isAgendaRestored {
-			a.routeToRestore = nil // not the meeting list, or the user went back to it
+		if a.isAgendaRestored {
+			a.routeToRestore = nil // the user went back home
 			return
 		}
 		a.isAgendaRestored = true
 		a.openMeetingOrShelf(at.Meeting)
 	}
-	if meetingOrShelfOf(a.Shell.TopView()) != at.Meeting || !at.ReaderOpen {
+	if meetingOrShelfOf(a.Shell.TopView()) != at.Meeting {
 		a.routeToRestore = nil
 		return
 	}

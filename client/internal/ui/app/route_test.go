@@ -50,7 +50,7 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
-	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}); at.route != want {
+	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1"}); at.route != want {
 		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
 	f.ReaderView.IsFollowingPresenter = false
@@ -73,10 +73,10 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 		"following":      {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.IsReadingIndependently = false }, 3, true},
 		"another person": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.Person = "other" }, 1, false},
 		"the list": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
-			at.Meeting, at.ReaderOpen, at.IsReadingIndependently = "", false, false
+			*at = shell.SavedScreenLocation{Person: at.Person}
 		}, 1, false},
 		"the agenda": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
-			at.ReaderOpen, at.IsReadingIndependently = false, false
+			*at = shell.SavedScreenLocation{Person: at.Person, Address: "/meeting/m1"}
 		}, 2, false},
 		"nothing is shown": {func(f *screentest.Fake, at *shell.SavedScreenLocation) {
 			f.ReaderView.Position, at.IsReadingIndependently = agenda.Position{}, false
@@ -102,7 +102,7 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f := fakeWithoutAutoOpen()
 	f.MeetingView.Status.ConnState = session.ConnConnecting
 	f.ReaderView.Position = agenda.Position{}
-	at := &fakeRouteStore{route: shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}, saveCount: 1}
+	at := &fakeRouteStore{route: shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1"}, saveCount: 1}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
 	if len(s.Views()) != 2 || appUnderTest(s).routeToRestore == nil {
 		t.Fatalf("%d views while connecting", len(s.Views()))
@@ -113,5 +113,19 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	s.Update()
 	if _, reads := s.TopView().(*readerscreen.Page); reads || at.route.Meeting != "" {
 		t.Errorf("the route was restored after navigation; saved route = %+v", at.route)
+	}
+}
+
+func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
+	for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
+		f, store := screentest.SignedInFake(), &fakeRouteStore{}
+		f.MeetingsView.AutoOpenID = "m"
+		before := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
+		appUnderTest(before).openAddress(address)
+		before.Update()
+		after := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
+		if after.Update(); appUnderTest(after).Address() != address {
+			t.Errorf("%s is reopened as %q", address, appUnderTest(after).Address())
+		}
 	}
 }

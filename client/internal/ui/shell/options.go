@@ -99,11 +99,11 @@ type ConsoleConstructors struct {
 type SavedScreenLocation struct {
 	// Person is the user to whom the route belongs.
 	Person meeting.PersonID `json:"person"`
-	// Meeting is the open meeting, or "" for the meeting list.
+	// Address is that of the open place or meeting tab. It is "" at home and in a meeting's reader.
+	Address string `json:"address,omitempty"`
+	// Meeting is the meeting whose reader is open, or "".
 	Meeting string `json:"meeting,omitempty"`
-	// ReaderOpen is true if the document reader is open. IsReadingIndependently is true if the user reads
-	// independently instead of following the presenter. In that case, Position is the page that the user reads.
-	ReaderOpen             bool            `json:"reader_open,omitempty"`
+	// IsReadingIndependently is true if the user reads the page at Position instead of following the presenter.
 	IsReadingIndependently bool            `json:"is_reading_independently,omitempty"`
 	Position               agenda.Position `json:"position,omitzero"`
 }

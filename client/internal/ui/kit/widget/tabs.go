@@ -38,6 +38,9 @@ type Tab struct {
 // Selected reports whether the tab's page is shown.
 func (t *Tab) Selected() bool { return t.isSelected }
 
+// Label returns the tab's text, by which the focus finds the tab after a rebuild.
+func (t *Tab) Label() string { return t.label.text }
+
 // NaturalWidth returns the width for the label in bold, so that selecting a tab moves no other.
 func (t *Tab) NaturalWidth() float32 {
 	return max(theme.ControlSize(), StyleStrong.Measure(t.label.text).Width+theme.Scaled(2*theme.Gap))
