@@ -55,6 +55,7 @@ func (b *browserTab) checkWithAxe(screen string) {
 		Passes     int
 		Violations []struct{ ID, Impact, HTML string }
 	}](b, `window.axeResult`)
+	b.saveScreenshot("axe-" + screen)
 	b.t.Logf("axe-core, %s: %d rules passed, violations: %+v", screen, result.Passes, result.Violations)
 	for _, v := range result.Violations {
 		if v.Impact == "serious" || v.Impact == "critical" {
@@ -207,8 +208,9 @@ func TestMeetingWithScreenReaderAndKeyboard(t *testing.T) {
 	b.waitForRole("button", label("attendance.i_am_here"))
 	b.checkWithAxe("agenda")
 	b.pressButton(label("attendance.i_am_here"))
-	b.waitForFocus("paragraph", "")
-	b.waitForRole("StaticText", label("attendance.noted", ""))
+	b.waitForAnnouncement(label("attendance.noted", ""))
+	b.waitForFocus("button", label("agenda.enter_presented"))
+	b.waitUntilCheckedIn()
 	b.waitFor("the server has the check-in", func() bool { return h.isPresent(delegate) })
 
 	b.readPagesByKeyboard(h)
@@ -218,6 +220,40 @@ func TestMeetingWithScreenReaderAndKeyboard(t *testing.T) {
 	b.pressButton(label("reader.tools"))
 	b.waitForRole("button", label("reader.text"))
 	b.checkWithAxe("reader's tools")
+	b.assertNoConsoleErrors()
+}
+
+// The chair reaches every tab and place with the keyboard, and axe-core checks each.
+func TestPlacesWithScreenReaderAndKeyboard(t *testing.T) {
+	t.Parallel()
+	axe := axeScript(t)
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b := newTab(t, startBrowser(t, h), laptop)
+	callCDP(b, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
+	b.addInitScript(axe)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("chair"))
+	b.waitForControl(pageRegion(1))
+	b.checkWithAxe("console")
+	b.pressKeys(kb.Escape)
+	tab := "/meeting/" + h.meetingID + "/tab/"
+	for _, to := range []struct{ key, address string }{
+		{"agenda.people", tab + "people"}, {"ink.my_notes", tab + "notes"}, {"place.documents", tab + "documents"},
+		{"place.tasks", "/tasks"}, {"meetings.title", "/meetings"}, {"place.opinions", "/opinions"}, {"place.documents", "/documents"},
+		{"library.title", "/library"}, {"place.notes", "/notes"}, {"place.home", ""},
+	} {
+		b.pressButton(label(to.key))
+		b.waitForAddress(to.address)
+		b.waitFrames()
+		if strings.HasPrefix(to.address, tab) {
+			b.waitForFocus("button", label(to.key))
+		} else {
+			b.waitForFocus("heading", "")
+		}
+		b.checkWithAxe(to.key)
+	}
 	b.assertNoConsoleErrors()
 }
 
@@ -287,7 +323,8 @@ func (b *browserTab) askToSpeakByKeyboard(h *testServer, p person) {
 	b.pressButton(label("floor.ask_short"))
 	b.waitForFocus("button", label("floor.turn_short", "1"))
 	b.pressKeys(" ")
-	b.waitForFocus("heading", label("floor.turn", "1"))
+	b.waitForFocus("dialog", "")
+	b.tabTo("button", label("floor.list"))
 	b.checkWithAxe("request to speak")
 	b.pressKeys(kb.Escape)
 	b.waitForFocus("button", label("floor.turn_short", "1"))

@@ -134,6 +134,8 @@ func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chrome
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("disable-background-timer-throttling", true),
 		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-renderer-backgrounding", true),
 		chromedp.UserDataDir(dir), chromedp.WSURLReadTimeout(2 * time.Minute),
+		// A headless browser reports no pointer. This gives it a mouse, which touch emulation replaces.
+		chromedp.Flag("blink-settings", "primaryPointerType=4,availablePointerTypes=4"),
 		// Disable updates and other background features.
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),

@@ -23,10 +23,10 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
 	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
 	closeLabel, announceLabel := label("vote.chair.close"), label("vote.chair.announce")
-	s.must(s.chairWindow.PressAndConfirm(t.Context(), closeLabel))
+	s.press(closeLabel) // everybody has voted, so nothing is asked
 	s.waitForText(announceLabel)
 	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
-	s.must(s.chairWindow.PressAndConfirm(t.Context(), announceLabel))
+	s.press(announceLabel)
 
 	s.portraitTab.waitFor("the result is announced", func() bool {
 		v, _ := s.meetingState().Contents[s.item].FindVote("v1")
@@ -36,7 +36,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
-	s.waitForText(label("vote.state.announced"))
+	s.waitForText(label("chair.next_item", "2"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
 		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedPixelRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
 	})

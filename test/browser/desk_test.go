@@ -21,6 +21,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	}
 	b.visit(srv.proxyURL + "/")
 	b.signIn(srv.personWithRole("secretary"))
+	b.tapControl(button("home.open_documents"))
 	waitForDepth(agendaDepth)
 	b.waitUntilReadyForOffline()
 	if runsDesk() || isDeskCached() {

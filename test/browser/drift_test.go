@@ -84,6 +84,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.dragUp(control{"button", h.personWithRole("delegate").Name})
 
 	b.signIn(h.personWithRole("secretary"))
+	b.tapAndExpect(button("home.open_documents"), button("desk.title"))
 	loads := b.countPageLoads()
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
@@ -115,6 +116,7 @@ func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
+	h.markAllPresent()
 	b.press(button("agenda.enter_presented"))
 	h.presentPage(7)
 	time.Sleep(800 * time.Millisecond) // the new page number would rebuild the button
@@ -131,7 +133,7 @@ func TestRestingFingerTapsNothingThatTheBallotCoversOrReplaces(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(delegate)
-	b.press(button("floor.ask"))
+	b.press(button("floor.ask_short"))
 	h.openVote("first", []person{delegate})
 	b.waitForControl(button("vote.option.approve"))
 	b.touch(input.DispatchTouchEventTypeTouchEnd)

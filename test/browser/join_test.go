@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/test/harness"
+
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
@@ -77,24 +79,38 @@ func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	b.waitForPage(refPages, pageNumber)
 }
 
-// followPresenter waits until the presented page is on screen. If a button leads there, it taps that button, once.
+// followPresenter waits until the presented page is on screen. If a button leads there, it taps that button, once. It
+// first checks in, if the meeting's page asks for that.
 func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 	b.t.Helper()
-	ways := []control{button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", "")}
-	tapped := false
+	checkIn := button("attendance.i_am_here")
+	ways := []control{checkIn, button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", "")}
 	b.waitFor("the presented page is shown", func() bool {
-		if n, _ := b.visiblePage(refPages); n == pageNumber || tapped {
-			return n == pageNumber
+		if n, _ := b.visiblePage(refPages); n == pageNumber {
+			return true
 		}
 		for _, c := range ways {
-			if at, ok := b.findStillControl(c); ok {
-				b.tap(at.x+at.w/2, at.y+at.h/2)
-				tapped = true
-				break
+			at, ok := b.findStillControl(c)
+			if !ok {
+				continue
 			}
+			if b.tap(at.x+at.w/2, at.y+at.h/2); c == checkIn {
+				b.waitUntilCheckedIn()
+				ways = ways[1:]
+			} else {
+				ways = nil
+			}
+			break
 		}
 		return false
 	})
+}
+
+// waitUntilCheckedIn waits until the button that replaces the check-in accepts taps.
+func (b *browserTab) waitUntilCheckedIn() {
+	b.t.Helper()
+	b.waitFor("the check-in button is gone", func() bool { return !b.hasControl(button("attendance.i_am_here")) })
+	time.Sleep(harness.ButtonGuardDelay)
 }
 
 // typeText enters text like a Vietnamese input method, if the browser allows that.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/network"
 
@@ -181,14 +182,16 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portraitTablet), newTab(s.t, startBrowser(s.t, s.testServer), landscapeTablet.lowDPI())
 	s.joinByQRLink(s.portraitTab, delegates[0])
 	s.joinByQRLink(s.landscapeTab, delegates[1])
-	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
+	s.press(label("home.open_documents"))
+	s.press(label("attendance.i_am_here"))
+	time.Sleep(harness.ButtonGuardDelay)
 	s.tap(label("chair.title"))
 	s.press(label("chair.open_meeting"))
 	s.press(label("attendance.open_anyway"))
 	s.press(label("chair.start_item", "1"))
-	s.waitForText(label("chair.screen_shows"))
+	s.waitForText(label("reader.tab_presented"))
 	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
-	s.waitForText(label("presenter.you_turn"))
+	s.waitForText(s.personWithRole("chair").Name)
 	s.portraitTab.followPresenter(s.referencePages, 1)
 	s.landscapeTab.followPresenter(s.referencePages, 1)
 }

@@ -68,7 +68,7 @@ func isWhite(img image.Image, x, y int) bool {
 func isPrimaryColour(img image.Image, x, y int) bool {
 	r, g, b := colourAt(img, x, y)
 	near := func(v, to int) bool { return v-to <= 6 && to-v <= 6 }
-	return near(r, 7) && near(g, 74) && near(b, 117)
+	return near(r, 0x08) && near(g, 0x4C) && near(b, 0x7A)
 }
 
 // findPage returns the position of the document page, which is the white area between the toolbars. aspectRatio is the

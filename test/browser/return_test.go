@@ -87,3 +87,25 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	}
 	b.assertNoConsoleErrors()
 }
+
+// The sitting in progress, which a device opens by itself, does not replace the screen either.
+func TestReloadKeepsPlaceAndMeetingTab(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	for _, to := range []struct{ key, address string }{{"agenda.people", "/meeting/" + h.meetingID + "/tab/people"}, {"place.tasks", "/tasks"}} {
+		b.selectButton(button(to.key))
+		b.waitForAddress(to.address)
+		b.reload()
+		b.waitFor(to.key+" is selected again", func() bool { return b.isSelected(button(to.key)) })
+		b.waitForAddress(to.address)
+	}
+	b.goBack()
+	b.waitForControl(button("home.enter"))
+	b.waitForAddress("")
+	b.assertNoConsoleErrors()
+}

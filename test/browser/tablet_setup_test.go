@@ -132,6 +132,7 @@ func startPackServer(t testing.TB, binDir string, files pack) *testServer {
 	srv := servePrepared(t, program, dir)
 	srv.signInChair()
 	srv.openMeeting()
+	srv.markAllPresent() // so that the filled button leads to the presented page
 	srv.waitUntilServerIsIdle()
 	return srv
 }
