@@ -114,6 +114,23 @@ func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrend
 	return bitmap, err
 }
 
+// ShouldRenderCover reports whether a cover should come from the PDF, which the device downloads anyway. That is so if
+// no image is cached, and the PDF is small enough not to delay the reader. It waits until the engine has loaded.
+func (s *Session) ShouldRenderCover(ctx context.Context, r DocumentRef) bool {
+	s.mu.Lock()
+	v, ok := s.prefetchedPDF(r)
+	s.mu.Unlock()
+	if !ok || pdfChunkCount(v.Bytes) > maxForegroundChunks || s.CachedImageWidth(r, 1) > 0 {
+		return false
+	}
+	select {
+	case <-s.opt.PDFEngine.Loaded():
+	case <-ctx.Done():
+	case <-s.ctx.Done():
+	}
+	return s.opt.PDFEngine.State() == pdfrender.Ready
+}
+
 // recordPDFError switches a document to page images for the rest of the session, unless err is nil or temporary.
 func (s *Session) recordPDFError(r DocumentRef, err error) {
 	if err == nil || isTemporary(err) || CodeOf(err) == CodeNotCached || errors.Is(err, pdfrender.ErrUnavailable) {

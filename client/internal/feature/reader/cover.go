@@ -18,12 +18,19 @@ func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string)
 	return hasVersion(state, item, hash) && !handlingOf(state, item, hash).IsConfidential() && !view.Roster.ErasedFiles[hash]
 }
 
-// Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. The PDF
-// engine is used only if no image is available, because it may have to close the document that the user is reading.
+// Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. A large
+// PDF is rendered only if no image is available, because opening it would delay the reader.
 func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.ItemID, hash string) (*image.RGBA, error) {
 	login, ref := svc.device.CurrentLogin(), session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
 	if login == nil || !svc.HasCover(meetingID, item, hash) {
 		return nil, device.NewError(protocol.CodeNotFound)
+	}
+	if login.Session.ShouldRenderCover(ctx, ref) {
+		if info, err := login.Session.DocumentInfo(ctx, ref); err == nil {
+			if img, err := svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall); err == nil {
+				return img, nil
+			}
+		}
 	}
 	data, err := login.Session.CoverImage(ctx, ref)
 	if err != nil {
