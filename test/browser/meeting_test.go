@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/network"
 
@@ -183,8 +182,6 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.joinByQRLink(s.portraitTab, delegates[0])
 	s.joinByQRLink(s.landscapeTab, delegates[1])
 	s.press(label("home.open_documents"))
-	s.press(label("attendance.i_am_here"))
-	time.Sleep(harness.ButtonGuardDelay)
 	s.tap(label("chair.title"))
 	s.press(label("chair.open_meeting"))
 	s.press(label("attendance.open_anyway"))
