@@ -1,7 +1,6 @@
 package browser
 
 import (
-	"image"
 	"testing"
 	"time"
 
@@ -30,38 +29,6 @@ func (b *browserTab) fling(from point, distance, speed float64) {
 	touch(input.DispatchTouchEventTypeTouchEnd, 1.02)
 }
 
-// rowBrightness returns the brightness of a vertical strip for each row of CSS pixels.
-func (b *browserTab) rowBrightness(img image.Image, left, right float64) (brightness []float64) {
-	l := newIntegralImage(img)
-	for y := range int(b.height) {
-		x, half := (left+right)/2*b.scale, (right-left)/2*b.scale
-		top, below := int(float64(y)*b.scale), int(float64(y+1)*b.scale)
-		at := func(x, y int) float64 { return l.sum[y*(l.w+1)+x] }
-		x0, x1 := int(x-half), int(x+half)
-		brightness = append(brightness, (at(x1, below)-at(x0, below)-at(x1, top)+at(x0, top))/float64((x1-x0)*(below-top)))
-	}
-	return brightness
-}
-
-// scrollOffset returns how far a list scrolled up between two screenshots, given the brightness of their pixel rows. It
-// compares only the rows in the range given by top and bottom. It returns -1 if the screenshots have no content in
-// common.
-func scrollOffset(before, after []float64, top, bottom int) int {
-	best, least := -1, 6.0
-	for by := 0; by < (bottom-top)*3/4; by++ {
-		sum, n := 0.0, 0
-		for y := top; y+by < bottom; y++ {
-			d := before[y+by] - after[y]
-			sum += max(d, -d)
-			n++
-		}
-		if mean := sum / float64(n); mean < least {
-			best, least = by, mean
-		}
-	}
-	return best
-}
-
 // On every device, a list keeps scrolling after a quick swipe and then stops. A touch stops the scrolling without
 // pressing anything.
 func TestListsScrollWithMomentum(t *testing.T) {
@@ -74,16 +41,15 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			time.Sleep(time.Second)
 			b.waitUntilScreenIsStable()
 			from := point{float64(b.width) / 2, float64(b.height) * 0.75}
-			left, right, top, below := float64(b.width)*0.1, float64(b.width)*0.9, int(b.height)*45/100, int(b.height)*95/100
+			row := control{"button", h.personWithRole("chair").Name} // the rows look too much alike to compare pixels
 			const distance = 60.0
 			went := func(least float64, do func()) int {
 				t.Helper()
-				before := b.rowBrightness(b.screenshot(), left, right)
+				before := b.waitForControl(row)
 				do()
-				b.waitFor("the list has moved", func() bool {
-					return float64(scrollOffset(before, b.rowBrightness(b.screenshot(), left, right), top, below)) >= least
-				})
-				return scrollOffset(before, b.rowBrightness(b.waitUntilScreenIsStable(), left, right), top, below)
+				b.waitFor("the list has moved", func() bool { now, ok := b.findControl(row); return ok && before.y-now.y >= least })
+				b.waitUntilScreenIsStable()
+				return int(before.y - b.waitForControl(row).y)
 			}
 			slow := went(distance*0.6, func() { b.fling(from, distance, 40) })
 			far := went(distance*2, func() { b.fling(from, distance, 400) })
