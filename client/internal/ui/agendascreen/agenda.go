@@ -171,6 +171,8 @@ func (v *Page) buildNotices() []fyne.CanvasObject {
 	out := append(v.Shell.StatusBanners(v.view.Status), v.floorControls.Banner(), v.AnnouncementBanner(v.MeetingID))
 	state := ""
 	switch m := v.view; {
+	case m.CancellationReason != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason), "", nil))
 	case !m.BreakEndsAt.IsZero():
 		state = i18n.T("meetings.paused_until", datefmt.Time(m.BreakEndsAt.Local()))
 	case m.Phase == meeting.Paused:

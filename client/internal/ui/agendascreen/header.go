@@ -164,12 +164,12 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	return v.Shell.Header(h), footer
 }
 
-// scheduleText returns the date and place, and a second line if the meeting was moved or cancelled.
+// scheduleText returns the date and place, and a second line if the meeting was moved.
 func scheduleText(m agenda.MeetingView) string {
 	phase, change := "", ""
 	switch moved := m.Rescheduled; {
 	case m.CancellationReason != "":
-		change = i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason)
+		phase = i18n.T("schedule.cancelled")
 	case moved.At.IsZero(), moved.Starts.IsZero() && moved.Reason == "":
 		if m.Phase != meeting.Published && !agenda.IsSittingInProgress(m.Phase) {
 			phase = i18n.T(m.PhaseTranslationKey)

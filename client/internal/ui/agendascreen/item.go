@@ -75,7 +75,7 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 	for n, d := range i.Documents {
 		open := func() { v.OpenDocument(v.MeetingID, d) }
 		if n >= cover.MaxPerScreen || v.Shell.IsTinyWidth() {
-			out = append(out, display.DocumentCard(d, open))
+			out = append(out, display.DocumentCard(d, false, open))
 			continue
 		}
 		tile := v.Covers.NewWithCaption(v.MeetingID, d, size, v.documentCaption(d), open)

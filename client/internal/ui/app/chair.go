@@ -13,7 +13,8 @@ func (a *App) connectChairConsole(services *chairscreen.Services) {
 	if services == nil {
 		return
 	}
-	links := chairscreen.Links{OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion, OpenDocument: a.Reader.OpenDocument}
+	links := chairscreen.Links{OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion, OpenDocument: a.Reader.OpenDocument,
+		OpenReports: a.Reports.Open}
 	a.Reader.NewConsole = func(id string) readerscreen.Console { return chairscreen.New(a.Shell, *services, links, id) }
 }
 

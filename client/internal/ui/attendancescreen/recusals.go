@@ -27,7 +27,7 @@ func (a *Area) OpenRecusals(meetingID string) {
 }
 
 type recusalsPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	scroll    *widget.Scroll
@@ -68,7 +68,7 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 			withdraw := widget.NewButton(i18n.T("recusal.withdraw"), widget.ButtonTinted, func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawRecusal{Item: item.ID, Person: p.ID}))
 			})
-			title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", item.Number), p.Name), widget.StyleStrong)
+			title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", item.Number), p.Name), widget.StyleBody)
 			objects = append(objects,
 				widget.NewPanel(widget.Column(8, title, widget.NewText(p.Reason, widget.StyleBody), widget.NewWrappingRow(8, withdraw))))
 		}
@@ -93,7 +93,7 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
 		dropdown.New(i18n.T("recusal.item"), itemOptions, item, func(i int) { v.item = items[i].ID; v.Shell.Refresh() }),
 		dropdown.New(i18n.T("desk.person_name"), personOptions, person, func(i int) { v.person = people[i].ID; v.Shell.Refresh() }),
-		v.reason, widget.NewWrappingRow(8, declare)}
+		v.reason, widget.DialogButtons(declare)}
 }
 
 func (v *recusalsPage) declare() {

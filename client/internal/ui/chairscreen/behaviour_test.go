@@ -83,7 +83,7 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Helper()
 	for _, card := range findAll[*widget.Card](c) {
 		if card.Data().Title == title {
-			test.Tap(card)
+			card.Tapped(nil)
 			return
 		}
 	}

@@ -161,7 +161,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 			s.shell.ShowCommandResult(s.submit(meeting.CancelPresenterRequest{Item: s.view.CurrentItem, Person: w.Person}))
 		})
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.AccentColor, 24),
-			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
+			widget.Column(0, widget.NewText(w.Name, widget.StyleBody), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.NewWrappingRow(8, give, decline)))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))

@@ -97,7 +97,7 @@ func (s *Screen) openGuestListPage() {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(g.FullPosition(), widget.StyleSecondary),
+			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleBody), widget.NewText(g.FullPosition(), widget.StyleSecondary),
 				s.guestButton(guestActionsByPresence[presenceGroupOfGuest(g)], g)), widget.Divider())
 		}
 		return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)

@@ -156,7 +156,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 		s.closePagesAndShowResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
+	foot := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading), widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field}
 	if waiting := s.waitingPeopleText(); waiting != "" && s.includesRunningItem(i) { // this form already asks, so no dialog follows
 		objects = slices.Insert(objects, 1, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, waiting, "", nil)))

@@ -26,6 +26,7 @@ import (
 // Links opens the screens of other packages.
 type Links struct {
 	OpenAttendance func(meetingID string)
+	OpenReports    func(meetingID string)
 	OpenConclusion func(meetingID string, item meeting.ItemID)
 	OpenDocument   func(meetingID string, document agenda.DocumentRow)
 }
@@ -78,9 +79,17 @@ func (s *Screen) Refresh() bool {
 	s.footer.refresh()
 	s.panel.refresh()
 	icon, title, help := s.placeholderContent()
-	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, nil) })
+	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.reportsButton()) })
 	s.showMessages(before)
 	return !s.view.Exists || s.view.IsChair
+}
+
+// reportsButton returns the next step after the close of the meeting, or nil.
+func (s *Screen) reportsButton() *widget.Button {
+	if s.view.Phase != meeting.Closed || s.view.CancellationReason != "" || s.shell.Options.SaveFile == nil {
+		return nil
+	}
+	return widget.NewButton(i18n.T("reports.title"), widget.ButtonFilled, func() { s.links.OpenReports(s.meetingID) }).IgnoringSecondTap()
 }
 
 // Frame implements readerscreen.Console.

@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -50,26 +49,26 @@ func (v *page) menu() (out []widget.MenuItem) {
 	return out
 }
 
-// buildApprovalFooter returns a leader's buttons for a submitted draft, or nil.
-func (v *page) buildApprovalFooter() fyne.CanvasObject {
+// approvalButtons returns a leader's buttons for a submitted draft, or nil.
+func (v *page) approvalButtons() []fyne.CanvasObject {
 	c := v.view
 	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
 		return nil
 	}
-	return buttonFooter([]fyne.CanvasObject{
+	return []fyne.CanvasObject{
 		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
 			v.Shell.Push(&returnForm{Area: v.Area, id: v.id, submission: c.Submissions, scroll: pane.NewScroll()})
-		}).WithIcon(icons.Undo2).WithHeight(widget.ButtonHeightLarge),
+		}).WithIcon(icons.Undo2),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
 			help := i18n.T("consultation.approve_help", len(c.Members), display.FormatDateTime(c.Deadline))
 			v.confirm("consultation.approve_ask", help, "consultation.approve", func() { v.send(meeting.SendConsultation{Submission: c.Submissions}) })
-		}).WithIcon(icons.Send).WithHeight(widget.ButtonHeightLarge),
-	})
+		}).WithIcon(icons.Send),
+	}
 }
 
 // returnForm asks a leader why the draft goes back to the secretary.
 type returnForm struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
 	id         string
@@ -92,14 +91,13 @@ func (v *returnForm) Draw() fyne.CanvasObject {
 		}
 		v.Draft.Discard()
 		v.Shell.Pop()
-	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Undo2)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.Field, widget.NewWrappingRow(theme.Gap, send)), nil)
+	}).WithIcon(icons.Undo2)
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field}, send)
 }
 
 // memberPage shows a secretary the answers of one member.
 type memberPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	id        string
 	person    meeting.PersonID
@@ -121,9 +119,4 @@ func (v *memberPage) Model() any {
 func (v *memberPage) Draw() fyne.CanvasObject {
 	objects := slices.Concat(v.buildAnswer(v.id, v.questions, v.member.Answer), v.buildAnswer(v.id, v.questions, v.member.LateAnswer))
 	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
-}
-
-// buttonFooter keeps buttons visible below the questions.
-func buttonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
-	return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.DialogButtons(buttons...))))
 }

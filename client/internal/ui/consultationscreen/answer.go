@@ -74,7 +74,7 @@ func (f *answerForm) build() []fyne.CanvasObject {
 	v := f.page
 	out := []fyne.CanvasObject{heading(i18n.T("consultation.questions"))}
 	if !v.view.AcceptsAnswers {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.too_late_help"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("consultation.too_late_help"), "", nil))
 	}
 	var labels []string
 	for _, option := range choices {
@@ -117,16 +117,16 @@ func (f *answerForm) upload(files []admin.File) {
 
 func (f *answerForm) buildFooter() fyne.CanvasObject {
 	v := f.page
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send).WithHeight(widget.ButtonHeightLarge)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
 		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 			f.change(func() { v.form = nil })
-		}).WithHeight(widget.ButtonHeightLarge)))
+		})))
 	}
 	if f.problem == "" {
-		return buttonFooter(buttons)
+		return pane.ButtonFooter(buttons...)
 	}
-	return widget.Column(0, pane.BannerStack([]fyne.CanvasObject{widget.NewBanner(widget.BannerError, f.problem, "", nil)}), buttonFooter(buttons))
+	return widget.Column(0, pane.BannerStack([]fyne.CanvasObject{widget.NewBanner(widget.BannerError, f.problem, "", nil)}), pane.ButtonFooter(buttons...))
 }
 
 // ballots returns the answer, or what is missing from it.

@@ -67,19 +67,23 @@ func (v *page) Model() any {
 }
 
 func (v *page) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title(), Menu: v.menu()})
+	h := widget.PageHeader{Title: v.Title(), Menu: v.menu(), Actions: v.approvalButtons()}
 	if !v.view.Loaded {
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
+		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
 	}
 	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
-	footer := v.buildApprovalFooter()
+	var footer fyne.CanvasObject
 	if v.form != nil {
 		objects, footer = append(objects, v.form.build()...), v.form.buildFooter()
 	} else {
 		objects = slices.Concat(objects, v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
 	}
 	objects = append(objects, v.buildMembers()...)
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.view.Status))), footer)
+	body := widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
+	if footer != nil {
+		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), body, footer)
+	}
+	return v.Shell.ActionPage(h, body)
 }
 
 func (v *page) buildPlaceholder() fyne.CanvasObject {

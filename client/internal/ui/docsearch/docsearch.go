@@ -310,7 +310,7 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 		return b
 	}
 	return widget.Row(4, 1,
-		button(icons.ArrowUp, "search.previous", func() { f.GoToAdjacentHit(-1) }), widget.NewText(text, widget.StyleStrong.Centered()),
+		button(icons.ArrowUp, "search.previous", func() { f.GoToAdjacentHit(-1) }), widget.NewText(text, widget.StyleBody.Centered()),
 		button(icons.ArrowDown, "search.next", func() { f.GoToAdjacentHit(1) }),
 		button(icons.X, "search.end", f.Reset))
 }

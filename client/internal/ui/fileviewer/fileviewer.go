@@ -35,7 +35,7 @@ func (v *fileViewer) Title() string { return v.fileName }
 func (v *fileViewer) Back() bool { return false }
 
 func (v *fileViewer) Draw() fyne.CanvasObject {
-	return v.DrawBelow(widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title()))
+	return v.DrawBelow(v.shell.Header(widget.PageHeader{Title: v.Title()}))
 }
 
 // Pages shows the pages of a file, with buttons to turn them, as a part of a screen. The screen must forward the calls
@@ -117,7 +117,7 @@ func (v *Pages) DrawBelow(top fyne.CanvasObject) fyne.CanvasObject {
 	back.SetEnabled(page > 1)
 	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.goToPage(page + 1) })
 	on.SetEnabled(page < pages)
-	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
+	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleBody.Centered()), on)
 	return widget.NewTopMiddleBottomLayout(top, v.pageView, widget.Column(0, widget.Divider(), widget.WithPadding(12, 4, foot)))
 }
 

@@ -298,7 +298,7 @@ func (f *searchPage) buildUnitFilterButton() fyne.CanvasObject {
 
 // organizationUnitPicker is the screen for choosing the organizational unit by which meetings are filtered.
 type organizationUnitPicker struct {
-	shell.BaseView
+	shell.PanelView
 	page   *searchPage
 	units  []string
 	scroll *widget.Scroll

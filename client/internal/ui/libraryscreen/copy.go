@@ -16,7 +16,7 @@ import (
 
 // copyPage lets the user choose the folder to which a file is copied or moved.
 type copyPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	source  library.Source
 	isMove  bool
@@ -40,7 +40,7 @@ func (v *copyPage) Title() string { return i18n.T("library.choose_folder") }
 func (v *copyPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.isMove {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("library.move_help"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("library.move_help"), "", nil))
 	}
 	for _, s := range v.shelves {
 		if !s.CanEdit || v.isMove && s.ID != v.source.MeetingID {

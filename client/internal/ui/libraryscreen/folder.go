@@ -63,7 +63,7 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	subfolders := v.folderCards(s, f.ID)
 	objects = append(objects, subfolders...)
 	for _, d := range f.Documents {
-		objects = append(objects, display.DocumentCard(d, func() { v.OpenDocument(s.ID, d) }))
+		objects = append(objects, display.DocumentCard(d, f.KeptOffline, func() { v.OpenDocument(s.ID, d) }))
 		if v.data.IsEditing && s.CanEdit {
 			objects = append(objects, v.documentActions(d))
 		}

@@ -22,7 +22,7 @@ import (
 
 // titleForm asks for the title of a folder or document.
 type titleForm struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft // without a draft, because a title is short
 	*Area
 	titleKey string
@@ -79,8 +79,8 @@ func (v *titleForm) Draw() fyne.CanvasObject {
 		objects = append(objects, v.audience.draw()...)
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit).WithIcon(icons.Check)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.ButtonFooter([]fyne.CanvasObject{save}))
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{save}},
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
 
 func (v *titleForm) submit() {

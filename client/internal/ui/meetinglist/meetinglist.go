@@ -113,7 +113,7 @@ func (l *List) updateTable(meetings []agenda.MeetingRow) {
 		}
 		color, _ := phaseColors(m.Phase)
 		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{
-			{Text: m.Title, Bold: true, Color: theme.AccentColor}, when, {Text: m.Place}, {Text: i18n.T(m.PhaseKey), Color: color, Bold: true},
+			{Text: m.Title, Color: theme.AccentColor}, when, {Text: m.Place}, {Text: i18n.T(m.PhaseKey), Color: color},
 		}}
 	}
 	l.table.SetColumns(columns()...)

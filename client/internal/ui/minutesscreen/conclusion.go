@@ -1,6 +1,7 @@
 package minutesscreen
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -88,8 +89,8 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 }
 
 func (v *conclusionPage) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.conclusionView.ItemVisible {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
 	conclusion := v.conclusionView.Item.Conclusion
@@ -100,12 +101,11 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 		objects = append(objects, conclusionPanel(conclusion, widget.StyleBody.Scaled(1.15), true))
 	}
 	// On a phone, the buttons scroll together with the text. A fixed footer would leave too little space for the text.
-	buttons, foot := v.buttons(), fyne.CanvasObject(nil)
+	buttons := v.buttons()
 	if buttons != nil && v.Shell.IsPhoneWidth() {
-		objects = append(objects, buttons)
-	} else if buttons != nil {
-		foot = widget.WithPadding(16, 12, buttons)
+		objects, buttons = append(objects, widget.NewWrappingRow(theme.Gap, buttons...)), nil
 	}
+	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.tasks.Draw()...)
 	if len(v.conclusionView.EarlierRevisions) > 0 {
 		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
@@ -113,7 +113,8 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	for _, was := range v.conclusionView.EarlierRevisions {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.SecondaryTextColor), false))
 	}
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))), foot)
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons},
+		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))))
 }
 
 // conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
@@ -138,7 +139,7 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 
 // buttons returns the buttons for the actions that the user can take next. The first button is highlighted as the
 // primary action until the conclusion is approved.
-func (v *conclusionPage) buttons() fyne.CanvasObject {
+func (v *conclusionPage) buttons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
 		kind := widget.ButtonTinted
@@ -146,7 +147,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 			kind = widget.ButtonFilled
 		}
 		button := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
-		if key == "conclusion.mend" { // it takes the place of the buttons that approve and save
+		if key == "conclusion.mend" || key == "conclusion.approve" { // they take the place of the previous step's button
 			button.IgnoringSecondTap()
 		}
 		out = append(out, button)
@@ -178,10 +179,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))
 		})
 	}
-	if len(out) == 0 {
-		return nil
-	}
-	return widget.NewWrappingRow(theme.Gap, out...)
+	return out
 }
 
 func (v *conclusionPage) openEditor() {

@@ -66,8 +66,8 @@ func (v *conclusionEditor) rebuildChangedComponents() {
 }
 
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.conclusionView.CanWrite {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.Field
@@ -93,7 +93,7 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	}
 	b := pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, append(objects, v.insertableTexts.Object())...)
 	v.rebuildChangedComponents()
-	return widget.NewTopMiddleBottomLayout(top, b, pane.ButtonFooter(foot))
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: foot}, b)
 }
 
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.

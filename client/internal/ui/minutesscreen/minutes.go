@@ -152,7 +152,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
 	if r := v.lastRemovedNote; r != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text}))
 			v.lastRemovedNote = nil
 			v.Shell.Update()
@@ -199,7 +199,7 @@ func (v *minutesPage) openItemPicker() {
 
 // noteItemPicker is the screen for choosing the agenda item to take notes on.
 type noteItemPicker struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	page   *minutesPage
 	items  []minutes.ItemForNotes
@@ -235,7 +235,7 @@ func (v *noteItemPicker) Draw() fyne.CanvasObject {
 
 // noteEditor is the screen for editing or deleting a note.
 type noteEditor struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
 	page   *minutesPage

@@ -51,7 +51,7 @@ func (f *correctionForm) footer(submit func(reason string) error, above ...fyne.
 		above = append(above, widget.NewBanner(widget.BannerError, f.errorText, "", nil))
 	}
 	button := widget.NewButton(i18n.T("correct.save"), widget.ButtonFilled, save).WithIcon(icons.Check)
-	return widget.MaxWidth(pane.ListWidth, pane.ButtonFooter(append(above, button)))
+	return widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(10, append(above, widget.DialogButtons(button))...)))
 }
 
 // checkLength returns an error if a field's text has more than maxRunes runes.

@@ -79,7 +79,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 // serviceRequestPage is the screen for assistance requests, with one button per kind of request. Secretaries also see
 // the pending requests above the buttons.
 type serviceRequestPage struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft // a question to the secretary
 	*Area
 	meetingID    string
@@ -236,7 +236,7 @@ func (v *announcementForm) send() bool {
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
 type recipientPicker struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID  string
 	recipients []device.PersonRow

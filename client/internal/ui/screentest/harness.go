@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -131,7 +132,7 @@ func (s *Harness) TapIcon(label string) bool {
 // FindAll returns all objects of type T in the window.
 func FindAll[T fyne.CanvasObject](s *Harness) []T {
 	var out []T
-	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+	for _, o := range uncoveredObjects(s.Window.Canvas().Content()) {
 		if x, ok := o.(T); ok {
 			out = append(out, x)
 		}
@@ -175,7 +176,7 @@ func (s *Harness) Tap(label string) {
 	if over := s.Window.Canvas().Overlays().Top(); over != nil {
 		on = over
 	}
-	for _, o := range test.LaidOutObjects(on) {
+	for _, o := range uncoveredObjects(on) {
 		switch w := o.(type) {
 		case *widget.Button:
 			if w.Label() == label {
@@ -196,7 +197,7 @@ func (s *Harness) Tap(label string) {
 
 // ShowsText reports whether the text is on the screen.
 func (s *Harness) ShowsText(text string) bool {
-	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+	for _, o := range uncoveredObjects(s.Window.Canvas().Content()) {
 		switch w := o.(type) {
 		case *widget.Text:
 			if strings.Contains(w.Text(), text) {
@@ -250,4 +251,17 @@ func (s *Harness) TapDialogButton(label string) {
 		}
 	}
 	s.T.Fatalf("the dialog has no button %q", label)
+}
+
+// uncoveredObjects returns root and its descendants, except those below a side panel.
+func uncoveredObjects(root fyne.CanvasObject) []fyne.CanvasObject {
+	all, isCovered := test.LaidOutObjects(root), map[fyne.CanvasObject]bool{}
+	for _, o := range all {
+		if _, ok := o.(*pane.Covered); ok {
+			for _, below := range test.LaidOutObjects(o) {
+				isCovered[below] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(o fyne.CanvasObject) bool { return isCovered[o] })
 }

@@ -115,7 +115,7 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 			onSaved()
 		}
 	}
-	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { draft.Discard(); p.closePage() }),
+	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { draft.Discard(); p.closePage() }),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
 	p.stack.Push(pane.Page{Object: pane.WideLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field), InitialFocus: field.Focusable()})
 }

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
@@ -19,7 +18,7 @@ import (
 
 // changePINPage is the screen on which the user changes their PIN.
 type changePINPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	currentUser                            device.PersonRow
 	scroll                                 *widget.Scroll
@@ -68,16 +67,14 @@ func (v *changePINPage) buildFieldsIfNeeded() {
 
 func (v *changePINPage) Draw() fyne.CanvasObject {
 	v.buildFieldsIfNeeded()
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	objects := []fyne.CanvasObject{widget.NewText(v.currentUser.Name, widget.StyleHeading)}
 	if v.err != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit)
 	save.SetEnabled(!v.busy)
-	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop), save))
-	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
+	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField)
+	return v.Shell.FormPage(v.scroll, objects, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop), save)
 }
 
 // submit validates the fields and requests the PIN change.

@@ -18,3 +18,48 @@ func (s *Shell) ListPage(h widget.PageHeader, status agenda.Status, scroll *widg
 	column := pane.FillScrollWithColumn(scroll, maxWidth, objects...)
 	return widget.NewTopMiddleBottomLayout(s.Header(h), widget.WithNotices(column, pane.BannerStack(s.StatusBanners(status))), nil)
 }
+
+// PanelView is embedded, in place of BaseView, by a short form or a picker. A wide window shows it in a side panel.
+type PanelView struct{ BaseView }
+
+func (PanelView) fitsPanel() {}
+
+// panelUseOf is called before v opens. A document does not stay visible below another view, where it would not be
+// removed when the user loses access to it.
+func (s *Shell) panelUseOf(v View) pane.PanelUse {
+	switch v.(type) {
+	case interface{ fillsWindow() }:
+		return pane.PagesInPanel
+	case interface{ fitsPanel() }:
+		if _, isOverDocument := s.TopView().(interface{ fillsWindow() }); !isOverDocument {
+			return pane.BaseInPanel
+		}
+	}
+	return pane.NoPanels
+}
+
+// ActionPage lays out a Header and body. In a PanelView, or if the title needs the width, h.Actions go to the bottom right.
+func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.CanvasObject {
+	const minWidthBesideActions = 480 // for the navigation and the title, at 100 % scale
+	free := s.Window.Canvas().Size().Width - theme.Scaled(minWidthBesideActions)
+	for _, action := range h.Actions {
+		if b, ok := action.(*widget.Button); ok {
+			free -= b.NaturalWidth()
+		}
+	}
+	var footer fyne.CanvasObject
+	if _, isPanel := s.TopView().(interface{ fitsPanel() }); isPanel || s.IsCompact() || free < 0 {
+		footer, h.Actions = pane.ButtonFooter(h.Actions...), nil
+	}
+	return widget.NewTopMiddleBottomLayout(s.Header(h), body, footer)
+}
+
+// FormPage is an ActionPage with the top view's title and a scrolling column of fields. On a phone the buttons follow the
+// fields, because the keyboard leaves no space for a footer.
+func (s *Shell) FormPage(scroll *widget.Scroll, fields []fyne.CanvasObject, buttons ...fyne.CanvasObject) fyne.CanvasObject {
+	if s.IsPhoneWidth() {
+		fields, buttons = append(fields, widget.DialogButtons(buttons...)), nil
+	}
+	h := widget.PageHeader{Title: s.TopView().Title(), Actions: buttons}
+	return s.ActionPage(h, pane.FillScrollWithColumn(scroll, pane.ListWidth, fields...))
+}

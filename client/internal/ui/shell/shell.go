@@ -88,7 +88,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.Host.Stack = pane.NewStack(widget.Column(0))
-	s.Host.Stack.OnTopChanged = s.onTopPageChanged
+	s.Host.Stack.OnTopChanged, s.Host.Stack.OnTappedOutside = s.onTopPageChanged, s.GoBack
 	s.footer = pane.NewComponent()
 	s.promptColumn = widget.Column(4, s.footer.Object())
 	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)

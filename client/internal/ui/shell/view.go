@@ -123,8 +123,9 @@ func (s *Shell) Push(v View) {
 }
 
 func (s *Shell) openScreen(v View) {
+	panels := s.panelUseOf(v)
 	s.viewStack = append(s.viewStack, v)
-	s.Host.Stack.OpenScreen()
+	s.Host.Stack.OpenScreen(panels)
 }
 
 // closeScreen removes the top view with its pages, and returns it for the caller to close.

@@ -56,7 +56,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 			widget.NewText(describeCertificate(b.Certificate), widget.StyleBody), helpText(i18n.T(stateKey, b.ByName, datefmt.Date(day))),
 			widget.NewWrappingRow(theme.Gap, change))))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 

@@ -97,10 +97,10 @@ func (v *signPage) Draw() fyne.CanvasObject {
 	} else if !v.state.signing {
 		objects = append(objects, v.buildForm()...)
 	}
-	sign := widget.NewButton(label, widget.ButtonFilled, v.sign).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
+	sign := widget.NewButton(label, widget.ButtonFilled, v.sign).WithIcon(icons.ShieldCheck)
 	sign.SetEnabled(v.canSign())
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.ButtonFooter([]fyne.CanvasObject{sign}))
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{sign}},
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
 
 func helpText(text string) fyne.CanvasObject {

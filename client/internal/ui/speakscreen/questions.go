@@ -17,7 +17,7 @@ import (
 
 // questionsPage is the screen on which the user chooses whom to ask and sees their own questions.
 type questionsPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	data      questionsModel

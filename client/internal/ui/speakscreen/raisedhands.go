@@ -15,7 +15,7 @@ import (
 
 // raisedHandsPage is the screen on which a secretary adds people who raised a hand to the speaker queue.
 type raisedHandsPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	data      raisedHandsModel

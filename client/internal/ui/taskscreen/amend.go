@@ -20,7 +20,7 @@ import (
 
 // taskEditor is the screen on which the assigner edits the description and the helpers of a task.
 type taskEditor struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
 	task    task.Task // the task before editing
@@ -59,12 +59,8 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 		v.helpers = to
 		v.Shell.Redraw()
 	})
-	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Check)
-	objects, foot := []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.NewWrappingRow(theme.Gap, save))
-	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
-		objects, foot = append(objects, widget.NewWrappingRow(theme.Gap, save)), nil
-	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), foot)
+	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, save)
 }
 
 // helperName returns the name of a current or newly added helper.

@@ -38,7 +38,7 @@ func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
 // assignTaskForm is the screen for assigning a task. The section with the people and the due date is redrawn without
 // the description field, so the cursor stays in place while the user types.
 type assignTaskForm struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
 	initialDraft     tasks.TaskDraft // the values with which the form was opened
@@ -81,8 +81,8 @@ func (v *assignTaskForm) draftStorageKey() string {
 }
 
 func (v *assignTaskForm) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.candidates.CanAssign {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.Field
@@ -101,19 +101,14 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 		v.Draft.Prefill(v.initialDraft.Description)
 	}
 	v.detailsComponent = pane.NewComponent()
-	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)
-	objects, foot := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}, fyne.CanvasObject(nil)
+	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithIcon(icons.Send)
+	objects := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}
 	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}, objects...)
 	}
-	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, give))
-	} else {
-		foot = taskFooter(widget.NewWrappingRow(theme.Gap, give))
-	}
-	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...)
+	page := v.Shell.FormPage(v.scroll, objects, give)
 	v.parseDescription()
-	return widget.NewTopMiddleBottomLayout(top, b, foot)
+	return page
 }
 
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.

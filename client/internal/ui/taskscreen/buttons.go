@@ -21,21 +21,16 @@ type taskAction struct {
 }
 
 // taskButtons lays out the actions as buttons. If firstIsPrimary is true, the first is the primary button.
-func taskButtons(firstIsPrimary bool, actions ...taskAction) fyne.CanvasObject {
+func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 	out := make([]fyne.CanvasObject, len(actions))
 	for i, w := range actions {
 		kind := widget.ButtonTinted
 		if firstIsPrimary && i == 0 {
 			kind = widget.ButtonFilled
 		}
-		out[i] = widget.NewButton(i18n.T(w.labelTranslationKey), kind, w.run).WithHeight(widget.ButtonHeightLarge).WithIcon(w.icon)
+		out[i] = widget.NewButton(i18n.T(w.labelTranslationKey), kind, w.run).WithIcon(w.icon)
 	}
 	return widget.NewWrappingRow(theme.Gap, out...)
-}
-
-// taskFooter keeps buttons visible below the scrolling content.
-func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, buttons)))
 }
 
 // buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
@@ -104,7 +99,7 @@ func (v *taskPage) authorName(who task.PersonID) string {
 }
 
 // buttons returns the buttons for the user's next steps, or nil if there are none.
-func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
+func (v *taskPage) buttons(isPrimary bool) []fyne.CanvasObject {
 	actions, more := v.availableActions()
 	isPrimary = isPrimary && len(actions) > 0
 	if len(more) > 0 {
@@ -113,7 +108,7 @@ func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
 	if len(actions) == 0 {
 		return nil
 	}
-	return taskButtons(isPrimary, actions...)
+	return taskButtons(isPrimary, actions...).Objects
 }
 
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.

@@ -16,7 +16,7 @@ import (
 
 // taskExportPage is the screen for exporting the task list as XLSX, PDF or DOCX.
 type taskExportPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	scroll        *widget.Scroll
 	status        agenda.Status

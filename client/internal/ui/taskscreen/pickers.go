@@ -69,7 +69,7 @@ func (a *Area) pickPersonFrom(labelKey string, people func() (all, recent []devi
 
 // personPicker is the screen for choosing a person. Recent assignees are listed first.
 type personPicker struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	labelTranslationKey string
 	loadPeople          func() (all, recent []device.PersonRow)
@@ -155,7 +155,7 @@ func (a *Area) dueDateCard(dueDate string, then func(dueDate string)) fyne.Canva
 
 // datePicker is the calendar screen for choosing a due date.
 type datePicker struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	dueDate  string
 	onPicked func(string)

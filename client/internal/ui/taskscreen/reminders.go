@@ -51,7 +51,7 @@ func reminderPresetLabel(rules *task.ReminderRules) string {
 
 // reminderPage is the screen on which the assigner chooses the reminder schedule.
 type reminderPage struct {
-	shell.BaseView
+	shell.PanelView
 	page   *taskPage
 	scroll *widget.Scroll
 }

@@ -109,7 +109,7 @@ func (v *taskPage) openForm(s taskFormAction) {
 
 // taskForm is the screen for filling in and sending a task action, such as a progress report.
 type taskForm struct {
-	shell.BaseView
+	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
 	page              *taskPage
@@ -180,9 +180,8 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		f.refreshAttachmentList()
 		objects = append(objects, f.attachments.Object())
 	}
-	objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel).WithHeight(widget.ButtonHeightLarge),
-		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Send)))
-	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}), pane.FillScrollWithColumn(f.scroll, 640, objects...), nil)
+	return f.Shell.FormPage(f.scroll, objects, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel),
+		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithIcon(icons.Send))
 }
 
 // refreshAttachmentList refreshes the list of attachments and the button that adds more.
@@ -205,10 +204,10 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 			continue
 		}
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.PositiveColor, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.PositiveColor, 24), widget.NewText(u.Name, widget.StyleBody), remove))
 	}
 	if attachments.SendPending {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("task.waits_for_files"), "", nil))
 	}
 	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {

@@ -1,6 +1,8 @@
 package taskscreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -58,9 +60,9 @@ func (v *taskPage) Model() any {
 }
 
 func (v *taskPage) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
 	if !v.data.Exists {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
 		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, gone), banners), nil)
 	}
@@ -77,12 +79,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	asks = append(asks, v.buildTakeOverTaskPanel(len(asks) == 0)...)
 	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
 	objects = append(append(objects, asks...), v.detailsPanel())
-	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
+	buttons := v.buttons(len(asks) == 0)
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
-		objects = append(objects, buttons)
-	} else if buttons != nil {
-		foot = taskFooter(buttons)
+		objects, buttons = append(objects, widget.NewWrappingRow(theme.Gap, buttons...)), nil
 	}
+	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
 	if w := v.data.Related.Parent; w.ID != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), ShowChevron: true}, func() { v.OpenTask(w.ID) }))
@@ -96,7 +97,8 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners), foot)
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons},
+		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners))
 }
 
 // detailsPanel shows the due date and the people involved.

@@ -40,7 +40,7 @@ func AssertAccessible(t *testing.T, c fyne.Canvas) {
 
 // unmirroredControls returns the visible and enabled tappable widgets at or below o that are not in mirrored.
 func unmirroredControls(o fyne.CanvasObject, mirrored map[fyne.CanvasObject]bool) (out []fyne.Widget) {
-	if o == nil || !o.Visible() {
+	if !a11y.IsReachable(o) {
 		return nil
 	}
 	var children []fyne.CanvasObject

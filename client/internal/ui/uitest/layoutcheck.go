@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -97,7 +98,7 @@ func (r rect) contains(o rect, tolerance float32) bool {
 }
 
 func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent ancestorLayoutContext) {
-	if o == nil || !o.Visible() {
+	if !a11y.IsReachable(o) {
 		return
 	}
 	pos = pos.Add(o.Position())

@@ -15,6 +15,7 @@ import (
 	fynetheme "fyne.io/fyne/v2/theme"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -52,7 +53,7 @@ type snapshotAncestorContext struct {
 }
 
 func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorContext) {
-	if o == nil || !o.Visible() {
+	if !a11y.IsReachable(o) {
 		return
 	}
 	parent.origin = parent.origin.Add(o.Position())

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
@@ -28,7 +29,7 @@ func HorizontalOverflows(c fyne.Canvas) []string {
 	}
 	var walk func(o fyne.CanvasObject, x float32)
 	walk = func(o fyne.CanvasObject, x float32) {
-		if !o.Visible() {
+		if !a11y.IsReachable(o) {
 			return
 		}
 		x += o.Position().X

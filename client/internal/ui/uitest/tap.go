@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -37,7 +38,7 @@ func tapControlWithText(c fyne.Canvas, text string, adjust func(fyne.Position) f
 // findControlWithText searches o, which is at the given offset in the enclosing control. It returns the innermost
 // control around the text, and a position in that control.
 func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable, offset fyne.Position) (fyne.Tappable, fyne.Position) {
-	if !o.Visible() {
+	if !a11y.IsReachable(o) {
 		return nil, offset
 	}
 	offset = offset.Add(o.Position())

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -60,7 +61,7 @@ func (r rect) empty() bool { return r.bottomRight.X-r.topLeft.X < 1 || r.bottomR
 
 // walk collects o and its descendants, and returns their text.
 func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rect) string {
-	if o == nil || !o.Visible() {
+	if !a11y.IsReachable(o) {
 		return ""
 	}
 	pos = pos.Add(o.Position())

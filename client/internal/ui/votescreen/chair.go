@@ -259,7 +259,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	}
 	var out []fyne.CanvasObject
 	if !vote.ResultIsPublic {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.only_you"), "", nil))
 	}
 	out = append(out, resultview.Build(*vote.Result, false, false)...)
 	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)

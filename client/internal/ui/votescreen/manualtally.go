@@ -73,7 +73,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
 	}
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(c.draftStore, "figures/"+opinionDraftStorageKey(vote), f.allFields()...)
 	f.onChanged()

@@ -67,7 +67,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")

@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/poll"
@@ -44,6 +43,6 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 	if remarks {
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
-	footer := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }))
+	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }))
 	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...)})
 }

@@ -4,7 +4,6 @@
 package editor
 
 import (
-	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -177,9 +176,12 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 // buildFooter builds the status banners and the undo notice. They are placed at the bottom, because at the top they
 // would push the content down just as the user is about to press a button.
 func (ed *Editor) buildFooter() fyne.CanvasObject {
-	optional := slices.DeleteFunc([]fyne.CanvasObject{ed.selectionBar(), ed.documentsSection.TotalProgressRow()}, func(o fyne.CanvasObject) bool { return o == nil })
-	if len(optional) > 0 {
-		optional = []fyne.CanvasObject{widget.NewPanel(widget.Column(8, optional...))}
+	var optional []fyne.CanvasObject
+	if bar := ed.selectionBar(); bar != nil {
+		optional = append(optional, widget.NewPanel(bar))
+	}
+	if progress := ed.documentsSection.TotalProgressRow(); progress != nil {
+		optional = append(optional, progress)
 	}
 	return pane.BannerStack(append(optional, ed.Meeting.Notices()...))
 }

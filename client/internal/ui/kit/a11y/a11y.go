@@ -6,6 +6,8 @@
 // not enough. Native clients create no Mirror. Use the package only on the main goroutine.
 package a11y
 
+import "fyne.io/fyne/v2"
+
 // Role is the kind of an element. mirror.js maps each role to an HTML element.
 type Role string
 
@@ -59,6 +61,15 @@ type Description struct {
 // Describer is a widget that describes itself.
 type Describer interface {
 	Describe() Description
+}
+
+// Inert is a widget that is drawn, but whose content the user can neither read nor use.
+type Inert interface{ Inert() }
+
+// IsReachable reports whether o is visible and not Inert. o may be nil.
+func IsReachable(o fyne.CanvasObject) bool {
+	_, isInert := o.(Inert)
+	return o != nil && o.Visible() && !isInert
 }
 
 // Loader is a widget with RolePage. Updates are postponed while it is loading, so that they do not delay a page turn.

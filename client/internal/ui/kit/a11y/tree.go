@@ -77,7 +77,7 @@ func newNode(d Description, o fyne.CanvasObject, at placement) *Node {
 func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node) {
 	var paragraph *Node
 	for _, o := range objects {
-		if o == nil || !o.Visible() {
+		if !IsReachable(o) {
 			continue
 		}
 		switch o := o.(type) {
@@ -102,7 +102,7 @@ func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node
 func topToBottom(objects []fyne.CanvasObject) []fyne.CanvasObject {
 	sorted := make([]fyne.CanvasObject, 0, len(objects))
 	for _, o := range objects {
-		if o == nil || !o.Visible() {
+		if !IsReachable(o) {
 			continue
 		}
 		i, bottom := len(sorted), o.Position().Y+o.Size().Height

@@ -95,14 +95,18 @@ func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
 	if m.Form == BottomBar {
 		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
 	}
-	brand := NewMark(m.Emblem)
-	if m.Form == Sidebar {
-		style := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.TextOnNavigation, MaxLines: 2}
-		brand = widget.Row(10, 1, brand, widget.NewText(m.Office, style))
-	}
-	top := widget.Column(0, widget.WithPadding(margin, (brandHeight-markSize-margin)/2, brand), widget.Column(gap, items...))
+	top := widget.Column(0, m.buildBrand(NewMark(m.Emblem)), widget.Column(gap, items...))
 	all := widget.NewTopMiddleBottomLayout(nil, top, newItem(m.Account, m.Form, func() { open(m.Account.ID) }))
 	return widget.NewBar(widget.WithPadding(margin, margin, all)).WithColors(theme.NavigationBackground, "")
+}
+
+// buildBrand returns the mark, and in a sidebar the name of the office.
+func (m Model) buildBrand(brand fyne.CanvasObject) fyne.CanvasObject {
+	if m.Form == Sidebar {
+		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.TextOnNavigation, MaxLines: 4}
+		brand = widget.Row(10, 1, brand, widget.NewText(m.Office, style))
+	}
+	return widget.WithPadding(margin, (brandHeight-markSize-margin)/2, brand)
 }
 
 func moreEntry() Entry { return Entry{Icon: icons.Menu, Label: i18n.T("common.more")} }
@@ -122,7 +126,8 @@ func (m Model) split() (shown, rest []Entry) {
 	height := func(e Entry) float32 {
 		return newItem(e, m.Form, nil).HeightFor(m.Form.Thickness()-theme.Scaled(2*margin)) + theme.Scaled(gap)
 	}
-	free := m.Size.Height - theme.Scaled(brandHeight+margin) - height(m.Account)
+	margins := theme.Scaled(2 * margin)
+	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewMark(nil)), m.Form.Thickness()-margins) - height(m.Account)
 	for i, e := range m.Entries {
 		if free -= height(e); free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
 			return m.Entries[:i], m.Entries[i:]

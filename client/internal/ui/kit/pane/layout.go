@@ -20,12 +20,12 @@ const (
 	MinWidthForSidebar = 960 // from this width, a sidebar is shown beside the list
 )
 
-// ButtonFooter stacks buttons vertically for the bottom edge. It returns nil if there are none.
-func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
+// ButtonFooter returns a bar for the bottom edge with buttons at its right, or nil if there are none.
+func ButtonFooter(buttons ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(buttons) == 0 {
 		return nil
 	}
-	return widget.WithPadding(16, 12, widget.Column(10, buttons...))
+	return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.DialogButtons(buttons...))))
 }
 
 // WithLabelAbove places a label above o. The label's text is the translation of labelKey.

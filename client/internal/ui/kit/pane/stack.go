@@ -11,9 +11,9 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Page is a full-screen page on a Stack, such as a picker or a form.
+// Page is a page on a Stack, such as a picker or a form.
 type Page struct {
-	// Object fills the screen.
+	// Object fills the screen or a side panel.
 	Object fyne.CanvasObject
 	// InitialFocus is focused when the page appears. It may be nil.
 	InitialFocus fyne.Focusable
@@ -25,20 +25,35 @@ type Page struct {
 	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
 	Undo, Redo func()
 
-	isBase bool // the first page of a screen
+	panels  PanelUse // of a base page
+	isPanel bool
+	isBase  bool // the first page of a screen
 	// savedFocus is where the focus was when another page covered this one.
 	savedFocus focusState
 	hadFocus   bool
 }
 
-// Stack holds the open pages of a window. Only the top page is visible. A screen is a base page with the pages that were
+// PanelUse says which pages of a screen are side panels on a wide window.
+type PanelUse int
+
+// The values of PanelUse.
+const (
+	NoPanels     PanelUse = iota
+	BaseInPanel           // over the previous screen
+	PagesInPanel          // over the base page
+)
+
+// Stack holds the open pages of a window. Only the top page is usable. A screen is a base page with the pages that were
 // pushed over it. All methods except OpenScreen, CloseScreen and Len act on the topmost screen.
 type Stack struct {
 	// OnTopChanged is called after another page has come to the top. It may be nil.
 	OnTopChanged func()
+	// OnTappedOutside is called for a tap beside a side panel. It may be nil.
+	OnTappedOutside func()
 
 	container *fyne.Container
 	pages     []Page
+	covered   *Covered // nil unless the top page is a panel
 }
 
 // NewStack creates a stack that shows base.
@@ -64,7 +79,9 @@ func (s *Stack) baseIndex() int {
 }
 
 // OpenScreen starts a screen with an empty base page; see SetBase.
-func (s *Stack) OpenScreen() { s.Push(Page{Object: widget.Column(0), isBase: true}) }
+func (s *Stack) OpenScreen(panels PanelUse) {
+	s.Push(Page{Object: widget.Column(0), isBase: true, panels: panels})
+}
 
 // CloseScreen removes the screen that OpenScreen started last, with all its pages.
 func (s *Stack) CloseScreen() { s.truncate(s.baseIndex()) }
@@ -83,9 +100,12 @@ func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
 	focus, hadFocus := saveFocus(s.Base())
 	content := draw()
 	if s.pages[s.baseIndex()].Object = content; s.Depth() > 0 {
+		if s.covered != nil {
+			s.covered.setPage(content)
+		}
 		return
 	}
-	s.container.Objects = []fyne.CanvasObject{content}
+	s.container.Objects[len(s.container.Objects)-1] = content
 	s.container.Refresh()
 	if hadFocus && focus.isLostIn(s.container) {
 		focus.restore(s.container)
@@ -99,6 +119,7 @@ func (s *Stack) top() *Page { return &s.pages[len(s.pages)-1] }
 
 // Push shows p on top of the stack.
 func (s *Stack) Push(p Page) {
+	p.isPanel = p.panels == BaseInPanel || !p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel
 	below := s.top()
 	below.savedFocus, below.hadFocus = saveFocus(below.Object)
 	s.pages = append(s.pages, p)
@@ -173,6 +194,26 @@ func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
+// arrange puts the top page in the container. If it is a panel, the last full page goes below it.
+func (s *Stack) arrange() {
+	full := len(s.pages) - 1
+	for s.pages[full].isPanel {
+		full--
+	}
+	if _, width := panelSpan(s.container.Size().Width); width < s.container.Size().Width && s.top().isPanel != (s.covered != nil) {
+		widget.IgnoreSecondTap() // a panel's buttons lie over those of the page
+	}
+	if s.covered != nil {
+		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
+	}
+	s.covered, s.container.Layout, s.container.Objects = nil, FillLayout{}, []fyne.CanvasObject{s.top().Object}
+	if s.top().isPanel {
+		s.covered = newCovered(s.OnTappedOutside)
+		s.covered.setPage(s.pages[full].Object)
+		s.container.Layout, s.container.Objects = panelLayout{}, []fyne.CanvasObject{s.covered, s.top().Object}
+	}
+}
+
 // show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
 func (s *Stack) show() {
 	c := CanvasOf(s.container)
@@ -180,7 +221,7 @@ func (s *Stack) show() {
 		c.Unfocus()
 	}
 	top := s.top()
-	s.container.Objects = []fyne.CanvasObject{top.Object}
+	s.arrange()
 	if s.OnTopChanged != nil {
 		s.OnTopChanged()
 	}

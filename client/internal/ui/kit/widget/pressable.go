@@ -40,9 +40,13 @@ func (p *Pressable) canBePressed() bool { return p.OnPress != nil && !p.disabled
 
 // lastTap is the latest tap on any Pressable. Only the main goroutine uses it.
 var lastTap struct {
-	at   fyne.Position
-	time time.Time
+	at               fyne.Position
+	time             time.Time
+	replacedControls bool
 }
+
+// IgnoreSecondTap makes every control ignore a repetition of the latest tap, which has put other controls in its place.
+func IgnoreSecondTap() { lastTap.replacedControls = true }
 
 // noteTap records a tap, and reports whether it is the second of a double tap. e is nil for a key.
 func noteTap(e *fyne.PointEvent) (isSecond bool) {
@@ -51,14 +55,15 @@ func noteTap(e *fyne.PointEvent) (isSecond bool) {
 	}
 	d := e.AbsolutePosition.Subtract(lastTap.at)
 	isSecond = time.Since(lastTap.time).Abs() < DoubleTapGuardDelay && max(d.X, -d.X, d.Y, -d.Y) < theme.MinTouchTarget/2
-	lastTap.at, lastTap.time = e.AbsolutePosition, time.Now()
+	lastTap.at, lastTap.time, lastTap.replacedControls = e.AbsolutePosition, time.Now(), false
 	return isSecond
 }
 
 // Tapped implements fyne.Tappable.
 func (p *Pressable) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
-	if isSecond := noteTap(e); p.canBePressed() && !(isSecond && p.ignoresSecondTap) {
+	ignoresSecond := p.ignoresSecondTap || lastTap.replacedControls
+	if isSecond := noteTap(e); p.canBePressed() && !(isSecond && ignoresSecond) {
 		p.OnPress()
 	}
 }

@@ -1,0 +1,47 @@
+package pane
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
+	s := NewStack(widget.Column(0))
+	s.OnTappedOutside = func() { s.Back() }
+	w := test.NewTempWindow(t, s.Object())
+	w.SetPadded(false)
+	w.Resize(fyne.NewSize(1180, 820))
+	s.OpenScreen(PagesInPanel)
+	inPanel := widget.NewButton("panel", widget.ButtonTinted, func() {})
+	s.Push(Page{Object: widget.Column(0, inPanel)})
+	below := widget.NewButton("below", widget.ButtonTinted, func() { t.Error("the page below got a tap") })
+	s.SetBase(func() fyne.CanvasObject { return below })
+	if below.Size().Width != 1180 || inPanel.Size().Width >= 1180 {
+		t.Errorf("sizes: page %v, panel %v", below.Size(), inPanel.Size())
+	}
+	c := w.Canvas()
+	for i, move := range []func(){c.FocusNext, c.FocusNext, c.FocusPrevious} {
+		if move(); c.Focused() != inPanel {
+			t.Errorf("move %d focuses %T outside the panel", i, c.Focused())
+		}
+	}
+	s.covered.shownAt = time.Time{}
+	if test.TapCanvas(c, fyne.NewPos(1100, 700)); s.Depth() != 1 {
+		t.Error("a tap on the panel closes it")
+	}
+	if test.TapCanvas(c, fyne.NewPos(100, 700)); s.Depth() != 0 {
+		t.Error("a tap beside the panel does not close it")
+	}
+	inPanel.OnTapped = func() { s.Back() }
+	s.Push(Page{Object: inPanel})
+	tap := &fyne.PointEvent{AbsolutePosition: fyne.NewPos(1100, 780)}
+	start := time.Now()
+	if inPanel.Tapped(tap); time.Since(start) < widget.DoubleTapGuardDelay/2 {
+		below.Tapped(tap) // the second tap of a double tap
+	}
+}
