@@ -117,6 +117,8 @@ func TestSlowTapSurvivesAnUpdateOfTheScreen(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	h.markAllPresent()
+	b.waitForControl(button("agenda.enter_presented"))
+	b.waitUntilCheckedIn()
 	b.press(button("agenda.enter_presented"))
 	h.presentPage(7)
 	time.Sleep(800 * time.Millisecond) // the new page number would rebuild the button

@@ -170,6 +170,7 @@ func (c *scenario) killServerWhileDrawing() error {
 			return err
 		},
 		func() error { return c.press(other, c.label("attendance.i_am_here"))() },
+		func() error { return c.waitUntilTextGone(other, c.label("attendance.i_am_here"))() },
 		func() error { return other.PressButton(c.ctx, c.label("agenda.enter_presented")) },
 		func() error { return c.tap(other, c.label("ink.write"))() },
 		func() error { return c.waitForLine(other, firstDrawnLine)() },

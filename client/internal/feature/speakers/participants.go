@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
@@ -17,6 +18,8 @@ type Participant struct {
 	// Roles includes Chair only for the person who presides, once that is decided.
 	Roles             []meeting.Role
 	IsMember, Present bool
+	// RollCall is the latest entry of the roll call, or "". Unlike Present, it ignores a guest's visit to an item.
+	RollCall attendance.Presence
 	// HasSpoken covers only the items that the user may see.
 	HasSpoken bool
 }
@@ -37,7 +40,8 @@ func (svc *Service) Participants(meetingID string) (out []Participant) {
 			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
 		}
 		if !p.HasRole(meeting.Projector) {
-			out = append(out, Participant{agenda.PersonRowOf(p), p.Roles, p.Member, s.IsPresent(p.Person), hasSpoken[p.Person]})
+			out = append(out, Participant{agenda.PersonRowOf(p), p.Roles, p.Member, s.IsPresent(p.Person),
+				s.Attendance.LatestEntry(p.Person).As, hasSpoken[p.Person]})
 		}
 	}
 	return out

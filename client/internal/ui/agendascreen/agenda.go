@@ -48,6 +48,8 @@ type Page struct {
 	// showsItem is true while the selected item replaces the list in a narrow window.
 	showsItem   bool
 	checkedInAt time.Time
+	// followButton is the button that withFollowButton added in the last Draw, or nil.
+	followButton *widget.Button
 }
 
 func newAgendaPage(a *Area, meetingID string) *Page {
@@ -148,6 +150,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: i18n.T("meetings.title")}),
 			pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
 	}
+	v.followButton = nil
 	header, footer := v.buildBars()
 	return widget.NewTopMiddleBottomLayout(header, widget.WithNotices(v.buildBody(), pane.BannerStack(v.buildNotices())), footer)
 }

@@ -83,6 +83,9 @@ func (v *Page) menu() (out []widget.MenuItem) {
 
 func (v *Page) checkIn(meetingID string) {
 	v.checkedInAt = time.Now()
+	if c := v.Shell.Window.Canvas(); v.followButton != nil && c.Focused() != nil {
+		c.Focus(v.followButton) // the focus stays with its label, which moves to the header
+	}
 	err := v.RollCall.CheckIn(meetingID)
 	if v.Shell.ShowCommandResult(err); err == nil {
 		v.Shell.ShowSent(v.view.Status, "attendance.noted", datefmt.Time(v.view.Now.Local()))

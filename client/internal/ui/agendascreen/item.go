@@ -41,10 +41,23 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		if name := m.Presenting.PresenterName; name != "" {
 			data.Subtitle = i18n.Join(": ", i18n.T("agenda.presenting_now"), name)
 		}
-		objects = append(objects, widget.NewCard(data, nil))
+		objects = append(objects, v.withFollowButton(widget.NewCard(data, nil)))
 	}
 	pane.SetScrollContent(v.scroll, widget.WithPadding(padding, 20, widget.Column(theme.Gap, append(objects, v.section.Draw()...)...)))
 	return v.scroll
+}
+
+// withFollowButton adds the button for the presented page beside a card while the check-in takes its place in the
+// header. A third button there would wrap the title and move the agenda.
+func (v *Page) withFollowButton(card fyne.CanvasObject) fyne.CanvasObject {
+	if nextStep(v.view) != stepCheckIn || !hasPresentedPage(v.view) {
+		return card
+	}
+	v.followButton = widget.NewButton(i18n.T(string(stepFollow)), widget.ButtonTinted, func() { v.OpenPresentedPage(v.MeetingID) })
+	if !v.isWiderThan(pane.MinWidthForSidebar) {
+		return widget.Column(theme.Gap, card, v.followButton)
+	}
+	return widget.Row(theme.Gap, 0, card, v.followButton)
 }
 
 func itemCaption(i agenda.ItemRow) string {

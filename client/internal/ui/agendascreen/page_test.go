@@ -12,6 +12,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
@@ -63,6 +64,37 @@ func TestDoubleTapOnCheckInDoesNotTakeTheNextStep(t *testing.T) {
 	page.checkedInAt = time.Time{}
 	if s.Tap(i18n.T(string(stepFollow))); s.TopView() == page {
 		t.Error("a later tap did nothing")
+	}
+}
+
+func TestPresentedPageHasAButtonBeforeCheckIn(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes[:2] { // a phone shows the list first
+		f := screentest.FakeWithAttendance(false)
+		f.MeetingView.Presenting = screentest.SamplePresentingView()
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
+		s.OpenAgenda("m")
+		page := s.TopView()
+		if s.Tap(i18n.T(string(stepFollow))); s.TopView() == page {
+			t.Errorf("%v: the reader did not open", size)
+		}
+	}
+}
+
+func TestCheckInPassesTheFocusToTheNextStep(t *testing.T) {
+	f := screentest.FakeWithAttendance(false)
+	f.MeetingView.Presenting = screentest.SamplePresentingView()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	for _, b := range screentest.FindAll[*widget.Button](s) {
+		if b.Label() == i18n.T(string(stepCheckIn)) {
+			s.Window.Canvas().Focus(b)
+			b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		}
+	}
+	f.MeetingView.CheckIn.Presence = attendance.Present
+	s.Update()
+	if b, ok := s.Window.Canvas().Focused().(*widget.Button); !ok || b.Label() != i18n.T(string(stepFollow)) {
+		t.Errorf("the focus is on another %T", s.Window.Canvas().Focused())
 	}
 }
 

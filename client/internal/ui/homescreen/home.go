@@ -38,13 +38,15 @@ type homeModel struct {
 	Next     nextMeeting
 	Inbox    []inbox.Row
 	Started  []agenda.ReadingListEntry
+	// HasWaitingBar means that something waits for the chair in the sitting, so an empty inbox must not deny it.
+	HasWaitingBar bool
 }
 
 // Model implements shell.View.
 func (v *Page) Model() any {
 	meetings, reading := v.Agenda.Meetings(), v.Agenda.ReadingList()
 	v.data = homeModel{Office: v.Shell.RoomName(), Meetings: meetings, Inbox: v.Inbox(meetings),
-		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments)}
+		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments), HasWaitingBar: v.Shell.HasFooter()}
 	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
 	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
 		e.Document = withoutProgress(e.Document)
@@ -130,6 +132,9 @@ func section(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject {
 
 func (v *Page) buildInbox() []fyne.CanvasObject {
 	all := v.data.Inbox
+	if len(all) == 0 && v.data.HasWaitingBar {
+		return nil
+	}
 	rows := v.inboxCards(all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
 	if len(all) > maxInboxRows {
 		rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}, v.openInbox))

@@ -89,6 +89,18 @@ func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
 	}
 }
 
+func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
+	for _, isCurrent := range []bool{false, true} {
+		f := screentest.SignedInFake()
+		f.MeetingView.Items = f.MeetingView.Items[1:2]
+		f.MeetingView.Items[0].Restricted, f.MeetingView.Items[0].IsCurrent = true, isCurrent
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		if n := len(s.TopView().(*Page).data.Next.Covers); (n > 0) != isCurrent {
+			t.Errorf("current: %t, %d covers", isCurrent, n)
+		}
+	}
+}
+
 func TestGreeting(t *testing.T) {
 	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()
@@ -96,5 +108,17 @@ func TestGreeting(t *testing.T) {
 		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
 			t.Errorf("%s is not greeted with %q", role, want)
 		}
+	}
+}
+
+func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if s.Pop(); !s.ShowsText(i18n.T("inbox.none")) {
+		t.Fatal("the inbox is not empty")
+	}
+	f.ReaderView.Waiting = screentest.SampleWaiting()
+	if s.Update(); s.ShowsText(i18n.T("inbox.none")) {
+		t.Error("home says that nothing waits")
 	}
 }

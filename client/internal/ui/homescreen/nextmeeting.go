@@ -28,7 +28,7 @@ type nextMeeting struct {
 }
 
 // loadNextMeeting takes the covers from the current item, then one from each item with priority documents,
-// then in the agenda's order.
+// then in the agenda's order. A restricted item has covers only while it is current, because guests may see the screen.
 func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingListEntry) nextMeeting {
 	out, m := nextMeeting{MeetingRow: row}, a.Agenda.Meeting(row.ID)
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
@@ -36,7 +36,9 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 	}
 	out.FormOfAddress, out.ItemCount = m.FormOfAddress, 0
 	var documents []agenda.DocumentRow
+	isRestricted := map[meeting.ItemID]bool{}
 	for _, i := range m.Items {
+		isRestricted[i.ID] = i.Restricted
 		if i.Parent == "" {
 			out.ItemCount++
 		}
@@ -52,12 +54,15 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 		}
 	}
 	for _, e := range priority {
-		if e.MeetingID == row.ID && !slices.ContainsFunc(out.Covers, func(c agenda.DocumentRow) bool { return c.Item == e.Item }) {
+		hasCover := slices.ContainsFunc(out.Covers, func(c agenda.DocumentRow) bool { return c.Item == e.Item })
+		if e.MeetingID == row.ID && !hasCover && !isRestricted[e.Item] {
 			out.addCovers(e.Document)
 		}
 	}
 	for _, d := range slices.DeleteFunc(documents, agenda.DocumentRow.IsWithdrawn) {
-		out.addCovers(d)
+		if !isRestricted[d.Item] {
+			out.addCovers(d)
+		}
 		if out.DocumentCount++; d.HasOpenedLatest() {
 			out.OpenedCount++
 		}

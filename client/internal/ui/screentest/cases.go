@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 )
@@ -81,6 +82,10 @@ func assertMessageDisturbsNothing(t *testing.T, c Case) {
 		s.Window.Resize(size)
 		s.Update()
 		show := func() {
+			if s.Stage() == device.StageLocked { // it shows no results
+				s.ShowToast("Không mở được tệp.")
+				return
+			}
 			s.ShowSuccessWithAction("Đã lưu tệp vào thư mục Tải xuống.", "Mở tệp", func() {})
 		}
 		for _, problem := range uitest.MessageProblems(s.Window.Canvas(), show) {

@@ -13,6 +13,9 @@ type FooterProvider interface {
 	Footer() (model any, build func() fyne.CanvasObject)
 }
 
+// HasFooter reports whether the FooterProvider's notice is shown.
+func (s *Shell) HasFooter() bool { return s.footer.Object().Visible() }
+
 func (s *Shell) refreshFooter() {
 	model, build := any(nil), func() fyne.CanvasObject { return nil }
 	if p, ok := s.router.(FooterProvider); ok && s.signInStage == device.StageSignedIn {

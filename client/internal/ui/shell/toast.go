@@ -3,6 +3,7 @@ package shell
 import (
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -41,6 +42,9 @@ func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...an
 }
 
 func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, action func()) {
+	if kind == widget.BannerSuccess && s.signInStage == device.StageLocked {
+		return // a download that ends after the lock must not offer its file
+	}
 	banner := widget.NewBanner(kind, text, actionLabel, action)
 	s.HideToast()
 	s.toast.Show(banner)

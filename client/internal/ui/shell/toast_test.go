@@ -3,6 +3,7 @@ package shell_test
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
@@ -25,6 +26,22 @@ func TestToastActionRunsInAnyWindow(t *testing.T) {
 		}
 		if !opened || s.ShowsText("Đã lưu.") {
 			t.Errorf("%v: the action must run and close the toast", size)
+		}
+	}
+}
+
+func TestLockAndSignOutRemoveToastAndMenu(t *testing.T) {
+	for _, stage := range []device.SignInStage{device.StageLocked, device.StageSignIn} {
+		f := screentest.SignedInFake()
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		s.ShowSuccessWithAction("nhan-su.pdf", "Mở tệp", func() {})
+		widget.ShowMenu(s.Window.Canvas(), widget.MenuItem{Label: "nhan-su.pdf", Run: func() {}})
+		f.CurrentSignInStage = stage
+		if s.Update(); s.ShowsText("nhan-su.pdf") || s.Window.Canvas().Overlays().Top() != nil {
+			t.Errorf("%s: the toast or the menu stays", stage)
+		}
+		if s.ShowSuccess("nhan-su.pdf"); stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
+			t.Error("the lock screen shows a late result")
 		}
 	}
 }

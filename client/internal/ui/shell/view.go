@@ -82,6 +82,7 @@ func (s *Shell) resetStack() {
 	for _, overlay := range slices.Backward(slices.Clone(s.Window.Canvas().Overlays().List())) {
 		overlay.Hide() // a dialog must not stay over the lock screen
 	}
+	s.HideToast() // it may name a task, or open a saved file
 	s.closeAllViews()
 	s.lastDrawnModel = nil
 	if s.ballotOverlay != nil {

@@ -1,6 +1,7 @@
 package speakscreen
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
@@ -105,7 +107,14 @@ func (a *Area) PeopleSection(meetingID string) display.Section {
 
 var roleLabelKeys = map[meeting.Role]string{meeting.Chair: "role.chair", meeting.Secretary: "role.secretary"}
 
+var absenceLabelKeys = map[attendance.Presence]string{
+	"": "attendance.unknown", attendance.Absent: "attendance.absent", attendance.AttendsByPhone: "attendance.phone",
+}
+
+// participantCards marks those who are present while they are few, and otherwise those who are not.
 func (a *Area) participantCards(people []speakers.Participant) (out []fyne.CanvasObject) {
+	away := slices.DeleteFunc(slices.Clone(people), func(p speakers.Participant) bool { return p.Present })
+	mostArePresent := 2*len(away) < len(people)
 	for _, p := range people[:min(len(people), peoplePerStep+a.morePeople)] {
 		data := widget.CardData{Title: p.Name, Subtitle: p.FullPosition()}
 		for _, role := range p.Roles {
@@ -116,7 +125,9 @@ func (a *Area) participantCards(people []speakers.Participant) (out []fyne.Canva
 		if p.HasSpoken {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("floor.has_spoken"), widget.ChipNeutral))
 		}
-		if p.Present {
+		if !p.Present && mostArePresent {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(cmp.Or(absenceLabelKeys[p.RollCall], "attendance.left")), widget.ChipNeutral))
+		} else if p.Present && !mostArePresent {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipPositive))
 		}
 		out = append(out, widget.NewCard(data, nil))

@@ -78,3 +78,17 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 		}
 	}
 }
+
+func TestPeopleTabMarksOnlyTheMinority(t *testing.T) {
+	for _, most := range []bool{true, false} {
+		f, p := fakeInDiscussion(), screentest.SamplePeople()
+		f.ParticipantRows = []speakers.Participant{{PersonRow: p[0], Present: true}, {PersonRow: p[1], Present: most}, {PersonRow: p[2]}}
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		s.Pop()
+		s.OpenAgenda("m")
+		s.Tap(i18n.T("agenda.people"))
+		if s.ShowsText(i18n.T("attendance.present")) == most || s.ShowsText(i18n.T("attendance.unknown")) != most {
+			t.Errorf("most are present: %t; the wrong rows are marked", most)
+		}
+	}
+}
