@@ -8,9 +8,10 @@ import (
 	"net/http"
 )
 
-// The types of net/http.
 type (
-	Request  = http.Request
+	// Request is that of net/http.
+	Request = http.Request
+	// Response is that of net/http.
 	Response = http.Response
 )
 

@@ -208,7 +208,8 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openItemPage(t, c, longTitle)
-		pressButton(t, c, i18n.T("chair.withdraw"))
+		pressButton(t, c, i18n.T("common.more_actions"))
+		uitest.TapText(c, i18n.T("chair.withdraw"))
 		pressButton(t, c, i18n.T("chair.withdraw"))
 		if len(r.recordedCommands) != 0 || s.pageStack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.recordedCommands)

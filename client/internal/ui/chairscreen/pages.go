@@ -72,7 +72,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 		if script := s.scriptPanel.Build(s.meetingID, i, s.shell.Refresh); script != nil {
 			objects = append(objects, script)
 		}
-		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, nil, objects...)
+		return pane.ActionsLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, objects...)
 	})
 }
 

@@ -33,7 +33,7 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Suspended}), card: current, button: i18n.T("chair.suspend_item")},
 		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done}), card: current, button: i18n.T("chair.end_item", 2)},
 		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Postponed, Reason: "hết giờ"}), card: current, button: i18n.T("chair.postpone")},
-		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Withdrawn, Reason: "hết giờ"}), card: current, button: i18n.T("chair.withdraw")},
+		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Withdrawn, Reason: "hết giờ"}), card: current, menu: i18n.T("common.more_actions"), button: i18n.T("chair.withdraw")},
 		{command: forSitting(meeting.EndSitting{}), menu: i18n.T("common.more"), button: i18n.T("chair.end_sitting")},
 		{command: forSitting(meeting.Close{}), menu: i18n.T("common.more"), button: i18n.T("chair.close_meeting")},
 	} {
@@ -46,7 +46,8 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 			runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 				if c.card != "" {
 					openItemPage(t, on, c.card)
-				} else if c.menu != "" {
+				}
+				if c.menu != "" {
 					pressButton(t, on, c.menu)
 				}
 				pressButton(t, on, c.button)

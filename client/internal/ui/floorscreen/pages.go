@@ -51,7 +51,7 @@ func (c *Section) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
 			}
 		}
 		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
-		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
+		return pane.ActionsLayout(i18n.T("floor.title"), c.closeTopPage, objects...)
 	})
 }
 

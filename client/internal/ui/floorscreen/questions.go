@@ -70,6 +70,6 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
 			}).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
-		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
+		return pane.ActionsLayout(i18n.T("question.title"), c.closeTopPage, objects...)
 	})
 }

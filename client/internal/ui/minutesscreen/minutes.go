@@ -254,10 +254,9 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680,
-		widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save),
-			widget.NewButton(i18n.T("notes.remove"), widget.ButtonTinted, v.remove).WithIcon(icons.Trash2))), nil)
+	heading := widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading)
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{heading, v.Field},
+		widget.NewButton(i18n.T("notes.remove"), widget.ButtonPlain, v.remove), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
 }
 
 func (v *noteEditor) save() {

@@ -35,7 +35,7 @@ func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObje
 	if title != "" {
 		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor))))
 	}
-	return widget.NewTopMiddleBottomLayout(top, votescreen.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.WithPadding(40, 12, build(size)) }), p.footer())
+	return widget.NewTopMiddleBottomLayout(top, pane.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.WithPadding(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -41,7 +42,7 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 	if plan.FitsFullNames(size) {
 		return widget.NewTopMiddleBottomLayout(top, plan, footer)
 	}
-	names := votescreen.FitToProjector(p.slideIndex(), 2, func(sizeIndex int) fyne.CanvasObject { return seatNames(occupied, p.slideIndex(), sizeIndex) })
+	names := pane.FitToProjector(p.slideIndex(), 2, func(sizeIndex int) fyne.CanvasObject { return seatNames(occupied, p.slideIndex(), sizeIndex) })
 	return widget.NewTopMiddleBottomLayout(top, container.New(planAndNamesLayout{}, plan.WithNumbersOnly(), names), footer)
 }
 

@@ -381,5 +381,5 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	c.addDownloadButtons(vote, add)
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
-	return widget.NewWrappingRow(10, out...)
+	return widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
 }

@@ -221,7 +221,8 @@ func TestChairCancelsWithAReason(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(openVoteRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	c.OpenVotePage(openVoteRow().VoteRef)
-	tapButton(t, canvas, "vote.chair.cancel")
+	tapButton(t, canvas, "common.more_actions")
+	uitest.TapText(canvas, i18n.T("vote.chair.cancel"))
 	tapButton(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[0].SetText(" Nhầm nội dung ")

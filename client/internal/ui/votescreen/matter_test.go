@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -26,7 +27,8 @@ func TestChairAppointsTellersAnnulsAndStartsTheNextRound(t *testing.T) {
 	tapCard(t, canvas, sampleNames[0])
 	tapCard(t, canvas, sampleNames[2])
 	tapButton(t, canvas, "common.save")
-	tapButton(t, canvas, "vote.chair.annul")
+	tapButton(t, canvas, "common.more_actions")
+	uitest.TapText(canvas, i18n.T("vote.chair.annul"))
 	tapButton(t, canvas, "vote.chair.annul") // without a reason
 	findAll[*input.TextField](canvas)[0].SetText("Nhầm mẫu phiếu")
 	tapButton(t, canvas, "vote.chair.annul")

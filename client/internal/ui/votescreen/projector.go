@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/resultview"
@@ -20,7 +21,7 @@ import (
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
 func ProjectorView(v votes.VoteOnProjector, slideIndex int) fyne.CanvasObject {
-	return FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
+	return pane.FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
 		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
 	})
 }

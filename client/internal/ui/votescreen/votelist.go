@@ -108,7 +108,7 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
 		}
 		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpenVote(vote) })
 	}
-	return widget.Column(8, append(objects, widget.NewWrappingRow(8, buttons...))...)
+	return widget.Column(8, append(objects, widget.DialogButtons(buttons...))...)
 }
 
 // voteListButtonCacheKey identifies a button of the list by its vote, action and style.

@@ -1,4 +1,4 @@
-package votescreen
+package pane
 
 import (
 	"math"
