@@ -83,6 +83,14 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	if !tablet.Agenda.Meeting(id).Items[1].AddedAfterInvitation || tablet.Agenda.Meeting(id).Items[1].ID != added {
 		t.Error("an item added later is not marked for everyone")
 	}
+
+	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục 2", 2))
+	phone.waitFor("another document", func() bool { return len(phone.Agenda.Updates()) == 1 })
+	phone.Agenda.MarkMeetingSeen(id)
+	phone.waitFor("the server", func() bool { return phone.Agenda.Meeting(id).Status.PendingCommands == 0 })
+	if len(phone.Agenda.Updates()) != 1 {
+		t.Error("viewing the agenda removed the entry of an unopened document")
+	}
 }
 
 // Priority documents are ordered by earliest meeting, with unopened ones first.

@@ -88,7 +88,8 @@ func (svc *Service) Updates() (out []ReadingListEntry) {
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	isUnseen := func(e ReadingListEntry) bool { return e.ChangedAt.After(at.lastViewedAt()) }
+	// A new document is no reason to mark the meeting: its entry should stay until the document is opened.
+	isUnseen := func(e ReadingListEntry) bool { return e.Document.ID == "" && e.ChangedAt.After(at.lastViewedAt()) }
 	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || slices.ContainsFunc(at.updatesSinceLastView(), isUnseen)) {
 		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
 		// changes then stay marked as new.

@@ -82,6 +82,9 @@ func (a *App) openDocumentOrItem(meetingID string, item meeting.ItemID, doc meet
 	a.Agenda.Open(meetingID)
 	row := a.findItem(meetingID, item)
 	if at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == doc }); at >= 0 {
+		if !a.Shell.IsCompact() { // on a phone, the item would be one more step back
+			a.Agenda.OpenItem(meetingID, item)
+		}
 		a.Reader.OpenDocument(meetingID, row.Documents[at])
 	} else if row.CanReadDocuments {
 		a.Agenda.OpenItem(meetingID, item)
