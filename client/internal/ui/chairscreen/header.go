@@ -37,7 +37,8 @@ func (s *Screen) refreshHeader() {
 		if v.Exists {
 			items = append(items, bar.Item{s.timeChip, nil})
 		}
-		items = append(items, bar.NewItem(display.ConnectionChip(agenda.Status{ConnState: v.Status.ConnState})))
+		// Beside the title, the chip takes its width from the title and moves no button.
+		items = slices.Insert(items, 1, bar.NewItem(display.ConnectionChip(agenda.Status{ConnState: v.Status.ConnState})))
 		middle := bar.NewTitle(title, title)
 		if v.HiddenFromProjector {
 			middle.WithIcon(icons.Lock)

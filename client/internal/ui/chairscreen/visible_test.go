@@ -13,6 +13,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/requests"
@@ -196,4 +197,18 @@ func TestAttendanceIsGreenWithAQuorum(t *testing.T) {
 	if !slices.ContainsFunc(findAll[*widget.Chip](c), want.HasSameAppearance) {
 		t.Error("there is no green chip")
 	}
+}
+
+func TestLosingTheConnectionDoesNotMoveTheAttendanceButton(t *testing.T) {
+	runWithConsole(t, viewAfterMovingToNextItem(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		attendance := func() uitest.Element {
+			all := uitest.VisibleElements(c)
+			return all[slices.IndexFunc(all, func(e uitest.Element) bool { return e.Text == "17/19 có mặt" })]
+		}
+		before := attendance()
+		r.view.Status.ConnState = session.ConnOffline
+		if s.shell.Update(); attendance() != before || !showsTextContaining(c, i18n.T("state.offline_short")) {
+			t.Errorf("it moved from %v to %v, or the console does not say that it is offline", before, attendance())
+		}
+	})
 }

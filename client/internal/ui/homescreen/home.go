@@ -94,6 +94,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 
 func (v *Page) buildHeader() fyne.CanvasObject {
 	var search fyne.CanvasObject = widget.NewIconButton(icons.Search, i18n.T("common.search"), v.StartSearch).WithoutLabel()
+	if v.Shell.IsTinyWidth() { // the name would push the meeting off the screen
+		return widget.Row(0, 1, v.Shell.Mark(), widget.Column(0), search)
+	}
 	if v.Shell.IsCompact() {
 		return widget.Row(theme.Gap, 1, v.Shell.Mark(), widget.NewText(v.data.Office, widget.StyleStrong), search)
 	}

@@ -126,7 +126,10 @@ func (v *Page) buildNextMeetingState() fyne.CanvasObject {
 	chips := v.stateChips(m.MeetingRow)
 	switch {
 	case !agenda.IsSittingInProgress(m.Phase):
-		when := display.JoinWithDots(formatStart(m.Starts, v.data.Meetings.Today), m.Place)
+		when := formatStart(m.Starts, v.data.Meetings.Today)
+		if !v.Shell.IsTinyWidth() {
+			when = display.JoinWithDots(when, m.Place)
+		}
 		line.Add(widget.NewText(when, widget.StyleStrong.Colored(theme.AccentColor)))
 	case m.Phase == meeting.Open && m.CurrentNumber != "":
 		chips[0].Set(display.JoinWithDots(chips[0].Name(), i18n.T("home.current_item", m.CurrentNumber, m.ItemCount)), widget.ChipPositive)
