@@ -1,11 +1,14 @@
 package app_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/client/internal/ui/waitingbar"
 )
 
@@ -15,10 +18,13 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 	f.ReaderView.Waiting, f.AnnouncementRows = screentest.SampleWaiting(), []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
 	s := screentest.New(t, f, o, screentest.PhoneSize)
 	a := screentest.ScreensOf[*app.App](s)
+	isOther := func(e uitest.Element) bool {
+		return !strings.HasSuffix(e.Kind, "Bar") || !strings.Contains(e.Text, "12/19")
+	}
 	for _, open := range []func(string){a.Agenda.Open, a.Reader.Open, a.Attendance.Open, func(id string) { a.Agenda.OpenItem(id, "i2") }} {
 		open("m")
 		screentest.AssertWaitingIsVisible(t, s.Window.Canvas())
-		if n := len(screentest.FindAll[*waitingbar.Bar](s)); n != 1 {
+		if n := len(slices.DeleteFunc(uitest.VisibleElements(s.Window.Canvas()), isOther)); n != 1 {
 			t.Errorf("%s has %d bars", s.TopViewTypeName(), n)
 		}
 	}

@@ -8,7 +8,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -26,7 +25,7 @@ func (s *Screen) refreshHeader() {
 		title, long, short = itemTitle(item), i18n.T("chair.item_of", item.Number, count), fmt.Sprint(item.Number, "/", count)
 	}
 	s.timeChip.Set(s.timeText())
-	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, v.Status.ConnState, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
+	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
 	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
 		items := []bar.Item{headerButton(icons.List, long, short, s.openAgenda)}
 		if s.shell.IsTinyWidth() {
@@ -37,8 +36,6 @@ func (s *Screen) refreshHeader() {
 		if v.Exists {
 			items = append(items, bar.Item{s.timeChip, nil})
 		}
-		// Beside the title, the chip takes its width from the title and moves no button.
-		items = slices.Insert(items, 1, bar.NewItem(display.ConnectionChip(agenda.Status{ConnState: v.Status.ConnState})))
 		middle := bar.NewTitle(title, title)
 		if v.HiddenFromProjector {
 			middle.WithIcon(icons.Lock)

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/progress"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/waitingbar"
@@ -22,6 +23,7 @@ import (
 const (
 	maxQueueRows = 3
 	panelPadding = 10
+	sheetHeight  = 620
 	// minHeightForSummaryLine is the window height at 100 % scale from which the summary names the speaker.
 	minHeightForSummaryLine = 480
 )
@@ -34,6 +36,7 @@ type panel struct {
 	// The clocks and the progress bar are updated in place, so that a tick rebuilds nothing.
 	clock, summaryClock *widget.Text
 	progress            *progress.Bar
+	rowOrder            []icons.Name // see arrangeRows
 	callButtons         [maxQueueRows]*stepButton
 }
 
@@ -108,6 +111,9 @@ func (p *panel) refreshClock() {
 			color = theme.NegativeColor
 		}
 	}
+	if fraction == 0 && !speaker.HasTimeLimit {
+		color = ""
+	}
 	p.clock.SetText(text)
 	p.summaryClock.SetText(text)
 	p.progress.Set(fraction, color)
@@ -136,22 +142,43 @@ func (p *panel) refreshSummary(caption, name string) {
 
 func (p *panel) openSheet() { p.screen.showSheet(p.inSheet.Object()) }
 
-// build lists as many of the queue as leave room for all the other rows.
+// build lists as many of the queue as leave room for all the other rows. The height is fixed: the queue grows down from
+// the top and the rows grow up from the bottom, so that an arrival moves nothing.
 func (p *panel) build() fyne.CanvasObject {
 	s := p.screen
-	var cards []fyne.CanvasObject
-	rows, actions := s.rows()
-	for i, row := range rows {
-		cards = append(cards, widget.NewCard(row, actions[i]))
-	}
+	cards := widget.Column(panelPadding, p.arrangeRows()...)
 	width := theme.Scaled(panelWidth() - 2*panelPadding)
 	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
+	if !s.hasSidePanel() {
+		width, height = widget.NewSheet(widget.Column(0)).ContentWidth(s.windowSize()), min(height, theme.Scaled(sheetHeight))
+	}
 	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
-		all := widget.Column(panelPadding, slices.Concat([]fyne.CanvasObject{p.buildActivity(), p.buildQueue(count)}, cards)...)
-		if count == 0 || widget.HeightFor(all, width) <= height {
-			return all
+		top := widget.Column(panelPadding, p.buildActivity(), p.buildQueue(count))
+		free := height - widget.HeightFor(top, width) - widget.HeightFor(cards, width)
+		if gap := theme.Scaled(panelPadding); count == 0 || free >= gap {
+			space := render.NewRect()
+			space.SetMinSize(fyne.NewSize(0, max(free, gap)))
+			return widget.Column(0, top, space, cards)
 		}
 	}
+}
+
+// arrangeRows returns the rows below the queue. A new row goes above the others, which therefore stay in place.
+func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
+	rows, actions := p.screen.rows()
+	for _, row := range slices.Backward(rows) {
+		if !slices.Contains(p.rowOrder, row.Badge.Icon) {
+			p.rowOrder = append([]icons.Name{row.Badge.Icon}, p.rowOrder...)
+		}
+	}
+	var order []icons.Name
+	for _, icon := range p.rowOrder {
+		if i := slices.IndexFunc(rows, func(row widget.CardData) bool { return row.Badge.Icon == icon }); i >= 0 {
+			order, cards = append(order, icon), append(cards, widget.NewCard(rows[i], actions[i]))
+		}
+	}
+	p.rowOrder = order
+	return cards
 }
 
 func (p *panel) buildActivity() fyne.CanvasObject {

@@ -206,9 +206,37 @@ func TestLosingTheConnectionDoesNotMoveTheAttendanceButton(t *testing.T) {
 			return all[slices.IndexFunc(all, func(e uitest.Element) bool { return e.Text == "17/19 có mặt" })]
 		}
 		before := attendance()
-		r.view.Status.ConnState = session.ConnOffline
+		r.view.Status.ConnState, r.harness.Fake.ReaderView.Status.ConnState = session.ConnOffline, session.ConnOffline
 		if s.shell.Update(); attendance() != before || !showsTextContaining(c, i18n.T("state.offline_short")) {
 			t.Errorf("it moved from %v to %v, or the console does not say that it is offline", before, attendance())
 		}
 	})
+}
+
+func TestArrivalsMoveNoRow(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			r := busySitting()
+			queue := r.floor.Queue
+			r.floor.Queue, r.announcements, r.votes = queue[:1], nil, votes.VoteListView{}
+			r.view.Waiting.Questions, r.view.Waiting.Guests, r.view.PresenterRequests = 0, 0, nil
+			s, c := showConsole(t, r, theme.Options{}, size)
+			if !s.hasSidePanel() {
+				s.panel.openSheet()
+			}
+			rows := func() (out []string) {
+				for _, card := range findAll[*widget.Card](c) {
+					out = append(out, fmt.Sprintf("%s %.0f", card.Data().Title, fyne.CurrentApp().Driver().AbsolutePositionForObject(card).Y))
+				}
+				return out
+			}
+			before := rows()
+			r.floor.Queue, r.view.Waiting.Questions = queue[:2], 1
+			s.shell.Update()
+			after := rows()
+			if len(after) != len(before)+2 || slices.ContainsFunc(before, func(row string) bool { return !slices.Contains(after, row) }) {
+				t.Errorf("the rows change from %q to %q", before, after)
+			}
+		})
+	}
 }

@@ -172,15 +172,13 @@ func (c *comparePage) TypedRune(r rune) {
 	c.newer.pageView.TypedRune(r)
 }
 
-func (c *comparePage) Draw() fyne.CanvasObject {
-	var trailing []fyne.CanvasObject
-	if chip := display.ConnectionChip(c.status); chip != nil {
-		trailing = append(trailing, chip)
-	}
+func (c *comparePage) Draw() fyne.CanvasObject { return c.Shell.WithStatus(c.drawPages(), c.status) }
+
+func (c *comparePage) drawPages() fyne.CanvasObject {
 	if c.Shell.IsTinyWidth() {
 		return c.drawForTinyScreen()
 	}
-	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, display.JoinWithDots(i18n.T("compare.title"), c.title), trailing...)
+	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, display.JoinWithDots(i18n.T("compare.title"), c.title))
 	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}

@@ -71,7 +71,7 @@ func (v *Page) TypedRune(r rune) {
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	column := widget.Column(theme.Gap, v.buildHeader())
+	column := widget.Column(theme.Gap)
 	if v.data.Next.ID != "" {
 		column.Add(v.buildNextMeeting())
 	} else {
@@ -88,8 +88,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if v.Shell.IsCompact() {
 		padding = 16
 	}
-	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 18, column)))
-	return widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(v.data.Meetings.Status)))
+	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 4, column)))
+	header := widget.MaxWidth(1280, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
+	return widget.NewTopMiddleBottomLayout(header, v.Shell.WithStatus(v.scroll, v.data.Meetings.Status), nil)
 }
 
 func (v *Page) buildHeader() fyne.CanvasObject {

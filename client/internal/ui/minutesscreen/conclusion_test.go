@@ -136,6 +136,7 @@ func TestConclusionScreenshots(t *testing.T) {
 				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 			}
 			s.AssertScreenshot(name)
+			s.AssertMessagesDisturbNothing()
 		})
 	}
 }

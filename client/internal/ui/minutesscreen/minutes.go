@@ -46,6 +46,8 @@ type minutesPage struct {
 	language        i18n.Language // the UI language when the field was built
 	draft           *pane.Draft
 	header          *pane.Component
+	body            *fyne.Container
+	status          *pane.Component
 	notes           *pane.Component
 }
 
@@ -64,6 +66,10 @@ func (v *minutesPage) Model() any {
 func (v *minutesPage) rebuildChangedComponents() {
 	on := v.notesView
 	on.Rows, on.Total, on.Target.NoteCount = nil, 0, 0
+	banners := func() fyne.CanvasObject { return pane.BannerStack(v.Shell.StatusBanners(on.Status)) }
+	if v.status.RebuildIfChanged(on.Status, banners) && v.body != nil {
+		v.body.Refresh()
+	}
 	changed := v.header.RebuildIfChanged(on, v.buildHeader)
 	if v.notes.RebuildIfChanged([]any{v.notesView.Target.ID, v.notesView.Rows, v.notesView.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).OpenRequests}, v.buildNoteList) || changed {
 		v.scroll.Refresh()
@@ -84,12 +90,13 @@ func (v *minutesPage) Draw() fyne.CanvasObject {
 		v.newNoteField.OnCancelled = v.Shell.Pop
 		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.newNoteField.Text())
 	}
-	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
+	v.header, v.notes, v.status = pane.NewComponent(), pane.NewComponent(), pane.NewComponent()
 	b := pane.FillScrollWithColumn(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
 		widget.NewButton(i18n.T("notes.take"), widget.ButtonFilled, v.addNote)), v.notes.Object())
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	v.rebuildChangedComponents()
-	return widget.NewTopMiddleBottomLayout(top, b, nil)
+	v.body = widget.WithNotices(b, v.status.Object())
+	return widget.NewTopMiddleBottomLayout(top, v.body, nil)
 }
 
 func (v *minutesPage) focusNoteField() {
@@ -108,7 +115,7 @@ func (v *minutesPage) buildHeader() fyne.CanvasObject {
 		speaker = display.JoinWithDots(datefmt.Time(v.notesView.TypingSince.Local()), v.notesView.Speaker)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.notesView.Target), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
-	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.notesView.Status)...)...)
+	return widget.Column(6, objects...)
 }
 
 // noteItemLabel returns the number and title of an item, or the "no item" label.

@@ -108,6 +108,7 @@ func TestMinutesScreenshots(t *testing.T) {
 			}
 			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 			s.AssertScreenshot(name)
+			s.AssertMessagesDisturbNothing()
 		})
 	}
 }

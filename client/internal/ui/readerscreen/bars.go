@@ -33,7 +33,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	middle := r.tabs.buildStrip()
 	switch {
 	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()), bar.NewItem(display.ConnectionChip(r.readerView.Status)))
+		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()))
 	case r.annotator.usesPenBars():
 		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
 	case middle != nil || r.barTitle() == "":
@@ -96,9 +96,6 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	if v.CanWithdrawPresenterRequest {
 		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
 	}
-	if chip := display.ConnectionChip(v.Status); chip != nil {
-		out = append(out, chip)
-	}
 	if left := r.annotator.buildOldVersionNotesButton(); left != nil {
 		out = append(out, left)
 	}
@@ -142,17 +139,18 @@ func (r *Page) barsHaveBackButton() bool {
 	return !r.barsHidden && !r.IsConsole() && (r.annotator.usesPenBars() || r.toolbarLayout().hasBackButton())
 }
 
-// buildNotice returns the most important notice, or nil. The order is: speaking turn,
-// announcement, search hits, meeting ended, back to presenter, newer version, everybody locked to one page,
-// signatures.
+// buildSittingMessage returns the notice about the user's speaking turn or an announcement, or nil.
+func (r *Page) buildSittingMessage() fyne.CanvasObject {
+	if mine := r.speakerControls.Banner(); mine != nil || r.IsConsole() || r.annotator.view.IsDrawingEnabled() {
+		return mine // an announcement must not get under the pen
+	}
+	return r.AnnouncementBanner(r.meetingID)
+}
+
+// buildNotice returns the most important notice about the document, or nil. The order is: search hits, meeting ended,
+// back to presenter, newer version, everybody locked to one page, signatures.
 func (r *Page) buildNotice() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
-	if mine := r.speakerControls.Banner(); mine != nil {
-		return mine
-	}
-	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.IsConsole() && !r.annotator.view.IsDrawingEnabled() { // it must not get under the pen
-		return n
-	}
 	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
 		return widget.NewTightPanel(hits)
 	}

@@ -11,20 +11,25 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// withOverlays puts the current notice, and toolbar unless it is nil, over the lower end of the page area.
+// withOverlays puts the current notices, and toolbar unless it is nil, over the lower end of the page area.
 func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
-	notice := r.buildNotice()
+	message, notice := r.buildSittingMessage(), r.buildNotice()
+	if message != nil && r.isTinyWindow {
+		notice = nil
+	}
 	if notice != nil && r.panelCoversPage() && !r.isTinyWindow { // there is no page to keep in place, and a panel is full of controls
-		return widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice))
+		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice)), message)
 	}
 	l := overlayLayout{page: r.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
 		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
 	}
-	withNotice := widget.WithNotices(area, notice)
-	l.overlays = append(l.overlays, withNotice.Objects[1:]...)
-	return container.New(l, withNotice)
+	for _, o := range []fyne.CanvasObject{notice, message} {
+		withNotice := widget.WithNotices(area, o)
+		area, l.overlays = withNotice, append(l.overlays, withNotice.Objects[1:]...)
+	}
+	return container.New(l, area)
 }
 
 // overlayLayout tells the page how much of it the overlays cover.

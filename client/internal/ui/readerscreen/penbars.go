@@ -4,7 +4,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/bar"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -36,12 +35,8 @@ func (p *annotator) topBarItems() []bar.Item {
 		items = append(items, bar.NewItem(widget.NewIconButton(icons.Trash2, i18n.T("ink.delete_caught"), p.view.DeleteSelection).WithLabelBeside()))
 	}
 	items = append(items, bar.NewItem(p.layerChip()))
-	if offline := display.ConnectionChip(r.readerView.Status); offline != nil {
-		items = append(items, bar.NewItem(offline)) // in words, instead of the other icons
-	} else {
-		for _, o := range r.statusChips() {
-			items = append(items, bar.NewItem(o)[1:])
-		}
+	for _, o := range r.statusChips() {
+		items = append(items, bar.NewItem(o)[1:])
 	}
 	if r.readerView.IsAwayFromPresentedPage {
 		_, label := r.backToPresenterLabels()

@@ -328,12 +328,13 @@ func (r *Page) Draw() fyne.CanvasObject {
 	case r.reflow.Enabled:
 		middle = r.reflow.Draw(middle)
 	}
+	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView) && r.openSidePanel == noPanel && (!r.barsHidden || r.IsConsole())
+	if indicators := r.cornerIndicators(); len(indicators) > 0 {
+		middle = pane.WithCornerObjects(middle, indicators...)
+	}
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
-	} else if r.barsHidden && !r.IsConsole() {
-		middle = pane.WithCornerObjects(middle, r.cornerIndicators()...)
 	}
-	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView)
 	if r.IsConsole() {
 		return r.console.Frame(r.consolePageArea(middle, bottom))
 	}
@@ -395,11 +396,15 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
-// cornerIndicators returns the indicators that stay visible while the bars are hidden.
+// cornerIndicators returns the state of the connection, which would move the buttons of a bar, and what stays
+// visible while the bars are hidden.
 func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
 		out = append(out, chip)
+	}
+	if !r.barsHidden || r.IsConsole() {
+		return out
 	}
 	if r.readerView.CanTurnPageForAll {
 		out = append(out, r.presentingChip())

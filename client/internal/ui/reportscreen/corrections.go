@@ -56,7 +56,7 @@ func (v *correctionsPage) Draw() fyne.CanvasObject {
 		rows = append(rows, v.attendeeRows()...)
 	}
 	v.list.setRows(rows, "")
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.list.view, pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.Shell.WithStatus(v.list.view, v.view.Status), nil)
 }
 
 func (v *correctionsPage) buildHeader() fyne.CanvasObject {

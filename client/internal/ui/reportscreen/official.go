@@ -127,7 +127,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 	if !v.view.Visible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
-	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+	return widget.NewTopMiddleBottomLayout(top, v.Shell.WithStatus(pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		switch {
 		case v.pages != nil && wide:
 			return pane.WithSidebar(v.pages.DrawBelow(nil), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...), officialSidebarWidth)
@@ -135,7 +135,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(v.buildNotices())), v.buildFooter())
 		}
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
-	}), nil)
+	}), v.view.Status), nil)
 }
 
 func (v *officialPage) buildPlaceholder() fyne.CanvasObject {
@@ -179,7 +179,7 @@ func (v *officialPage) read() {
 
 // buildNotices returns the banners that the user must see before acting.
 func (v *officialPage) buildNotices() []fyne.CanvasObject {
-	out := append(v.Shell.StatusBanners(v.view.Status), v.buildConclusionsBanner()...)
+	out := v.buildConclusionsBanner()
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":

@@ -50,7 +50,7 @@ func (v *reportsPage) Model() any {
 func (v *reportsPage) Title() string { return i18n.T("reports.title") }
 
 func (v *reportsPage) Draw() fyne.CanvasObject {
-	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("reports.help"), widget.StyleSecondary))
+	objects := []fyne.CanvasObject{widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("reports.help"), widget.StyleSecondary)}
 	for _, vacancy := range v.vacancies {
 		if vacancy.BlocksWork {
 			objects = append(objects, v.buildVacancyBanner(v.meetingID, vacancy))
@@ -74,7 +74,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
 	}
 	objects = append(objects[:headerLen:headerLen], inRowsOfTwo(objects[headerLen:])...)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 2*pane.ListWidth, objects...), nil)
+	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.view.Status, v.scroll, objects...)
 }
 
 // inRowsOfTwo puts objects side by side in pairs, which are stacked again in a narrow window.

@@ -92,6 +92,7 @@ func TestServiceCallScreenshots(t *testing.T) {
 			s.Push(&serviceRequestPage{Area: screensUnderTest(s), meetingID: "m", scroll: pane.NewScroll()})
 			s.AssertScreenshot(name)
 			uitest.AssertAccessible(t, s.Window.Canvas())
+			s.AssertMessagesDisturbNothing()
 		})
 	}
 }

@@ -1,11 +1,14 @@
 package screentest
 
 import (
+	"reflect"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 )
@@ -52,7 +55,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 			s := startCase(t, c)
 			uitest.Device{Sizes: []fyne.Size{{Width: 1024, Height: 768}}}.CheckLayout(t, s.Window.Canvas(), s.Update)
 		})
-		t.Run(c.Name+" message", func(t *testing.T) { assertMessageDisturbsNothing(t, c) })
+		t.Run(c.Name+" message", func(t *testing.T) { startCase(t, c).AssertMessagesDisturbNothing() })
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
 				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]
@@ -75,9 +78,13 @@ func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup fu
 	}
 }
 
-func assertMessageDisturbsNothing(t *testing.T, c Case) {
-	c.Options.Preferences.Scale = 1
-	s := startCase(t, c)
+// AssertMessagesDisturbNothing checks in the reference windows that a toast, the loss of the connection and an
+// announcement move and cover no control. It changes the window's size and text scale, so it comes last in a test.
+func (s *Harness) AssertMessagesDisturbNothing() {
+	t := s.T
+	prefs := s.Preferences()
+	prefs.Scale = 1
+	s.SetPreferences(prefs)
 	for _, size := range uitest.ReferenceSizes {
 		s.Window.Resize(size)
 		s.Update()
@@ -88,8 +95,41 @@ func assertMessageDisturbsNothing(t *testing.T, c Case) {
 			}
 			s.ShowSuccessWithAction("Đã lưu tệp vào thư mục Tải xuống.", "Mở tệp", func() {})
 		}
-		for _, problem := range uitest.MessageProblems(s.Window.Canvas(), show) {
-			t.Errorf("%v: %s", size, problem)
+		check := func(name string, show func()) {
+			for _, problem := range uitest.MessageProblems(s.Window.Canvas(), show) {
+				t.Errorf("%v, %s: %s", size, name, problem)
+			}
 		}
+		check("toast", show)
+		s.HideToast()
+		announcements, live := s.Fake.AnnouncementRows, liveConnections(reflect.ValueOf(s.Fake).Elem())
+		setConnections := func(state session.ConnState) {
+			for _, at := range live {
+				*at = state
+			}
+			s.Update()
+		}
+		check("offline", func() { setConnections(session.ConnOffline) })
+		check("announcement", func() {
+			s.Fake.AnnouncementRows = make([]requests.Announcement, 1)
+			s.Fake.AnnouncementRows[0].Text = "Kính mời các đại biểu ở lại chụp ảnh lưu niệm tại sảnh tầng 1."
+			s.Update()
+		})
+		s.Fake.AnnouncementRows = announcements
+		setConnections(session.ConnLive)
 	}
+}
+
+// liveConnections returns the fields of v, and of the structs in it, that have the value session.ConnLive.
+func liveConnections(v reflect.Value) (out []*session.ConnState) {
+	if !v.CanSet() {
+		return nil
+	}
+	if state, ok := v.Addr().Interface().(*session.ConnState); ok && *state == session.ConnLive {
+		return append(out, state)
+	}
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		out = append(out, liveConnections(v.Field(i))...)
+	}
+	return out
 }

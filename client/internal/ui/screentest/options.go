@@ -35,7 +35,7 @@ func (*FakeBallotOverlay) Refresh() {}
 
 func (*FakeBallotOverlay) IsShown() bool { return false }
 
-func (*FakeBallotOverlay) PlaceBanner(fyne.CanvasObject) {}
+func (*FakeBallotOverlay) PlaceBanner(fyne.CanvasObject, func()) {}
 
 func (*FakeBallotOverlay) IsModal() bool { return false }
 

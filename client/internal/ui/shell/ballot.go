@@ -19,7 +19,8 @@ type BallotOverlay interface {
 	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
 	// PlaceBanner moves the collapsed overlay away from the controls of screen, which has the overlay's size.
-	PlaceBanner(screen fyne.CanvasObject)
+	// The overlay calls onChanged when that banner appears, changes or goes.
+	PlaceBanner(screen fyne.CanvasObject, onChanged func())
 	// IsShown reports whether the overlay shows a vote, collapsed or not.
 	IsShown() bool
 	// IsModal reports whether the overlay covers the screens and receives key events.

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -34,10 +35,6 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch status.ConnState {
 	case session.ConnOffline:
-		if s.IsPhoneWidth() {
-			out = append(out, buildOfflineIndicator(status.PendingCommands))
-			break
-		}
 		text := i18n.T("state.offline_reading")
 		if status.PendingCommands > 0 {
 			text += " " + i18n.N("state.pending", status.PendingCommands)
@@ -77,13 +74,9 @@ func UpdateBanners(updateURL string) []fyne.CanvasObject {
 	})}
 }
 
-// buildOfflineIndicator returns a one-line offline indicator, which saves space on a phone.
-func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
-	text := i18n.T("state.offline_line")
-	if pendingCount > 0 {
-		text = i18n.T("state.offline_waits", pendingCount)
-	}
-	return widget.NewWrappingRow(0, widget.NewChip(text, widget.ChipOffline))
+// WithStatus shows the StatusBanners over body.
+func (s *Shell) WithStatus(body fyne.CanvasObject, status agenda.Status) fyne.CanvasObject {
+	return widget.WithNotices(body, pane.BannerStack(s.StatusBanners(status)))
 }
 
 // buildSessionEndedBanner returns a banner that explains why the session has ended. If the server's key has changed,

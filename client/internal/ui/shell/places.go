@@ -143,6 +143,10 @@ func (s *Shell) refreshNavigation() {
 	if form := s.navigationForm(); form != f.form {
 		f.form, s.lastDrawnModel = form, nil
 	}
+	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
+	if f.size.Width != f.drawnWidth && !fillsWindow { // otherwise the next update would rearrange the page
+		f.drawnWidth, s.lastDrawnModel = f.size.Width, nil
+	}
 	m := s.navigationModel()
 	changed := f.navigation.RebuildIfChanged([]any{m, s.appliedTheme}, func() fyne.CanvasObject {
 		if m == nil {
@@ -168,6 +172,7 @@ type frame struct {
 	navigation *pane.Component
 	form       navigation.Form
 	size       fyne.Size
+	drawnWidth float32
 	onResized  func()
 }
 

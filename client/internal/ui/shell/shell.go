@@ -63,10 +63,11 @@ type Shell struct {
 	frame              *frame
 	footer             *pane.Component
 	pagesWithPrompts   *fyne.Container
+	noticeSummary      *widget.NoticeSummary
 	toast              *widget.Toast
 	toastTimer         *time.Timer
 	toastHasAction     bool
-	layers             *fyne.Container // the frame and the ballot overlay
+	layers             *fyne.Container // the frame, the summary of notices and the ballot overlay
 	promptColumn       *fyne.Container // the footer and the prompts
 	prompts            []func()        // each updates one prompt
 	unencryptedWarning *widget.Banner  // nil if the connection is encrypted
@@ -93,7 +94,8 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	s.promptColumn = widget.Column(4, s.footer.Object())
 	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)
 	s.frame = newFrame(s.pagesWithPrompts, s.ScheduleUpdate)
-	s.layers = container.New(pane.FillLayout{}, s.frame.box)
+	s.noticeSummary = widget.NewNoticeSummary()
+	s.layers = container.New(pane.FillLayout{}, s.frame.box, container.NewWithoutLayout(s.noticeSummary))
 	s.toast = widget.NewToast(s.layers)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)

@@ -80,7 +80,8 @@ func (s *Shell) HideToastWithAction() {
 func (s *Shell) placeMessages() {
 	s.pagesWithPrompts.Layout.Layout(s.pagesWithPrompts.Objects, s.pagesWithPrompts.Size())
 	if s.ballotOverlay != nil {
-		s.ballotOverlay.PlaceBanner(s.frame.box)
+		s.ballotOverlay.PlaceBanner(s.frame.box, s.placeMessages)
 	}
+	s.noticeSummary.Update(s.layers)
 	s.toast.AvoidControls()
 }

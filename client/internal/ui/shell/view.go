@@ -171,9 +171,9 @@ func (s *Shell) onTopViewChanged() {
 	s.Refresh()
 }
 
-// onTopPageChanged lets the navigation and the browser's history follow the stack.
+// onTopPageChanged lets the navigation, the notices and the browser's history follow the stack.
 func (s *Shell) onTopPageChanged() {
-	if s.Options.History != nil || s.navigationForm() == navigation.BottomBar {
+	if s.Options.History != nil || s.noticeSummary.IsShown() || s.navigationForm() == navigation.BottomBar {
 		s.ScheduleUpdate()
 	}
 }

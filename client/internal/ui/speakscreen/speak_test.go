@@ -56,6 +56,7 @@ func TestFloorScreenshots(t *testing.T) {
 			p.Setup(s)
 			s.AssertScreenshot(p.Name)
 			uitest.AssertAccessible(t, s.Window.Canvas())
+			s.AssertMessagesDisturbNothing()
 		})
 	}
 }
@@ -116,6 +117,7 @@ func TestQuestionScreenshots(t *testing.T) {
 			p.Setup(s)
 			s.AssertScreenshot(p.Name)
 			uitest.AssertAccessible(t, s.Window.Canvas())
+			s.AssertMessagesDisturbNothing()
 		})
 	}
 }

@@ -1,7 +1,6 @@
 package taskscreen
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -181,17 +180,10 @@ func TestTaskReportScreenshots(t *testing.T) {
 }
 
 func TestTaskReportScreensAreNotClipped(t *testing.T) {
-	uitest.RequireScreenshots(t)
 	for name, c := range taskReportScreens() {
-		for _, d := range uitest.Devices {
-			t.Run(fmt.Sprint(name, " ", d), func(t *testing.T) {
-				o := withSaveDialog(c.look)
-				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
-				s := screentest.New(t, fakeWithTasks(), o, d.Sizes[0])
-				c.then(s)
-				s.RunQueuedWork()
-				d.CheckLayout(t, s.Window.Canvas(), s.Update)
-			})
-		}
+		screentest.AssertNotClipped(t, []screentest.Case{{name, fakeWithTasks, withSaveDialog(c.look), screentest.TabletSize, func(s *screentest.Harness) {
+			c.then(s)
+			s.RunQueuedWork()
+		}}})
 	}
 }

@@ -344,16 +344,7 @@ func assertScreenshots(t *testing.T, screens map[string]taskScreenCase) {
 func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreenCases()) }
 
 func assertNotClipped(t *testing.T, screens map[string]taskScreenCase) {
-	uitest.RequireScreenshots(t)
 	for name, c := range screens {
-		for _, d := range uitest.Devices {
-			t.Run(name+" "+d.String(), func(t *testing.T) {
-				o := c.options
-				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
-				s := screentest.New(t, c.fake(), o, d.Sizes[0])
-				c.setup(s)
-				d.CheckLayout(t, s.Window.Canvas(), s.Update)
-			})
-		}
+		screentest.AssertNotClipped(t, []screentest.Case{{name, c.fake, c.options, c.size, c.setup}})
 	}
 }

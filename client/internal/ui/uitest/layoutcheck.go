@@ -51,6 +51,8 @@ func LayoutProblems(c fyne.Canvas) []string {
 
 // layoutChecker holds the state of one LayoutProblems run.
 type layoutChecker struct {
+	skipsMessages     bool // lists them in messages instead
+	messages          []rect
 	window            rect
 	problems          []string
 	filledButtons     []string      // their labels
@@ -129,6 +131,10 @@ func isOpaque(c color.Color) bool {
 }
 
 func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, parent ancestorLayoutContext) {
+	if l.skipsMessages && isMessage(o) {
+		l.messages = append(l.messages, box)
+		return
+	}
 	switch o := o.(type) {
 	case *pageview.PageView: // a page can be panned, and covers what is below it
 		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
@@ -137,7 +143,7 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 		if o.Kind() == widget.ButtonFilled && o.Enabled() {
 			l.filledButtons = append(l.filledButtons, o.Label())
 		}
-	case *widget.Floating: // it takes the taps on what it covers
+	case *widget.Floating, *widget.NoticeSummary: // it takes the taps on what it covers
 		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box, paintOrder: l.paintOrder})
 	case *widget.Scroll:
 		l.checkScroll(&o.Scroll, box, &parent)

@@ -103,8 +103,8 @@ func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
 func (b *Ballot) IsShown() bool { return b.isShown }
 
 // PlaceBanner implements shell.BallotOverlay.
-func (b *Ballot) PlaceBanner(screen fyne.CanvasObject) {
-	b.overlay.screen = screen
+func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
+	b.overlay.screen, b.overlay.onChanged = screen, onChanged
 	b.overlay.placeBanner(b.overlay.Size())
 }
 

@@ -43,10 +43,12 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	if len(buttons) == 1 && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, line, buttons[0])
 	}
+	kind := widget.BannerInfo
 	if v.MayVote || b.isUnsent() {
-		fill = theme.NoticeBackground
+		fill, kind = theme.NoticeBackground, widget.BannerNotice
 	}
-	return &overlayPage{content: widget.NewPanel(content).WithColors(fill, theme.BorderColor)}
+	summary := widget.NewBanner(kind, text, action, open)
+	return &overlayPage{content: widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)}
 }
 
 // bannerContent returns the banner's text, which never includes the user's choice, and the label of its button.
@@ -60,6 +62,9 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 		text, action = i18n.T("vote.state."+string(v.State))+": "+v.Question, i18n.T("common.open")
 	case b.isUnsent():
 		text, action, icon, color = i18n.T("vote.unsent_notice"), i18n.T("common.open"), icons.CloudOff, theme.NoticeColor
+		if v.UserRunsSitting {
+			text = i18n.T("vote.unsent_notice_chair")
+		}
 	case v.MayVote && v.IsWrittenOpinion:
 		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
 	case v.MayVote:

@@ -31,6 +31,7 @@ type overlay struct {
 	width      float32
 	banner     *widget.Floating  // holds the content while it is minimised; otherwise nil
 	screen     fyne.CanvasObject // below the overlay; may be nil
+	onChanged  func()            // may be nil
 	status     string            // what a screen reader announces; never the voter's choice
 }
 
@@ -53,6 +54,9 @@ const focusRingMargin = 5
 
 // show displays a page; nil empties the overlay.
 func (l *overlay) show(p *overlayPage, minimized bool) {
+	if l.banner != nil || p != nil && minimized {
+		defer render.CallIfSet(l.onChanged)
+	}
 	if p == nil {
 		if l.content == nil {
 			return // avoid a needless repaint

@@ -97,6 +97,7 @@ var labelStyles = [...]widget.Style{
 type Bar struct {
 	widget.Pressable
 	entries []Entry
+	summary *widget.Banner
 }
 
 // New creates a bar, or returns nil if there are no entries.
@@ -108,6 +109,20 @@ func New(entries []Entry, onTap func()) fyne.CanvasObject {
 	b.OnPress = onTap
 	b.ExtendBaseWidget(b)
 	return b
+}
+
+// Summary implements widget.Notice.
+func (b *Bar) Summary() *widget.Banner {
+	if b.summary != nil {
+		return b.summary
+	}
+	var labels []string
+	for _, e := range b.entries {
+		labels = append(labels, e.Label())
+	}
+	b.summary = widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(labels...), i18n.T("common.open"), b.OnPress)
+	b.summary.Compact = New(b.entries, b.OnPress)
+	return b.summary
 }
 
 // cell is the place of an entry: its line, and its offset and width in that line.

@@ -56,7 +56,7 @@ func describeByType(w fyne.Widget) Description {
 	case *widget.Chip:
 		return Description{Role: RoleText, Name: w.Name()}
 	case *widget.ShortMessage:
-		return Description{Role: RoleButton, Name: w.Text(), Status: w.Text()}
+		return Description{Role: RoleButton, Name: w.Text()}
 	case *widget.Dialog:
 		return Description{Role: RoleDialog}
 	case *widget.Button:

@@ -127,6 +127,9 @@ func (b *builder) walkWidget(w fyne.Widget, at placement) []*Node {
 	if d.Status != "" {
 		b.statuses = append(b.statuses, status{d.Status, d.Status})
 	}
+	if _, ok := w.(*widget.ShortMessage); ok {
+		b.statuses = append(b.statuses, status{withoutDigits(d.Name), d.Name})
+	}
 	if d.Role == "" {
 		children := b.walkChildren(w, at)
 		if _, ok := w.(*widget.Banner); ok && len(children) > 0 {

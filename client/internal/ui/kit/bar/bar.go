@@ -53,6 +53,7 @@ type Header struct {
 	height       float32
 	items        []Item // the back button, then the trailing items
 	middle       Middle
+	parts        []fyne.CanvasObject
 	leadingCount int // items between the back button and the middle
 }
 
@@ -117,6 +118,9 @@ func (h *Header) fit(width float32) (items []Item, rest float32) {
 	return items, rest
 }
 
+// Parts returns what is shown, except a Title, which a message may cover.
+func (h *Header) Parts() []fyne.CanvasObject { return h.parts }
+
 // CreateRenderer implements fyne.Widget.
 func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 	background, line := render.NewRect(), canvas.NewLine(nil)
@@ -143,6 +147,7 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 			}
 			x += rest
 		}
+		h.parts = slices.DeleteFunc(slices.Clone(d.Children), func(o fyne.CanvasObject) bool { _, isTitle := o.(*Title); return isTitle })
 	}
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)

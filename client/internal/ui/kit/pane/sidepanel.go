@@ -64,6 +64,9 @@ func (c *Covered) setPage(page fyne.CanvasObject) {
 	}
 }
 
+// PanelSpan returns the left edge and the width of the side panel, so that messages can avoid it.
+func (c *Covered) PanelSpan() (x, width float32) { return panelSpan(c.Size().Width) }
+
 // Inert implements a11y.Inert.
 func (*Covered) Inert() {}
 

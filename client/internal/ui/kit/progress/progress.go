@@ -37,7 +37,7 @@ func NewBar() *Bar {
 	return b
 }
 
-// Set sets the fraction, clamped to 0..1, and the theme colour.
+// Set sets the fraction, clamped to 0..1, and the theme colour. Without a colour the bar keeps its space but is invisible.
 func (b *Bar) Set(fraction float32, color fyne.ThemeColorName) {
 	fraction = min(max(fraction, 0), 1)
 	if b.fraction == fraction && b.color == color {
@@ -57,7 +57,7 @@ func (b *Bar) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		render.StyleRect(background, theme.SeparatorColor, "", 0, 4)
 		render.StyleRect(part, b.color, "", 0, 4)
-		part.Hidden = b.fraction == 0
+		background.Hidden, part.Hidden = b.color == "", b.fraction == 0
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(8)) }
 	return render.NewRenderer(b, layout, minSize, refresh, background, part)

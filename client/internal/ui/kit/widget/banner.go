@@ -29,6 +29,8 @@ type Banner struct {
 	kind   BannerKind
 	text   *Text
 	action *Button
+	// Compact, if set, replaces the text and the button in a NoticeSummary. It must fit the height of a control.
+	Compact fyne.CanvasObject
 }
 
 // NewBanner creates a banner. An empty actionLabel omits the button.

@@ -160,6 +160,7 @@ type Panel struct {
 	fill    fyne.ThemeColorName
 	border  fyne.ThemeColorName
 	radius  float32
+	summary *Banner
 }
 
 // NewPanel creates a panel around content with a padding of 20.

@@ -218,6 +218,12 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 	return (size.Width - w) / 2, (size.Height - h) / 2, w, h
 }
 
+// ContentWidth returns the width of the content on a canvas of the given size.
+func (s *Dialog) ContentWidth(size fyne.Size) float32 {
+	_, _, w, _ := s.panelBounds(size)
+	return w - 2*s.padding(size)
+}
+
 // CreateRenderer implements fyne.Widget.
 func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	scrim, panel := canvas.NewRectangle(nil), render.NewRect()

@@ -30,6 +30,9 @@ func (b Bounds) overlap(others ...Bounds) (area float32) {
 // Lengths of a message at 100 % scale.
 const messageMargin, messageWidth, narrowMessageWidth = 8, 640, 420
 
+// sidePanelCost is the cost of covering a side panel, relative to other content.
+const sidePanelCost = 50
+
 // obstacles lists what a message should not cover, relative to the origin of a screen.
 type obstacles struct {
 	size fyne.Size
@@ -38,6 +41,12 @@ type obstacles struct {
 	isLasting         bool
 	controls, content []Bounds
 	scrolls           map[*Scroll]Bounds
+	notices           []placedNotice // also the collapsed ones
+}
+
+type placedNotice struct {
+	*Floating
+	bounds Bounds
 }
 
 func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *obstacles {
@@ -47,7 +56,7 @@ func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *ob
 }
 
 func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, controls *[]Bounds) {
-	if o == nil || !o.Visible() {
+	if _, mayBeCollapsed := o.(*Floating); o == nil || !o.Visible() && !mayBeCollapsed {
 		return
 	}
 	origin = origin.Add(o.Position())
@@ -63,9 +72,21 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 		if children, clip, f.scrolls[o] = []fyne.CanvasObject{o.Content}, seen, seen; f.isLasting {
 			origin, controls = origin.Subtract(o.Content.Position()), &f.content
 		}
-	case *Text, *Chip, *Icon, *fynewidget.Separator:
+	case *Text:
+		if o.style.Align == fyne.TextAlignLeading && clip.Height == f.size.Height { // a title; measuring a list would be slow
+			seen.Width = min(seen.Width, o.NaturalWidth())
+		}
 		f.content = append(f.content, seen)
-	case *Floating, *Card, *fynewidget.GridWrap:
+	case *Chip, *Icon, *fynewidget.Separator, *NoticeSummary:
+		f.content = append(f.content, seen)
+	case *Floating:
+		if f.notices = append(f.notices, placedNotice{o, seen}); o.Visible() || f.isLasting {
+			*controls = append(*controls, seen)
+		}
+	case interface{ PanelSpan() (x, width float32) }: // a message belongs beside a side panel
+		x, width := o.PanelSpan()
+		f.content = append(f.content, slices.Repeat([]Bounds{{seen.X + x, seen.Y, width, seen.Height}}, sidePanelCost)...)
+	case *Card, *fynewidget.GridWrap:
 		*controls = append(*controls, seen)
 	case interface{ Parts() []fyne.CanvasObject }:
 		children = o.Parts()
@@ -85,7 +106,7 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 	tops := []float32{lowest, min(margin, lowest)}
 	for _, c := range f.controls {
 		if tops = append(tops, c.Y-height-margin); !f.isLasting {
-			tops = append(tops, c.Y+c.Height+margin)
+			tops = append(tops, c.Y, c.Y+c.Height+margin)
 		}
 	}
 	slices.Sort(tops)
@@ -114,9 +135,10 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 	return best
 }
 
-// widestGap returns the widest area of the given height that has no control, such as the title of a page.
-func (f *obstacles) widestGap(height float32) (best Bounds) {
-	margin := theme.Scaled(2)
+// bestGap returns an area without a control that is as high as one, such as the title of a page. It is as near to the
+// given width as possible, and then covers the least content. Its width is 0 if there is none.
+func (f *obstacles) bestGap(width float32) (best Bounds) {
+	margin, height, lowestCost := theme.Scaled(2), theme.ControlSize(), float32(math.MaxFloat32)
 	slices.SortFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
 	for _, y := range f.tops(height, margin) {
 		x, row := margin, Bounds{0, y, f.size.Width + 1, height}
@@ -124,8 +146,11 @@ func (f *obstacles) widestGap(height float32) (best Bounds) {
 			if row.overlap(c) == 0 {
 				continue
 			}
-			if w := c.X - margin - x; w > best.Width {
-				best = Bounds{x, y, w, height}
+			w := min(c.X-2*margin-x, width)
+			b := Bounds{c.X - 2*margin - w, y, w, height}
+			misalignment := min(max(y-c.Y, c.Y-y), height/4) // with the control beside it
+			if cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...); w > 0 && cost < lowestCost {
+				best, lowestCost = b, cost
 			}
 			x = max(x, c.X+c.Width+margin)
 		}

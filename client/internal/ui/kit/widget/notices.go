@@ -10,7 +10,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// WithNotices shows notices over screen, which keeps its size; see NoticeArea. notices may be nil or hidden.
+// WithNotices shows notices over screen, which keeps its size; see NoticeArea and NoticeSummary.
+// notices may be nil or hidden.
 func WithNotices(screen, notices fyne.CanvasObject) *fyne.Container {
 	if notices == nil {
 		return container.NewStack(screen)
@@ -67,7 +68,7 @@ func (f *Floating) CreateRenderer() fyne.WidgetRenderer {
 }
 
 // Toast shows one temporary message over a screen, where it covers no control. If no such area is large enough, the
-// text is shortened, and a tap shows the whole message.
+// text is shortened, and a tap shows the whole message. Without any gap between the controls, it covers as few as possible.
 type Toast struct {
 	box    *fyne.Container // the screen, and then the message if there is one
 	banner *Banner
@@ -116,7 +117,7 @@ func (t *Toast) AvoidControls() {
 	}
 	area, message := f.bestArea(t.banner.HeightFor), fyne.CanvasObject(NewFloating(t.banner))
 	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
-		if area, message = f.widestGap(theme.ControlSize()), newShortMessage(t.banner); area.Width < minTextWidthBesideChips {
+		if area, message = f.bestGap(theme.Scaled(messageWidth)), t.shortMessage(); area.Width < minTextWidthBesideChips {
 			area = f.bestArea(func(float32) float32 { return theme.ControlSize() })
 		}
 	}
@@ -127,42 +128,18 @@ func (t *Toast) AvoidControls() {
 	}
 }
 
-// ShortMessage shows a Banner in two small lines. A tap opens the whole message with its button.
-type ShortMessage struct {
-	Pressable
-	banner *Banner
-}
-
-func newShortMessage(b *Banner) *ShortMessage {
-	m := &ShortMessage{banner: b}
-	m.OnPress = func() {
-		if b.action == nil {
-			ShowWholeText(m, b.text.text)
-		} else if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
-			NewConfirmDialog(Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")}, b.action.OnTapped).ShowOn(c)
+// shortMessage returns the message's short form. A tap opens the whole message with its button.
+func (t *Toast) shortMessage() *ShortMessage {
+	b, m := t.banner, newShortMessage()
+	m.set(b, b.text.text, b.text.text)
+	m.OnPress = func() { ShowWholeText(m, b.text.text) }
+	if b.action != nil {
+		m.set(b, b.text.text, i18n.JoinWithDots(b.text.text, b.action.label))
+		m.OnPress = func() {
+			if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
+				NewConfirmDialog(Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")}, b.action.OnTapped).ShowOn(c)
+			}
 		}
 	}
-	m.ExtendBaseWidget(m)
 	return m
 }
-
-// CreateRenderer implements fyne.Widget.
-func (m *ShortMessage) CreateRenderer() fyne.WidgetRenderer {
-	fill, ink, _ := m.banner.appearance()
-	background, words := render.NewRect(), m.banner.text.text
-	if m.banner.action != nil {
-		words = i18n.JoinWithDots(words, m.banner.action.label)
-	}
-	text := NewText(words, Style{Size: theme.SmallTextSize, Color: ink, MaxLines: 2}.Centered())
-	layout := func(size fyne.Size) {
-		pad := theme.Scaled(messageMargin)
-		h := text.HeightFor(size.Width - 2*pad)
-		background.Resize(size)
-		render.Place(text, pad, (size.Height-h)/2, size.Width-2*pad, h)
-	}
-	refresh := func() { render.StyleRect(background, fill, ink, 1, theme.SmallCornerRadius) }
-	return render.NewRenderer(m, layout, func() fyne.Size { return fyne.Size{} }, refresh, background, text)
-}
-
-// Text returns the whole message.
-func (m *ShortMessage) Text() string { return m.banner.text.text }

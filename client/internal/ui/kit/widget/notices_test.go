@@ -125,3 +125,38 @@ func TestGalleryPage(t *testing.T) {
 		uitest.AssertSnapshot(t, "gallery-page-"+name, c, nil)
 	}
 }
+
+func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
+	rows, read := widget.Column(0), 0
+	var summary *widget.NoticeSummary
+	var page *fyne.Container
+	c := showInWindow(t, theme.Options{}, fyne.NewSize(768, 640), func(c fyne.Canvas) fyne.CanvasObject {
+		notices := widget.Column(4, widget.NewBanner(widget.BannerOffline, "Mất mạng", "", nil),
+			widget.NewBanner(widget.BannerNotice, "Mời chụp ảnh", "Đã xem", func() { read++ }))
+		summary, page = widget.NewNoticeSummary(), widget.WithNotices(widget.NewScroll(rows), notices)
+		return container.NewStack(widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Nhiệm vụ"}.Build(c), page, nil),
+			container.NewWithoutLayout(summary))
+	})
+	expect := func(step string, hasSummary, hasNotices bool) {
+		t.Helper()
+		c.Content().Refresh()
+		if summary.Update(c.Content()); summary.IsShown() != hasSummary || page.Objects[1].Visible() != hasNotices {
+			t.Fatalf("%s: summary %t, notices %t", step, summary.IsShown(), page.Objects[1].Visible())
+		}
+	}
+	expect("empty list", false, true)
+	for range 40 {
+		rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {}))
+	}
+	expect("long list", true, false)
+	at := summary.Position().AddXY(20, 20)
+	test.TapCanvas(c, at)
+	expect("expanded", true, true)
+	test.TapCanvas(c, at)
+	expect("collapsed", true, false)
+	if test.TapCanvas(c, at.AddXY(summary.Size().Width-40, 0)); read != 1 {
+		t.Error("the summary lacks the button of the urgent notice")
+	}
+	rows.RemoveAll()
+	expect("emptied list", false, true)
+}
