@@ -88,6 +88,7 @@ func TestApproverAndSignerAreMailedOnce(t *testing.T) { // [O17]
 		f.wantEmails("chair", "delegate")
 	}
 	f.wantLastEmail("Trình ký Biên bản", "phương án")
+	f.wantLastEmail("Cuộc họp: Phiên họp thường kỳ, ngày ", "phương án")
 	f.step(f.secretary, restrictedMinutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	f.restart(true)
 	f.wantEmails("chair", "delegate", "chair")
@@ -143,6 +144,7 @@ func TestQueuedRequestForOpinionFollowsTheConsultation(t *testing.T) { // [O17] 
 				f.restart(true)
 				f.wantEmails("chair", "delegate")
 				f.wantLastEmail("Hạn trả lời", "sáp nhập")
+				f.wantLastEmail("Lấy ý kiến bằng văn bản\nKính gửi", "sáp nhập")
 			}
 		})
 	}

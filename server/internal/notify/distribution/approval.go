@@ -33,7 +33,7 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		out = append(out, request{
 			requestID: requestID{Topic: fmt.Sprintf("%s/%s/%s/%s", step, ref.Type, ref.Item, ref.Key), Occasion: previous.At.UnixMilli()},
 			people:    people, expires: previous.At.Add(deliveryPeriod),
-			subject: "Trình " + verb + " " + name + ": " + s.title(state),
+			subject: s.subject("Trình "+verb+" "+name, state),
 			text: name + " đang chờ đồng chí " + verb + ".\n" + s.titleLine(state) +
 				"\nKính đề nghị đồng chí xem xét, " + verb + " văn bản trong ứng dụng Phòng họp không giấy.",
 		})

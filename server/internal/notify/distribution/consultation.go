@@ -1,7 +1,9 @@
 package distribution
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/notify/reminder"
@@ -22,21 +24,21 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 				r.people = append(r.people, who)
 			}
 		}
-		r.subject = "Trình duyệt phiếu lấy ý kiến: " + s.title(state)
+		r.subject = s.subject("Trình duyệt phiếu lấy ý kiến", state)
 		r.text = "Dự thảo phiếu lấy ý kiến đang chờ đồng chí duyệt để gửi các thành viên.\n" + s.titleLine(state) +
 			"\nKính đề nghị đồng chí xem xét, duyệt trong ứng dụng Phòng họp không giấy."
 	case meeting.StageOpen:
 		occasion := lastOccasion(state, now)
 		r.Topic, r.Occasion, r.expires = "answer", occasion.UnixMilli(), state.Ends
-		r.people, r.subject = state.AwaitedMembers(room.RemovedPersonIDs), "Lấy ý kiến bằng văn bản: "+s.title(state)
+		r.people, r.subject = state.AwaitedMembers(room.RemovedPersonIDs), s.subject("Lấy ý kiến bằng văn bản", state)
 		if occasion.After(state.Consultation.Sent.At) {
-			r.subject = "Nhắc trả lời phiếu lấy ý kiến: " + s.title(state)
+			r.subject = s.subject("Nhắc trả lời phiếu lấy ý kiến", state)
 		}
 		deadline := datefmt.LongTimeAndDate(state.Ends.In(workday.VietnamTimeZone))
 		if slices.ContainsFunc(state.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Plan.CountsSilenceAsConsent() }) {
 			deadline += ". Theo quy chế, quá thời hạn mà không trả lời thì được coi là đồng ý"
 		}
-		r.text = s.titleLine(state) + "\nHạn trả lời: " + deadline +
+		r.text = "Phiếu lấy ý kiến đang chờ đồng chí trả lời.\n" + s.titleLine(state) + "\nHạn trả lời: " + deadline +
 			".\nKính đề nghị đồng chí nghiên cứu tài liệu và cho ý kiến trong ứng dụng Phòng họp không giấy."
 	default:
 		return nil
@@ -56,21 +58,33 @@ func lastOccasion(state meeting.State, now time.Time) time.Time {
 }
 
 // title returns the title of a meeting or consultation for an e-mail. A consultation is usually named after its
-// documents, so its title is withheld if one of them is confidential.
+// documents, so the result is empty if one of them is confidential.
 func (s Service) title(state meeting.State) string {
 	isConfidential := func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() || s.Registry.IsConfidential(d.LatestVersion().Hash)
 	}
 	if state.Purpose == meeting.ForOpinions && slices.ContainsFunc(state.Contents[meeting.ConsultationItem].Documents, isConfidential) {
-		return "xem trong ứng dụng"
+		return ""
 	}
-	return state.Title
+	return strings.TrimSuffix(state.Title, ".")
+}
+
+// subject returns the subject of an e-mail: the action, and the title unless it is withheld.
+func (s Service) subject(action string, state meeting.State) string {
+	return strings.TrimSuffix(action+": "+s.title(state), ": ")
 }
 
 // titleLine returns the sentence that names a meeting or consultation.
 func (s Service) titleLine(state meeting.State) string {
 	if state.Purpose == meeting.ForOpinions {
-		return "Nội dung lấy ý kiến: " + s.title(state) + "."
+		return "Nội dung lấy ý kiến: " + cmp.Or(s.title(state), "xem trong ứng dụng") + "."
 	}
-	return "Cuộc họp: " + state.Title + "."
+	line, day := "Cuộc họp: "+s.title(state), state.Starts
+	if len(state.Sittings) > 0 {
+		day = state.Sittings[0].Started
+	}
+	if !day.IsZero() { // regular meetings often have the same title
+		line += ", " + datefmt.LongDate(day.In(workday.VietnamTimeZone))
+	}
+	return line + "."
 }
