@@ -66,10 +66,7 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 }
 
 func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.Step) protocol.OfficialNotice {
-	doc, subject := s.OfficialDocument(ref), ""
-	if ref.Item == "" {
-		subject = s.OfficialSubject(ref)
-	}
+	doc := s.OfficialDocument(ref)
 	v, until := doc.Latest(), time.Time{}
 	switch step {
 	case official.StepComment:
@@ -78,7 +75,10 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 		v, _ = doc.InForce()
 		until = v.Issued.At.Add(issuedNoticePeriod)
 	}
-	hash := ""
+	var subject, hash string
+	if ref.Item == "" {
+		subject = s.OfficialSubject(ref, v)
+	}
 	if step != official.StepSubmit {
 		hash = v.LatestFile().Hash
 	}

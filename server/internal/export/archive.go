@@ -121,7 +121,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 		}
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.LatestFile().Hash, Document: sip.Document{
 			Kind: v.Ref.Type.TitleWithKey(v.Ref.Key), Date: v.Issued.At, Issuer: office.Units[v.Issuing.Issuer].Name,
-			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref), s.Title),
+			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title),
 			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
 		if v.Number.Serial > 0 {
 			e.Number, e.Symbol, e.Date = v.Number.Text(""), v.Issuing.Symbol, v.Number.Day()

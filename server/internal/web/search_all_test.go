@@ -3,6 +3,7 @@ package web_test
 import (
 	"database/sql" //nolint:depguard // the benchmark compares with a raw query
 	"fmt"
+	"net/http"
 	"net/url"
 	"path/filepath"
 	"strings"
@@ -279,4 +280,27 @@ func TestSearchFindsIssuedDocumentsByNumber(t *testing.T) { // [H24a] [O9]
 	}
 	f.markErased(v.File.Hash)
 	f.guest.wantFound(v.NumberText(), "")
+}
+
+func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a] [O9]
+	f := newOfficialFixture(t, servertest.New(t)).withAnotherMeeting("m2")
+	ref, today := meeting.OfficialRef{Type: official.Report, Key: "figures"}, org.DateOf(f.room.Now())
+	settings := official.Settings{Subject: "Tổng hợp quý", Statistics: org.Period{From: today, Until: today},
+		Issuing: signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest})}
+	wantSubject := func(want, hidden string) {
+		t.Helper()
+		f.guest.wantFound(want, "m2 0: official//0")
+		f.guest.wantFound(hidden, "")
+		if got := f.room.Services().Registry.Received(servertest.Guest)[0].Official[0].Subject; got != want {
+			t.Errorf("the meeting list has the subject %q, want %q", got, want)
+		}
+	}
+	f.configure(ref, settings)
+	f.issue(ref, 1)
+	f.secretary.runCommand("m2", meeting.CorrectOfficial{OfficialRef: ref, Version: 1, Reason: "Ghi nhầm"})
+	settings.Subject = "Kiểm điểm cán bộ"
+	f.secretary.expectStatus("PUT", f.path(ref, "/settings"), protocol.ConfigureOfficial{Version: 2, Settings: settings}, http.StatusOK)
+	wantSubject("Tổng hợp quý", settings.Subject)
+	f.issue(ref, 2)
+	wantSubject(settings.Subject, "Tổng hợp quý")
 }

@@ -125,7 +125,8 @@ func (s State) AdoptedText(ref OfficialRef) (draft Document, version Version, ok
 
 // OfficialSubject returns what distinguishes a document from others of its kind, in at most official.MaxSubject runes: its
 // subject, the title of the adopted text or the question of the vote. It is empty for a document without a key.
-func (s State) OfficialSubject(ref OfficialRef) string {
+// An approved version v keeps the subject that it was approved with.
+func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
 	draft, _, _ := s.AdoptedText(ref)
@@ -133,6 +134,7 @@ func (s State) OfficialSubject(ref OfficialRef) string {
 		vote.Plan.Question += fmt.Sprintf(" (vòng %d)", vote.EarlierRounds+1)
 	}
 	draft.Title = strings.TrimPrefix(draft.Title, "Dự thảo ")
-	subject := []rune(strings.Join(strings.Fields(cmp.Or(s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question)), " "))
+	words := strings.Fields(cmp.Or(v.Subject, s.OfficialDocument(ref).Settings.Subject, draft.Title, vote.Plan.Question))
+	subject := []rune(strings.Join(words, " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
 }

@@ -145,7 +145,10 @@ func (all Documents) Apply(e Event, action Action) Documents {
 	if t.Version != len(d.Versions) || t.Version == 0 {
 		return all
 	}
-	if _, issues := e.(VersionIssued); issues {
+	switch e.(type) {
+	case VersionApproved:
+		d.Versions[t.Version-1].Subject = d.Settings.Subject
+	case VersionIssued:
 		d.changeStates(Issued, Replaced)
 	}
 	d.Versions[t.Version-1] = d.Latest().apply(e, action)

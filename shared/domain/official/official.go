@@ -148,6 +148,8 @@ type Version struct {
 	// Returned is set from the chair's return until the next submission.
 	Returned Action `json:"returned,omitzero"`
 	Approved Action `json:"approved,omitzero"`
+	// Subject is Settings.Subject at the time of approval. A correction may change the settings.
+	Subject string `json:"subject,omitempty"`
 	// Revisions holds the digitally signed files, oldest first. Scan is the scan of the signed paper.
 	Revisions []Revision `json:"revisions,omitempty"`
 	Scan      File       `json:"scan,omitzero"`

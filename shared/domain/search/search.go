@@ -50,7 +50,7 @@ func New(s meeting.State) (out Index) {
 	for _, ref := range s.RecordedOfficialRefs() {
 		if v, ok := s.OfficialDocument(ref).InForce(); ok {
 			at := OfficialLocation(s, meeting.OfficialVersion{Ref: ref, Version: v})
-			add(&out.texts, at, at.Title+" "+s.OfficialSubject(ref))
+			add(&out.texts, at, at.Title+" "+s.OfficialSubject(ref, v))
 		}
 	}
 	numbers := s.ItemNumbers()

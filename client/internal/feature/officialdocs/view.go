@@ -137,7 +137,7 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 		row.Hash = v.LatestFile().Hash
 	}
 	_, _, isAdopted := c.State.AdoptedText(ref)
-	row.Subject = c.State.OfficialSubject(ref)
+	row.Subject = c.State.OfficialSubject(ref, v)
 	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
 	if v.AcceptsComments(c.Now) {
 		row.CommentsUntil = v.CommentsUntil
