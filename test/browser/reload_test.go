@@ -99,10 +99,12 @@ func (b *browserTab) countInDB(storeName, getMethod, jsPredicate string) int {
 }
 
 // recordCommands starts recording the page turns that the tab sends. The returned function gives a map from each command
-// ID to the number of times that command was sent.
+// ID to the highest number of times that the command was sent on one connection. A new connection must repeat the
+// unanswered commands ([C9]), and the client reconnects whenever its health check times out.
 func (b *browserTab) recordCommands() func() map[string]int {
 	b.t.Helper()
-	sent := map[string]int{}
+	type transmission struct{ socket, command string }
+	sent := map[transmission]int{}
 	err := chromedp.Listen(b.ctx, func(e any) {
 		frame, ok := e.(*network.EventWebSocketFrameSent)
 		var m protocol.Message
@@ -111,7 +113,7 @@ func (b *browserTab) recordCommands() func() map[string]int {
 		}
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		sent[m.Command]++
+		sent[transmission{string(frame.RequestID), m.Command}]++
 	})
 	if err != nil {
 		b.t.Fatal(err)
@@ -120,8 +122,8 @@ func (b *browserTab) recordCommands() func() map[string]int {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		out := map[string]int{}
-		for id, n := range sent {
-			out[id] = n
+		for key, n := range sent {
+			out[key.command] = max(out[key.command], n)
 		}
 		return out
 	}
@@ -141,8 +143,21 @@ func (srv *testServer) waitUntilPagePresented(b *browserTab, pageNumber int) {
 	b.waitFor("the server has the page turn", func() bool { return srv.meetingState().Contents[srv.item].Shown.Page == pageNumber })
 }
 
-// The presenter's tablet goes offline, turns the page and reloads. It restarts offline on the same page, and sends the
-// command once when back online.
+// countItemEvents returns the number of events in the stream of the presented item.
+func (srv *testServer) countItemEvents() uint64 {
+	srv.t.Helper()
+	var view protocol.MeetingView
+	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
+	for _, v := range view.Streams {
+		if v.Stream == protocol.ItemStream(srv.meetingID, string(srv.item)) {
+			return v.Seq
+		}
+	}
+	return 0
+}
+
+// The presenter's tablet goes offline, turns the page and reloads. It restarts offline on the same page, and sends each
+// command once per connection when back online. The server executes each command once.
 func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -166,7 +181,7 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 3)
 	b.waitForPageTurnInOutbox(3)
-	sent := b.recordCommands()
+	sent, eventsBefore := b.recordCommands(), h.countItemEvents()
 	from = time.Now()
 	b.reload()
 	b.waitForPage(all, 3)
@@ -185,11 +200,14 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 	for id, n := range sent() {
 		if n != 1 {
-			t.Errorf("command %s was sent %d times", id, n)
+			t.Errorf("command %s was sent %d times on one connection", id, n)
 		}
 	}
 	if n := len(sent()); n != 2 {
 		t.Errorf("%d commands were sent, want 2", n)
+	}
+	if n := h.countItemEvents() - eventsBefore; n != 2 {
+		t.Errorf("the server recorded %d events, want 2", n)
 	}
 	b.assertNoConsoleErrors()
 }
