@@ -170,7 +170,7 @@ func (m *firstMeeting) requestDocument() error {
 func (m *firstMeeting) prepareVote() error {
 	return runAll(m.click("Quy chế tiếp dân"), m.see(m.label("agenda.item", "4")), func() error { return m.secretary.ScrollDownAt(m.ctx, m.label("desk.add_documents")) },
 		m.button("vote.desk.add"), m.see(m.label("vote.desk.question")), m.typeText(m.secretary, "Thong qua quy che"),
-		m.button("vote.kind.adoption"), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.add_item")), m.screenshot("editor"))
+		m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.add_item")), m.screenshot("editor"))
 }
 
 func (m *firstMeeting) publish() error {

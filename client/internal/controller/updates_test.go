@@ -72,13 +72,19 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 			t.Errorf("the new item is not marked")
 		}
 	}
-	// Opening the new version clears the document's "new" mark. Viewing the meeting clears the other marks.
+	// Opening the new version clears the document's "new" mark. Viewing the meeting clears those of the date and the item.
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
 		return slices.Equal(kindsOfUpdates(phone.Agenda.Updates()), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
 	})
-	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.Updates()) == 0 })
+	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.Updates()) <= 1 })
+	left := phone.Agenda.Updates()
+	if len(left) != 1 || left[0].Kind != agenda.UpdateKindDocument {
+		t.Fatalf("updates after viewing the meeting: %v, want the unopened document", kindsOfUpdates(left))
+	}
+	phone.mustSucceed(phone.Reader.OpenDocument(id, item, left[0].Document.ID, 0, 1))
+	phone.Reader.LeaveReader(id)
 	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.Updates()) == 0 })
 	if !tablet.Agenda.Meeting(id).Items[1].AddedAfterInvitation || tablet.Agenda.Meeting(id).Items[1].ID != added {
 		t.Error("an item added later is not marked for everyone")

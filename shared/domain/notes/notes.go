@@ -32,10 +32,10 @@ const ReducerVersion = 3
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
-	layers                 map[meeting.LayerID]ink.Layer
-	readingPositionByLayer map[meeting.LayerID]Position // last reading positions
-	bookmarks              map[meeting.LayerID]map[pageKey]Position
-	lastSeenAt             time.Time // when the meeting was last viewed
+	layers                  map[meeting.LayerID]ink.Layer
+	readingPositionByLayer  map[meeting.LayerID]Position // last reading positions
+	bookmarks               map[meeting.LayerID]map[pageKey]Position
+	firstSeenAt, lastSeenAt time.Time // when the meeting was viewed
 }
 
 // Event is one change to the notes on a document.
@@ -130,7 +130,9 @@ func (s State) exceededLimit() string {
 // Apply returns the state after one event. It never fails: an invalid event changes nothing.
 func Apply(s State, e Event) State {
 	if _, ok := e.Body.(MeetingSeen); ok {
-		s.lastSeenAt = e.At
+		if s.lastSeenAt = e.At; s.firstSeenAt.IsZero() {
+			s.firstSeenAt = e.At
+		}
 		return s
 	}
 	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
@@ -217,6 +219,7 @@ type savedState struct {
 	Positions []savedPosition `json:"positions,omitempty"`
 	Bookmarks []savedPosition `json:"bookmarks,omitempty"`
 	Seen      time.Time       `json:"seen,omitzero"`
+	FirstSeen time.Time       `json:"first_seen,omitzero"`
 }
 
 type savedLayer struct {
@@ -232,7 +235,7 @@ func (s State) Snapshot() ([]byte, error) {
 		out.Layers = append(out.Layers, savedLayer{id.Item, id.Document, s.layers[id]})
 	}
 	out.Positions, out.Bookmarks = s.savedPositions()
-	out.Seen = s.lastSeenAt
+	out.FirstSeen, out.Seen = s.firstSeenAt, s.lastSeenAt
 	return json.Marshal(out)
 }
 
@@ -246,6 +249,6 @@ func Restore(snapshot []byte) (State, error) {
 	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}
-	s.lastSeenAt = in.Seen
+	s.firstSeenAt, s.lastSeenAt = in.FirstSeen, in.Seen
 	return s.restorePositions(in.Positions, in.Bookmarks), nil
 }

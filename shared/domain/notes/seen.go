@@ -15,6 +15,9 @@ type MeetingSeen struct{}
 // Kind implements ink.Body.
 func (MeetingSeen) Kind() string { return "meeting.seen" }
 
+// FirstSeenAt returns when the person first viewed the meeting, or zero.
+func (s State) FirstSeenAt() time.Time { return s.firstSeenAt }
+
 // LastSeenAt returns when the person last viewed the meeting, or zero.
 func (s State) LastSeenAt() time.Time { return s.lastSeenAt }
 

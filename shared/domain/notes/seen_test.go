@@ -52,6 +52,9 @@ func TestMarkMeetingSeen(t *testing.T) {
 		t.Fatal(err)
 	}
 	back, err := notes.Restore(kept)
+	if !back.FirstSeenAt().Equal(testTime) {
+		t.Errorf("first seen at %v, want %v", back.FirstSeenAt(), testTime)
+	}
 	if err != nil || !back.LastSeenAt().Equal(later) || back.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
 		t.Errorf("kept as %s: %v, %v", kept, back.LastSeenAt(), err)
 	}

@@ -68,8 +68,8 @@ func (svc *Service) ReadingList() ReadingListView {
 	return readingListView(svc.device.SessionView(), svc.device.Now())
 }
 
-// Updates lists the changes since the user last viewed each loaded upcoming meeting, earliest meeting first. A new version
-// of a document that the user has read stays until they open it.
+// Updates lists the changes since the user last viewed each loaded upcoming meeting, earliest meeting first. A document
+// or version that came after their first view stays until they open it.
 func (svc *Service) Updates() (out []ReadingListEntry) {
 	v, now := svc.device.SessionView(), svc.device.Now()
 	for _, m := range slices.Backward(v.MeetingList) {
@@ -88,7 +88,7 @@ func (svc *Service) Updates() (out []ReadingListEntry) {
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	// A new document is no reason to mark the meeting: its entry should stay until the document is opened.
+	// A new document is no reason to mark the meeting: its entry stays until the document is opened.
 	isUnseen := func(e ReadingListEntry) bool { return e.Document.ID == "" && e.ChangedAt.After(at.lastViewedAt()) }
 	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || slices.ContainsFunc(at.updatesSinceLastView(), isUnseen)) {
 		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
@@ -129,7 +129,7 @@ func (c MeetingContext) lastViewedAt() time.Time { return c.View.Notes[c.ID].Las
 // updatesSinceLastView lists the changes since the user last viewed the meeting. It returns nil for a meeting that was
 // never viewed, because the whole meeting is then marked as new.
 func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
-	since := c.lastViewedAt()
+	since, firstView := c.lastViewedAt(), c.View.Notes[c.ID].FirstSeenAt()
 	if since.IsZero() {
 		return nil
 	}
@@ -155,13 +155,13 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 		}
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
-			if row.HasOpenedLatest() || !row.UploadedAt.After(since) && !row.HasUnreadVersion() {
+			if row.HasOpenedLatest() || !row.UploadedAt.After(firstView) && !row.HasUnreadVersion() {
 				continue
 			}
 			e := c.newReadingListEntry(id)
 			e.Document = row
 			kind := UpdateKindVersion
-			if v, _ := d.Version(1); v.At.After(since) && row.LastReadPage == 0 {
+			if v, _ := d.Version(1); v.At.After(firstView) && row.LastReadPage == 0 {
 				kind = UpdateKindDocument
 			}
 			add(kind, d.LatestVersion().At, e)

@@ -44,9 +44,9 @@ func (c meetingContext) fillPresenterActions(out *View) {
 		return
 	}
 	out.CurrentItem = cur
-	out.CanRequestPresenterRole = c.WouldCommandChangeState(meeting.RequestPresenter{Item: cur})
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})
+	out.CanRequestPresenterRole = !out.CanTakePresenterRole && c.WouldCommandChangeState(meeting.RequestPresenter{Item: cur})
 	out.CanReturnAllToPresenter = c.WouldCommandChangeState(meeting.RecallFollowers{Item: cur})
 	out.ReturnToPresenterCount = c.State.Contents[cur].RecallCount
 }

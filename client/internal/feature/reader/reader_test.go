@@ -18,6 +18,9 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	if r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Phase != meeting.Open || r.Waiting.PresenterRequests != 0 {
 		t.Errorf("%+v", r)
 	}
+	if readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime).CanRequestPresenterRole {
+		t.Error("the chair is offered to ask for what they can take")
+	}
 	m.MustExecute("ngan", meeting.RequestPresenter{Item: "1"})
 	if r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Waiting.PresenterRequests != 1 {
 		t.Error("the chair's reader does not show the request")

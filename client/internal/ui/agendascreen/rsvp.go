@@ -19,12 +19,12 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	m := a.Agenda.Meeting(meetingID)
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
-	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 600)
+	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 460)
 	column.Add(a.buildReplyButtons(meetingID, dialog.Hide))
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
-// buildReplyButtons returns a button for each reply, and one to give none.
+// buildReplyButtons returns a button for each reply, and one to give none. They are too long for one row.
 func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
@@ -36,9 +36,9 @@ func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) fyne.Canv
 			}
 		}).IgnoringSecondTap()
 	}
-	return widget.DialogButtons(widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
-		button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
-		button(meeting.Coming, widget.ButtonFilled))
+	return widget.Column(8, button(meeting.Coming, widget.ButtonFilled),
+		button(meeting.SendsSubstitute, widget.ButtonTinted), button(meeting.Absent, widget.ButtonTinted),
+		widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap())
 }
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.

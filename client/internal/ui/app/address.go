@@ -28,10 +28,13 @@ import (
 //
 // The client itself requests these, when it has loaded the program that includes the desk:
 //
+//	/desk/invitation
 //	/console/desk/meeting/MEETING
 //	/console/reports/meeting/MEETING
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
+
+const unitInvitationAddress = "/desk/invitation"
 
 type (
 	pollView interface{ ConsultationID() string }
@@ -127,6 +130,8 @@ func (a *App) openAddress(address string) {
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
 	switch {
 	case id == "":
+	case address == unitInvitationAddress:
+		a.openUnitInvitation()
 	case place == shell.PlaceOpinions:
 		a.Consultations.Open(id)
 	case place == shell.PlaceTasks:
@@ -142,6 +147,14 @@ func (a *App) openAddress(address string) {
 		a.Reports.Open(meetingID)
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+	}
+}
+
+func (a *App) openUnitInvitation() {
+	if v, ok := a.Shell.TopView().(*shell.ConsoleView); ok {
+		if desk, ok := v.Console.(interface{ OpenUnitInvitation() }); ok {
+			desk.OpenUnitInvitation()
+		}
 	}
 }
 

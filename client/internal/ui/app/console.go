@@ -19,6 +19,7 @@ func (a *App) connectConsoleCallbacks() {
 			a.Shell.PushConsole("role.secretary", func() shell.Console { return consoles.Secretary(id, window, links) })
 		}
 		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
+		a.Home.OpenUnitInvitation = func() { a.openAddress(unitInvitationAddress) }
 	}
 	if consoles.Statistics != nil {
 		a.openStatistics = func() {
@@ -57,6 +58,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 		}
 	}
 	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
+	a.Home.OpenUnitInvitation = func() { open(unitInvitationAddress) }
 	a.openServerConsole = func() { open("/server") }
 	a.openStatistics = func() { open("/statistics") }
 	a.Reports.LoadDesk = func(id string) {

@@ -77,12 +77,17 @@ func (v *rollCallPage) fetchConnectedIfDue() {
 func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
 
 func (v *rollCallPage) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
+	h := widget.PageHeader{Title: v.Title(), Actions: v.headerActions()}
+	var inToolbar []fyne.CanvasObject
+	if v.Shell.IsCompact() { // a fixed button would leave too little space for the list
+		inToolbar, h.Actions = h.Actions, nil
+	}
+	top := v.Shell.Header(h)
 	a := v.attendanceView
 	if !a.MeetingExists {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := []fyne.CanvasObject{v.quorumSummary(), v.toolbar(), v.table}
+	objects := []fyne.CanvasObject{v.quorumSummary(), v.toolbar(inToolbar), v.table}
 	v.updateTable()
 	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
@@ -97,13 +102,18 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(a.Status))), v.selectionFooter())
 }
 
-// toolbar returns the search field and the buttons for the whole list.
-func (v *rollCallPage) toolbar() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{v.search, widget.NewButton(i18n.T("seats.title"), widget.ButtonTinted, func() { v.openSeatingPlan(v.meetingID) }).WithIcon(icons.LayoutGrid)}
-	if v.attendanceView.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
-		objects = append(objects, widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).WithIcon(icons.Users))
+// toolbar returns the search field, the button for the seating plan, and actions.
+func (v *rollCallPage) toolbar(actions []fyne.CanvasObject) fyne.CanvasObject {
+	seats := widget.NewButton(i18n.T("seats.title"), widget.ButtonTinted, func() { v.openSeatingPlan(v.meetingID) })
+	return widget.Row(8, 0, append([]fyne.CanvasObject{v.search, seats.WithIcon(icons.LayoutGrid)}, actions...)...)
+}
+
+func (v *rollCallPage) headerActions() []fyne.CanvasObject {
+	if !v.attendanceView.CanRecordAttendance || v.countPeopleWithoutRecordedPresence() == 0 {
+		return nil
 	}
-	return widget.Row(8, 0, objects...)
+	markAll := func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.ButtonFilled, markAll).WithIcon(icons.Users)}
 }
 
 // quorumSummary shows how many members are present, how many the quorum requires, and which rule sets the quorum. It

@@ -115,7 +115,7 @@ func (f *answerForm) upload(files []admin.File) {
 	f.page.Shell.Update()
 }
 
-func (f *answerForm) buildFooter() fyne.CanvasObject {
+func (f *answerForm) buttons() []fyne.CanvasObject {
 	v := f.page
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
@@ -123,10 +123,16 @@ func (f *answerForm) buildFooter() fyne.CanvasObject {
 			f.change(func() { v.form = nil })
 		})))
 	}
-	if f.problem == "" {
-		return pane.ButtonFooter(buttons...)
+	return buttons
+}
+
+// withProblem shows below body why the answer was not sent. f may be nil.
+func (f *answerForm) withProblem(body fyne.CanvasObject) fyne.CanvasObject {
+	if f == nil || f.problem == "" {
+		return body
 	}
-	return widget.Column(0, pane.BannerStack([]fyne.CanvasObject{widget.NewBanner(widget.BannerError, f.problem, "", nil)}), pane.ButtonFooter(buttons...))
+	banner := widget.NewBanner(widget.BannerError, f.problem, "", nil)
+	return widget.NewTopMiddleBottomLayout(nil, body, pane.BannerStack([]fyne.CanvasObject{banner}))
 }
 
 // ballots returns the answer, or what is missing from it.

@@ -72,18 +72,14 @@ func (v *page) Draw() fyne.CanvasObject {
 		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
 	}
 	objects := slices.Concat(v.buildHeader(), v.buildStateBanners(), v.official.Draw(), v.buildDocuments("consultation.documents", v.view.Documents))
-	var footer fyne.CanvasObject
 	if v.form != nil {
-		objects, footer = append(objects, v.form.build()...), v.form.buildFooter()
+		objects, h.Actions = append(objects, v.form.build()...), v.form.buttons()
 	} else {
 		objects = slices.Concat(objects, v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
 	}
 	objects = append(objects, v.buildMembers()...)
 	body := widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
-	if footer != nil {
-		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), body, footer)
-	}
-	return v.Shell.ActionPage(h, body)
+	return v.Shell.ActionPage(h, v.form.withProblem(body))
 }
 
 func (v *page) buildPlaceholder() fyne.CanvasObject {

@@ -118,6 +118,9 @@ func New(stack *pane.Stack, services Services, meetingID string, files filepicke
 	return s
 }
 
+// OpenUnitInvitation lets the administrator of an invited unit name who attends.
+func (s *Screen) OpenUnitInvitation() { s.unitPages.OpenInvitation() }
+
 // Close saves the valid input of any open autosaving form. Server responses that arrive after Close are ignored. File
 // uploads continue in the background.
 func (s *Screen) Close() {

@@ -92,17 +92,17 @@ func (c *Section) openQueueOptions() {
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
 			func(i int) { c.showCommandResult(c.submit(meeting.CloseSpeakerList{Item: c.view.Item, On: i == 1})) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
-			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
+			widget.NewText(i18n.T("floor.each"), widget.StyleSecondary),
 			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
-			widget.NewText(i18n.T("floor.clock"), widget.StyleStrong),
+			widget.NewText(i18n.T("floor.clock"), widget.StyleSecondary),
 			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[v.ClockOnProjector],
 				func(i int) { c.showCommandResult(c.submit(meeting.SetSpeakerClock{On: i == 1})) }),
-			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
+			widget.NewText(i18n.T("floor.order"), widget.StyleSecondary),
 			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) {
 				c.showCommandResult(c.submit(meeting.SortFloorRequests{Item: c.view.Item, By: queueSortOrders[i]}))
 			}),
-			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
-			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
+			widget.NewText(i18n.T("floor.list"), widget.StyleSecondary), list,
+			widget.NewText(i18n.T("question.title"), widget.StyleSecondary),
 			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
 				func(i int) { c.showCommandResult(c.submit(meeting.EnableQuestions{On: i == 1})) }))
 	})

@@ -32,6 +32,7 @@ type Area struct {
 	OpenDocument         func(meetingID string, item meeting.ItemID, doc meeting.DocumentID) // without doc, it opens the item
 	OpenOfficial         func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
 	OpenConsultation     func(id string)
+	OpenUnitInvitation   func()
 	OpenTask             func(id task.ID)
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	OpenAuditLog         func()                 // nil if that screen is not available

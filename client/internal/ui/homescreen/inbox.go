@@ -49,7 +49,7 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.ReadAuditAlert:    {icons.Eye, "inbox.read_audit_alert", openAuditLog},
 }
 
-func openUnits(a *Area, _ inbox.Row)         { a.Shell.OpenPlace(shell.PlaceDesk) }
+func openUnits(a *Area, _ inbox.Row)         { a.OpenUnitInvitation() }
 func openAuditLog(a *Area, _ inbox.Row)      { a.Shell.OpenPlace(shell.PlaceAudit) }
 func openPoll(a *Area, r inbox.Row)          { a.OpenConsultation(r.Meeting) }
 func openUpdate(a *Area, r inbox.Row)        { a.OpenDocument(r.Meeting, r.Item, r.Document) }

@@ -139,7 +139,7 @@ func TestLongInboxHasItsOwnPage(t *testing.T) {
 	f := screentest.FakeWithNewDocuments()
 	f.UpdateEntries = slices.Repeat(f.UpdateEntries, 3)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.Tap("Xem tất cả (12)"); len(screentest.FindAll[*widget.Card](s)) != 12 {
+	if s.Tap("Xem tất cả · 12"); len(screentest.FindAll[*widget.Card](s)) != 12 {
 		t.Error("not all rows are listed")
 	}
 }

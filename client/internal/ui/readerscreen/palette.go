@@ -52,9 +52,7 @@ var penWidthLabelKeys = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.th
 // buildAnnotateToggleButton returns the button that toggles between reading and annotating.
 func (p *annotator) buildAnnotateToggleButton() *widget.IconButton {
 	if p.view.IsDrawingEnabled() {
-		b := widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggleDrawing)
-		b.SetSelected(true)
-		return b
+		return widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggleDrawing)
 	}
 	return widget.NewIconButton(icons.Pencil, i18n.T("ink.write"), p.toggleDrawing)
 }

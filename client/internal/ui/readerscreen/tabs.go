@@ -132,7 +132,9 @@ func (t *tabStrip) snapshot() []tabState {
 	titles := map[agenda.Position]string{}
 	for _, item := range r.Agenda.Meeting(r.meetingID).Items {
 		for _, d := range item.Documents {
-			titles[agenda.Position{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
+			if !d.IsWithdrawn() {
+				titles[agenda.Position{Item: item.ID, Place: meeting.PageRef{Document: d.ID}}] = d.Title
+			}
 		}
 	}
 	name := func(s agenda.Position) (string, bool) {

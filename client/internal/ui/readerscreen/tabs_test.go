@@ -2,9 +2,11 @@ package readerscreen
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
@@ -123,5 +125,42 @@ func TestTabScreenshots(t *testing.T) {
 			}
 			s.AssertScreenshot(c.name)
 		})
+	}
+}
+
+func TestWithdrawnDocumentLosesItsTab(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	s.Fake.ReaderView = secondDocumentView()
+	if s.Update(); len(r.tabs.shownTabs) != 2 {
+		t.Fatalf("tabs %+v", r.tabs.shownTabs)
+	}
+	s.Fake.MeetingView.Items[1].Documents[0].IsErased = true
+	if s.Update(); len(r.tabs.shownTabs) != 0 {
+		t.Errorf("tabs after the erasure: %+v", r.tabs.shownTabs)
+	}
+}
+
+type emptyPanel struct{ shell.PanelView }
+
+func (emptyPanel) Model() any              { return 0 }
+func (emptyPanel) Title() string           { return "" }
+func (emptyPanel) Draw() fyne.CanvasObject { return &fyne.Container{} }
+
+func TestWithdrawnDocumentDisappearsBelowAPanel(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	s.Push(emptyPanel{})
+	isDrawn := func() bool {
+		return slices.Contains(test.LaidOutObjects(s.Host.Stack.Object()), fyne.CanvasObject(r.pageView))
+	}
+	if !isDrawn() {
+		t.Fatal("the panel hides the document")
+	}
+	s.Fake.ReaderView.DocumentHash, s.Fake.ReaderView.Document.BlockedCode = "", "recalled"
+	if s.Update(); isDrawn() {
+		t.Error("the recalled document is still drawn")
 	}
 }

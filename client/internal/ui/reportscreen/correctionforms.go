@@ -24,7 +24,7 @@ import (
 
 // correctionForm is what the forms for attendance and for speakers share: the reason, the error and the save button.
 type correctionForm struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	reason    *input.TextField

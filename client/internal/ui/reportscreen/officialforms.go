@@ -2,6 +2,7 @@ package reportscreen
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
@@ -23,7 +23,7 @@ import (
 
 // stepForm is a screen that asks for the input of one step, such as a reason or a number.
 type stepForm struct {
-	shell.BaseView
+	shell.PanelView
 	shell                    *shell.Shell
 	title, help, submitLabel string
 	fields                   []*input.TextField
@@ -58,10 +58,9 @@ func (v *stepForm) Draw() fyne.CanvasObject {
 	if v.failure != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerError, v.failure, "", nil))
 	}
-	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit).WithHeight(widget.ButtonHeightLarge)
+	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit)
 	submit.SetEnabled(!v.busy)
-	return widget.NewTopMiddleBottomLayout(v.shell.Header(widget.PageHeader{Title: v.title}),
-		pane.FillScrollWithColumn(v.scroll, 680, append(objects, widget.NewWrappingRow(theme.Gap, append([]fyne.CanvasObject{submit}, v.otherButtons...)...))...), nil)
+	return v.shell.FormPage(v.scroll, objects, append(slices.Clip(v.otherButtons), submit)...)
 }
 
 func (v *stepForm) submit() {
@@ -185,7 +184,7 @@ func (v *officialPage) openNumberForm() {
 	f.fields = []*input.TextField{serial, date}
 	if v.Agenda.Meetings().CanCreate {
 		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, func() { v.openRegister(now.Year()) })
-		f.otherButtons = []fyne.CanvasObject{register.WithHeight(widget.ButtonHeightLarge)}
+		f.otherButtons = []fyne.CanvasObject{register}
 	}
 	f.send = func(done func(error)) bool {
 		var n official.Number

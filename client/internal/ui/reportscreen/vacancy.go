@@ -34,7 +34,7 @@ func (a *Area) buildVacancyBanner(meetingID string, v officialdocs.Vacancy) fyne
 
 // vacancyPage lets a secretary choose who approves or prepares minutes that have nobody to do so.
 type vacancyPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	vacancy   officialdocs.Vacancy

@@ -190,9 +190,16 @@ func (s *Harness) Tap(label string) {
 			}
 		}
 	}
-	if !uitest.TapText(s.Window.Canvas(), label) {
-		s.T.Fatalf("no control is labelled %q", label)
+	if uitest.TapText(s.Window.Canvas(), label) {
+		return
 	}
+	for _, o := range uncoveredObjects(on) {
+		if b, ok := o.(*widget.IconButton); ok && b.Name() == label { // its label is not drawn
+			b.Tapped(nil)
+			return
+		}
+	}
+	s.T.Fatalf("no control is labelled %q", label)
 }
 
 // ShowsText reports whether the text is on the screen.

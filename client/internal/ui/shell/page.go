@@ -1,6 +1,9 @@
 package shell
 
 import (
+	"reflect"
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/agenda"
@@ -24,18 +27,39 @@ type PanelView struct{ BaseView }
 
 func (PanelView) fitsPanel() {}
 
-// panelUseOf is called before v opens. A document does not stay visible below another view, where it would not be
-// removed when the user loses access to it.
-func (s *Shell) panelUseOf(v View) pane.PanelUse {
+func panelUseOf(v View) pane.PanelUse {
 	switch v.(type) {
 	case interface{ fillsWindow() }:
 		return pane.PagesInPanel
 	case interface{ fitsPanel() }:
-		if _, isOverDocument := s.TopView().(interface{ fillsWindow() }); !isOverDocument {
-			return pane.BaseInPanel
-		}
+		return pane.BaseInPanel
 	}
 	return pane.NoPanels
+}
+
+// fullWindowView returns the FullWindowView that is on top or has only panels over it, or nil.
+func (s *Shell) fullWindowView() View {
+	for _, v := range slices.Backward(s.viewStack) {
+		if use := panelUseOf(v); use == pane.PagesInPanel {
+			return v
+		} else if use == pane.NoPanels {
+			break
+		}
+	}
+	return nil
+}
+
+// refreshCoveredView updates a document below a panel, because it must disappear when the user loses access to it.
+func (s *Shell) refreshCoveredView() {
+	v := s.fullWindowView()
+	if v == nil || v == s.TopView() {
+		s.coveredModel = nil
+		return
+	}
+	if m := v.Model(); s.NeedsFullRedraw() || !reflect.DeepEqual(m, s.coveredModel) {
+		s.coveredModel = m
+		s.Host.Stack.SetCoveredBase(v.Draw())
+	}
 }
 
 // ActionPage lays out a Header and body. In a PanelView, or if the title needs the width, h.Actions go to the bottom right.

@@ -116,7 +116,7 @@ func (s *Shell) navigationForm() navigation.Form {
 }
 
 func (s *Shell) showsNavigation() bool {
-	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
+	fillsWindow := s.fullWindowView() != nil
 	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || s.isAtPlace() && s.Host.Stack.Depth() == 0)
 }
 

@@ -59,6 +59,7 @@ type Shell struct {
 	screenHosts    map[int]*pane.Host // by index in viewStack
 	openedPlace    PlaceID            // of the second view, if OpenPlace opened it
 	lastDrawnModel any                // model of the top view when it was last drawn; nil forces a redraw
+	coveredModel   any                // see refreshCoveredView
 
 	frame              *frame
 	footer             *pane.Component

@@ -124,9 +124,8 @@ func (s *Shell) Push(v View) {
 }
 
 func (s *Shell) openScreen(v View) {
-	panels := s.panelUseOf(v)
 	s.viewStack = append(s.viewStack, v)
-	s.Host.Stack.OpenScreen(panels)
+	s.Host.Stack.OpenScreen(panelUseOf(v))
 }
 
 // closeScreen removes the top view with its pages, and returns it for the caller to close.
@@ -191,6 +190,7 @@ func (s *Shell) Refresh() {
 	}
 	s.refreshNavigation()
 	s.refreshFooter()
+	s.refreshCoveredView()
 	s.refreshView()
 	if _, isConsole := s.TopView().(*ConsoleView); !isConsole {
 		s.Host.Stack.Refresh()

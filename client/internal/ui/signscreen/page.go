@@ -29,7 +29,7 @@ import (
 
 // signPage asks how to sign, and for the PIN. It starts with the person's last choice and with the PIN field focused.
 type signPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	document signing.Document
 	title    string

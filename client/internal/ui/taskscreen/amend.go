@@ -60,7 +60,7 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 		v.Shell.Redraw()
 	})
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
-	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, save)
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleSecondary), helpers}, save)
 }
 
 // helperName returns the name of a current or newly added helper.

@@ -34,12 +34,9 @@ func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 }
 
 // buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
-// answer. Each panel contains the buttons for answering.
-func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
+// answer. The answers to the first are the page's next step; the other panels contain their buttons.
+func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next []taskAction) {
 	r, a := v.data.Row, v.Area
-	if !r.IsApprover || r.IsFinished() {
-		return nil
-	}
 	var files []task.File
 	panel := func(title, text string, actions ...taskAction) {
 		lines := []fyne.CanvasObject{widget.NewText(title, widget.StyleStrong)}
@@ -49,8 +46,19 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 		for _, f := range files {
 			lines = append(lines, v.fileCard(f))
 		}
-		lines = append(lines, taskButtons(len(out) == 0, actions...))
+		if len(out) == 0 {
+			next = actions
+		} else {
+			lines = append(lines, taskButtons(false, actions...))
+		}
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.CardBackground, theme.AccentColor))
+	}
+	if r.CanTakeOver { // the assigner has left the room
+		takeOver := func() { v.showCommandResult(a.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }
+		panel(i18n.T("task.giverless", r.Assigner.Name), "", taskAction{"task.do.take_over", icons.UserCheck, takeOver})
+	}
+	if !r.IsApprover || r.IsFinished() {
+		return out, next
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
@@ -85,7 +93,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
 		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)})
 	}
-	return out
+	return out, next
 }
 
 // authorName returns the name of a person who appears in the task history.
@@ -98,17 +106,16 @@ func (v *taskPage) authorName(who task.PersonID) string {
 	return ""
 }
 
-// buttons returns the buttons for the user's next steps, or nil if there are none.
-func (v *taskPage) buttons(isPrimary bool) []fyne.CanvasObject {
+// buttonsAndMenu returns the user's next steps and the rare actions. A decision moves all other actions to the menu.
+func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasObject, menu []widget.MenuItem) {
 	actions, more := v.availableActions()
-	isPrimary = isPrimary && len(actions) > 0
-	if len(more) > 0 {
-		actions = append(actions, taskAction{"common.more_actions", icons.Ellipsis, func() { v.showMoreActions(more) }})
+	if len(decision) > 0 {
+		actions, more = decision, append(actions, more...)
 	}
-	if len(actions) == 0 {
-		return nil
+	for _, a := range more {
+		menu = append(menu, widget.MenuItem{Icon: a.icon, Label: i18n.T(a.labelTranslationKey), Run: a.run})
 	}
-	return taskButtons(isPrimary, actions...).Objects
+	return append(buttons, taskButtons(true, actions...).Objects...), menu
 }
 
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
@@ -145,32 +152,10 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	return []taskAction{report, ask}, nil
 }
 
-// showMoreActions shows the rarely used actions in a menu.
-func (v *taskPage) showMoreActions(actions []taskAction) {
-	var items []widget.MenuItem
-	for _, a := range actions {
-		items = append(items, widget.MenuItem{Icon: a.icon, Label: i18n.T(a.labelTranslationKey), Run: a.run})
-	}
-	widget.ShowMenu(v.Shell.Window.Canvas(), items...)
-}
-
 // showCommandResult shows a confirmation or the refusal.
 func (v *taskPage) showCommandResult(err error) {
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowSent(v.data.Status, "task.sent")
 	}
-}
-
-// buildTakeOverTaskPanel returns a panel that asks a secretary to take over the task, because the task's assigner is
-// no longer in the room's list of people. If isPrimary is true, the panel's button is highlighted as the primary
-// action.
-func (v *taskPage) buildTakeOverTaskPanel(isPrimary bool) []fyne.CanvasObject {
-	r := v.data.Row
-	if !r.CanTakeOver {
-		return nil
-	}
-	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.showCommandResult(v.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }}
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
-		taskButtons(isPrimary, way))).WithColors(theme.CardBackground, theme.AccentColor)}
 }

@@ -75,13 +75,13 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewWrappingRow(8, all...))
 	}
-	asks := v.buildPendingDecisionPanels()
-	asks = append(asks, v.buildTakeOverTaskPanel(len(asks) == 0)...)
+	asks, decision := v.buildPendingDecisionPanels()
 	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
+	firstPanel := len(objects)
 	objects = append(append(objects, asks...), v.detailsPanel())
-	buttons := v.buttons(len(asks) == 0)
+	buttons, menu := v.buttonsAndMenu(decision)
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
-		objects, buttons = append(objects, widget.NewWrappingRow(theme.Gap, buttons...)), nil
+		objects, buttons = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...))), nil
 	}
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
@@ -97,7 +97,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}
-	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons},
+	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons, Menu: menu},
 		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners))
 }
 

@@ -163,7 +163,7 @@ func tapButton(t *testing.T, c fyne.Canvas, key string) {
 			return
 		}
 	}
-	t.Fatalf("no button %q", i18n.T(key))
+	tapLabel(t, c, i18n.T(key))
 }
 
 func showsText(c fyne.Canvas, text string) bool {

@@ -97,7 +97,7 @@ func (v *voteForm) buildAnswerSetSelector() fyne.CanvasObject {
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
-	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSetName), func(i int) {
+	return labelledChoice(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSetName), func(i int) {
 		v.form.Settings.AnswerSetName = sets[i]
 		v.rebuild()
 	})
@@ -111,7 +111,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 	for i, k := range kinds {
 		labels[i] = i18n.T("vote.electors." + string(k))
 	}
-	out := []fyne.CanvasObject{radioGroup(i18n.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
+	out := []fyne.CanvasObject{labelledChoice(i18n.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
 		c.Electors = kinds[i]
 		v.rebuild()
 	})}
@@ -184,7 +184,7 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 			v.rebuild()
 		}).WithIcon(icon))
 	}
-	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleStrong), widget.NewWrappingRow(8, buttons...))
+	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleSecondary), widget.NewWrappingRow(8, buttons...))
 }
 
 // readAdvancedSettings validates the page number and the voters and copies the page into f. On error it shows a

@@ -189,7 +189,7 @@ func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
-	return radioGroup(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
+	return labelledChoice(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
 		f.optionChosenByChairman = i
 		if i == len(f.view.Choices) {
 			f.optionChosenByChairman = -1

@@ -24,7 +24,7 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 	for i, k := range all {
 		labels[i] = i18n.T("vote.kind." + string(k))
 	}
-	choice := radioGroup(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
+	choice := labelledChoice(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
 		v.form.Kind = all[i]
 		v.rebuild()
 	})

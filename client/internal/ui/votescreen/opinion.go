@@ -59,7 +59,7 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	for i, t := range all {
 		labels[i] = formatDeadline(t)
 	}
-	choice := radioGroup(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Deadline.Equal), func(i int) {
+	choice := labelledChoice(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Deadline.Equal), func(i int) {
 		v.form.Deadline = all[i]
 		v.rebuild()
 	})

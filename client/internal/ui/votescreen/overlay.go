@@ -191,3 +191,6 @@ func (r *backdropRenderer) Refresh() {
 	r.background.FillColor = theme.Color(theme.DialogBackdrop)
 	r.WidgetRenderer.Refresh()
 }
+
+// AcceptsDrag keeps a covered text field from declining the drags of everything over it.
+func (*inputBlockingBackdrop) AcceptsDrag(fyne.Delta) bool { return true }

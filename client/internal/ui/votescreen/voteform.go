@@ -106,7 +106,7 @@ func (v *voteForm) rebuild() {
 	v.body.RebuildIfChanged(v.rebuildCounter, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
-			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
+			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
 			for _, o := range v.optionFields {
 				objects = append(objects, o)
 			}
@@ -130,18 +130,9 @@ func (v *voteForm) rebuild() {
 	v.storeDraft()
 }
 
-// radioGroup returns a labelled group of options of which one is selected.
-func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyne.CanvasObject {
-	objects := make([]fyne.CanvasObject, len(labels))
-	for i, l := range labels {
-		icon, kind := icons.Circle, widget.ButtonPlain
-		if i == chosen {
-			icon, kind = icons.CircleCheck, widget.ButtonTinted
-		}
-		b := widget.NewButton(l, kind, func() { pick(i) }).WithIcon(icon)
-		objects[i] = b
-	}
-	return widget.Column(4, widget.NewText(label, widget.StyleStrong), widget.NewWrappingRow(8, objects...))
+// labelledChoice returns a single choice under a label.
+func labelledChoice(label string, labels []string, chosen int, pick func(i int)) fyne.CanvasObject {
+	return widget.Column(4, widget.NewText(label, widget.StyleSecondary), input.NewChoice(labels, chosen, pick))
 }
 
 // explainedDropDown returns a drop-down with the detail of the selected option below it.
@@ -193,7 +184,7 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 	for i, m := range all {
 		labels[i] = i18n.T("vote.mode." + string(m))
 	}
-	choice := radioGroup(i18n.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
+	choice := labelledChoice(i18n.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
 		choices := v.form.Settings.ForMode(all[i], v.form.Mode)
 		v.form.Mode, v.form.Settings = all[i], &choices
 		v.rebuild()
@@ -215,7 +206,7 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 			labels = append(labels, i18n.FormatDuration(time.Duration(s)*time.Second))
 		}
 	}
-	return radioGroup(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
+	return labelledChoice(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
 		v.form.TimeLimitSeconds = all[i]
 		v.rebuild()
 	})

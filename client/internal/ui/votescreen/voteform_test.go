@@ -226,7 +226,9 @@ func tapLabel(t *testing.T, c fyne.Canvas, label string) {
 			return
 		}
 	}
-	t.Fatalf("no button %q", label)
+	if !uitest.TapText(c, label) {
+		t.Fatalf("no button or option %q", label)
+	}
 }
 
 func TestVoteFormScreenshots(t *testing.T) {

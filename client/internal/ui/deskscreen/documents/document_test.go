@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/protocol"
 )
 
@@ -37,7 +38,7 @@ func TestRotatePages(t *testing.T) {
 			t.Error("no error for a page out of range")
 		}
 		b.TextFieldAt(0).SetText("2-3")
-		b.TapIconButton(i18n.T("desk.turn_over"))
+		uitest.TapText(b.Canvas, i18n.T("desk.turn_over"))
 		b.PressButton(i18n.T("desk.turn_do"))
 		b.Fake.PendingCallbacks[0](device.NewError("cannot_export_annotations"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("cannot_export_annotations")) {

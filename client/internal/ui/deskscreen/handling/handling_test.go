@@ -60,7 +60,7 @@ func TestEditRules(t *testing.T) {
 			t.Error("the grade is offered outside an independent LAN")
 		}
 		b.TapIconButton("Không lưu trên thiết bị")
-		b.TapIconButton("Thu hồi khi xong nội dung")
+		uitest.TapText(b.Canvas, "Thu hồi khi xong nội dung")
 		b.PressButton("Lưu")
 		showRules(b)
 		b.TapIconButton("Bí mật nhà nước độ Mật")

@@ -195,7 +195,7 @@ func TestProjectorCannotBeRoomAdmin(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.room_secretary_help")) {
 			t.Fatal("a person is not offered admin rights")
 		}
-		b.TapIconButton(i18n.T("role.projector"))
+		uitest.TapText(b.Canvas, i18n.T("role.projector"))
 		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
 			t.Error("a projector account is offered admin rights")
 		}

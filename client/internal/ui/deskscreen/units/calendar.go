@@ -34,19 +34,24 @@ type calendar struct {
 	loaded   bool
 	// invitationCount is OrgView.UnitInvitations at the last request. The meetings are fetched again when it changes.
 	invitationCount int
+	// pickerOver is the page over which the first response opens the picker of who attends, or nil.
+	pickerOver fyne.CanvasObject
 	// The filters. The server applies role. phaseKey is a value of agenda.MeetingRow.PhaseKey.
 	role     protocol.UnitRole
 	body     org.BodyID
 	phaseKey string
 }
 
-func (up *Pages) openCalendar(unit org.UnitID) {
+func (up *Pages) openCalendar(unit org.UnitID, opensPicker bool) {
 	c := &calendar{unit: unit, invitationCount: up.service.Org().UnitInvitations}
 	c.list = meetinglist.New(c.openMeeting, func() { c.rebuild() })
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		c.page = p
 		return c.build(v)
 	})
+	if opensPicker {
+		c.pickerOver = up.host.Stack.Top().Object
+	}
 	c.fetch()
 }
 
@@ -56,6 +61,7 @@ func (c *calendar) fetch() {
 		c.onResult(func() {
 			if role == c.role {
 				c.meetings, c.loaded = meetings, true
+				c.openRequestedPicker()
 			}
 		})(err)
 	})
@@ -141,19 +147,38 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 		}
 		var choose func()
 		if data.ShowChevron = m.Phase != meeting.Closed; data.ShowChevron {
-			belongs := func(id meeting.PersonID) bool { return v.Room.Org.BelongsTo(id, unit, c.dayOf(m)) }
-			choose = func() {
-				deskui.PickPeople(c.host, i18n.T("units.name_attendees"), v.Room, belongs, named, func(people []meeting.PersonID) {
-					c.host.Send(session.Command(m.ID, meeting.NameAttendees{Unit: unit, People: people}), p.onResult(func() {
-						m.Invitations[unit] = people
-						c.version++
-					}))
-				})
-			}
+			choose = func() { c.pickAttendees(p, m, unit) }
 		}
 		cards = append(cards, widget.NewCard(data, choose))
 	}
 	return cards
+}
+
+func (c *calendar) pickAttendees(p *page, m admin.UnitMeeting, unit org.UnitID) {
+	v, named := c.service.Org(), m.Invitations[unit]
+	title := i18n.JoinWithDots(i18n.T("units.name_attendees"), m.Title)
+	belongs := func(id meeting.PersonID) bool { return v.Room.Org.BelongsTo(id, unit, c.dayOf(m)) }
+	deskui.PickPeople(c.host, title, v.Room, belongs, named, func(people []meeting.PersonID) {
+		c.host.Send(session.Command(m.ID, meeting.NameAttendees{Unit: unit, People: people}), p.onResult(func() {
+			m.Invitations[unit] = people
+			c.version++
+		}))
+	})
+}
+
+func (c *calendar) openRequestedPicker() {
+	isRequested := c.pickerOver == c.host.Stack.Top().Object
+	if c.pickerOver = nil; !isRequested {
+		return
+	}
+	for _, m := range slices.Backward(c.meetings) {
+		for _, unit := range slices.Sorted(maps.Keys(m.Invitations)) {
+			if len(m.Invitations[unit]) == 0 && m.Phase == meeting.Published && c.dayOf(m) >= c.service.Org().Me.Today {
+				c.pickAttendees(c.page, m, unit)
+				return
+			}
+		}
+	}
 }
 
 // openMeeting shows what the unit may know of a meeting.

@@ -109,8 +109,7 @@ func nameCell(name string, dissolved bool) table.Cell {
 	return table.Cell{Text: name, Bold: true, Color: theme.AccentColor}
 }
 
-// Open shows the tree of the units that the user administers. onBack is called by the page's back button. If the
-// user's only unit has an invitation to answer, its calendar opens on top.
+// Open shows the tree of the units that the user administers. onBack is called by the page's back button.
 func (up *Pages) Open(onBack func()) {
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		units := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) })
@@ -134,10 +133,15 @@ func (up *Pages) Open(onBack func()) {
 		}
 		return p.layout(i18n.T("units.title"), onBack, nil, append(objects, up.unitTable(v, units))...)
 	})
+}
+
+// OpenInvitation opens the picker of who attends, over the unit's calendar, for the earliest invitation without an answer.
+// It does nothing if the user must first choose among separate units.
+func (up *Pages) OpenInvitation() {
 	v := up.service.Org()
 	roots := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) || v.MayManage(v.Room.Org.Units[id].Parent) })
-	if v.UnitInvitations > 0 && len(roots) == 1 {
-		up.openCalendar(roots[0])
+	if len(roots) == 1 {
+		up.openCalendar(roots[0], true)
 	}
 }
 
@@ -153,7 +157,7 @@ func (up *Pages) unitTable(v admin.OrgView, units []org.UnitID) fyne.CanvasObjec
 		u := structure.Units[id]
 		level := len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
 		rows[i] = table.Row{ID: string(id), Cells: []table.Cell{nameCell(strings.Repeat("– ", level)+u.Name, u.Dissolved), {Text: i18n.N("desk.audience_count", staff[id])},
-			{Text: deskui.PersonNames(v.Room, u.Admins)}, {Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { up.openCalendar(id) }}}}
+			{Text: deskui.PersonNames(v.Room, u.Admins)}, {Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { up.openCalendar(id, false) }}}}
 	}
 	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 240, Stretch: 2}, table.Column{Title: i18n.T("units.staff"), Width: 120},
 		table.Column{Title: i18n.T("units.admins"), Width: 160, Stretch: 1}, table.Column{Width: 140})

@@ -113,7 +113,7 @@ func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
 	f := asUnitAdmin()
 	f.Units.UnitInvitations = 1
 	run(t, f, func(b harness) {
-		b.TapCard("Phiên họp thường kỳ tháng 11")
+		b.UI.OpenInvitation()
 		b.TickRows("Vũ Thị Chi")
 		b.PressButton(i18n.T("common.done"))
 		f.PendingCallbacks[0](nil)
@@ -164,7 +164,7 @@ var pages = map[string]func(harness){
 	"default": func(b harness) {
 		b.UI.editDefault(b.Fake.Units.Room, org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}}, "notice")
 	},
-	"calendar": func(b harness) { b.UI.openCalendar("economy") },
+	"calendar": func(b harness) { b.UI.openCalendar("economy", false) },
 	"preview":  func(b harness) { b.UI.openPreview(fakeWithPreview(2).ImportPreview) },
 }
 

@@ -89,7 +89,7 @@ func describeBallotButton(b *widget.BallotButton) Description {
 
 func describeIconButton(b *widget.IconButton) Description {
 	d := Description{Role: RoleButton, Name: cmp.Or(b.Name(), iconName(b.Icon())), Pressed: pressedIf(b.Selected())}
-	if b.Icon() == icons.Circle || b.Icon() == icons.Square { // a radio button or check box
+	if b.Icon() == icons.Square { // a check box
 		d.Pressed = ToggleOf(b.Selected())
 	}
 	return d

@@ -25,7 +25,7 @@ type DropDown struct {
 
 // New creates a drop-down with a label above it. The label may be empty. selected is an index into options, or -1.
 func New(label string, options []Option, selected int, onSelected func(index int)) *DropDown {
-	d := &DropDown{OnSelected: onSelected, options: options, selected: selected, label: widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true})}
+	d := &DropDown{OnSelected: onSelected, options: options, selected: selected, label: widget.NewText(label, widget.StyleSecondary)}
 	d.OnPress = d.open
 	d.ExtendBaseWidget(d)
 	return d

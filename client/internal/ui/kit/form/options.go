@@ -4,26 +4,29 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// OptionGroup is a group of radio buttons or check boxes. Each has a 48-unit touch target and shows its state by an
-// icon as well as by colour.
+// OptionGroup is a group of check boxes, or a single choice.
 type OptionGroup struct {
-	Buttons     []*widget.IconButton
-	labels      []string
-	Selected    []bool
-	multiSelect bool
+	Buttons  []*widget.IconButton // the check boxes
+	labels   []string
+	Selected []bool
+	choice   *input.Choice // nil for check boxes
 	// OnChange is called after the user changes the selection. It may be nil.
 	OnChange func()
 }
 
-// NewOptionGroup creates check boxes if multiple is set, else radio buttons. selected holds the indexes to select.
+// NewOptionGroup creates check boxes if multiple is set, else a single choice. selected holds the indexes to select.
 func NewOptionGroup(multiple bool, labels []string, selected ...int) *OptionGroup {
-	o := &OptionGroup{labels: labels, Selected: make([]bool, len(labels)), multiSelect: multiple}
-	for i, label := range labels {
-		o.Buttons = append(o.Buttons, widget.NewIconButton(icons.Circle, label, func() { o.Tap(i) }).WithLabelBeside())
+	o := &OptionGroup{labels: labels, Selected: make([]bool, len(labels))}
+	if multiple {
+		for i, label := range labels {
+			o.Buttons = append(o.Buttons, widget.NewIconButton(icons.Square, label, func() { o.Tap(i) }).WithLabelBeside())
+		}
+	} else {
+		o.choice = input.NewChoice(labels, -1, o.Tap)
 	}
 	for _, i := range selected {
 		if i >= 0 && i < len(labels) {
@@ -36,7 +39,7 @@ func NewOptionGroup(multiple bool, labels []string, selected ...int) *OptionGrou
 
 // Tap handles a tap on option i and calls OnChange.
 func (o *OptionGroup) Tap(i int) {
-	if o.multiSelect {
+	if o.choice == nil {
 		o.Selected[i] = !o.Selected[i]
 	} else {
 		clear(o.Selected)
@@ -53,7 +56,7 @@ func (o *OptionGroup) Set(i int, selected bool) {
 	if o.Selected[i] == selected {
 		return
 	}
-	if !o.multiSelect {
+	if o.choice != nil {
 		clear(o.Selected)
 	}
 	o.Selected[i] = selected
@@ -61,12 +64,11 @@ func (o *OptionGroup) Set(i int, selected bool) {
 }
 
 func (o *OptionGroup) redraw() {
-	off, on := icons.Circle, icons.CircleCheck
-	if o.multiSelect {
-		off, on = icons.Square, icons.Check
+	if o.choice != nil {
+		o.choice.SetSelected(o.SelectedIndex())
 	}
 	for i, b := range o.Buttons {
-		b.Set(map[bool]icons.Name{false: off, true: on}[o.Selected[i]], o.labels[i])
+		b.Set(map[bool]icons.Name{false: icons.Square, true: icons.Check}[o.Selected[i]], o.labels[i])
 		b.SetSelected(o.Selected[i])
 	}
 }
@@ -83,6 +85,9 @@ func (o *OptionGroup) SelectedIndex() int {
 
 // Object returns the options under a label.
 func (o *OptionGroup) Object(label string) fyne.CanvasObject {
+	if o.choice != nil {
+		return widget.Column(4, NewControlLabel(label), o.choice)
+	}
 	objects := make([]fyne.CanvasObject, len(o.Buttons))
 	for i, b := range o.Buttons {
 		objects[i] = b
@@ -92,5 +97,5 @@ func (o *OptionGroup) Object(label string) fyne.CanvasObject {
 
 // NewControlLabel returns the label above a control or a group of cards.
 func NewControlLabel(label string) fyne.CanvasObject {
-	return widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true})
+	return widget.NewText(label, widget.StyleSecondary)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Choice is a segmented control, 48 units high, for selecting one of a few options such as a language, layer or theme.
-// The options are stacked if they do not fit side by side.
+// The options form several rows if they do not fit side by side.
 type Choice struct {
 	fynewidget.BaseWidget
 	// OnSelected is called with the index when the user selects a different option.
@@ -88,10 +88,18 @@ func (c *Choice) NaturalWidth() float32 {
 	return widest * float32(len(c.segments))
 }
 
+// columnCount returns how many of the widest option fit in a row.
+func (c *Choice) columnCount(width float32) int {
+	return int(width * float32(len(c.segments)) / max(c.NaturalWidth(), 1))
+}
+
 // HeightFor implements widget.HeightForWidthProvider.
 func (c *Choice) HeightFor(width float32) float32 {
 	if c.segmentWidths(width) != nil {
 		return theme.ControlSize()
+	}
+	if n := c.columnCount(width); n > 1 {
+		return theme.ControlSize() * float32((len(c.segments)+n-1)/n)
 	}
 	height := float32(0)
 	for _, p := range c.segments {
@@ -109,9 +117,14 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 	}
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		widths := c.segmentWidths(size.Width)
+		widths, n := c.segmentWidths(size.Width), c.columnCount(size.Width)
 		x, y := float32(0), float32(0)
 		for i, p := range c.segments {
+			if widths == nil && n > 1 {
+				w, h := size.Width/float32(n), theme.ControlSize()
+				render.Place(p, float32(i%n)*w, float32(i/n)*h, w, h)
+				continue
+			}
 			if widths == nil {
 				h := p.HeightFor(size.Width)
 				render.Place(p, 0, y, size.Width, h)
@@ -146,7 +159,7 @@ func newChoiceSegment(label string, selected bool, onPress func()) *choiceSegmen
 func (p *choiceSegment) style() widget.Style {
 	s := widget.Style{Size: theme.SecondaryTextSize, Bold: true, Align: fyne.TextAlignCenter}
 	if p.selected {
-		return s.Colored(theme.TextOnAccent)
+		return s.Colored(theme.AccentColor)
 	}
 	return s
 }
@@ -170,11 +183,11 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
 	}
 	refresh := func() {
-		fill := fyne.ThemeColorName("")
+		var fill, border fyne.ThemeColorName
 		if p.selected {
-			fill = theme.AccentColor
+			fill, border = theme.AccentBackground, theme.AccentColor // only the next step is filled
 		}
-		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
+		render.StyleRect(background, fill, border, 2, theme.SmallCornerRadius)
 		p.PaintFocusRing(ring, theme.CornerRadius)
 		word.SetStyle(p.style())
 	}

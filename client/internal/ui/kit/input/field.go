@@ -137,7 +137,7 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *textEntry, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SecondaryTextSize, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
+	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.StyleSecondary), message: widget.NewText("", widget.StyleSecondary)}
 	entry.field, entry.PlaceHolder = f, hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {

@@ -30,7 +30,7 @@ func ButtonFooter(buttons ...fyne.CanvasObject) fyne.CanvasObject {
 
 // WithLabelAbove places a label above o. The label's text is the translation of labelKey.
 func WithLabelAbove(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
-	return widget.WithPadding(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
+	return widget.WithPadding(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleSecondary), o))
 }
 
 // Paragraphs lays out each non-empty line of text as a paragraph.

@@ -147,3 +147,6 @@ func (*pointerBlocker) TouchDown(*mobile.TouchEvent)     {}
 func (*pointerBlocker) TouchUp(*mobile.TouchEvent)       {}
 func (*pointerBlocker) TouchCancel(*mobile.TouchEvent)   {}
 func (*pointerBlocker) Cursor() desktop.Cursor           { return desktop.DefaultCursor }
+
+// AcceptsDrag keeps a covered text field from declining the drags of everything over it.
+func (*pointerBlocker) AcceptsDrag(fyne.Delta) bool { return true }

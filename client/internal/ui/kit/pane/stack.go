@@ -112,6 +112,18 @@ func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
 	}
 }
 
+// SetCoveredBase replaces the content of the last base page that is not a panel. Another screen must be over it.
+func (s *Stack) SetCoveredBase(content fyne.CanvasObject) {
+	i := s.baseIndex()
+	for !s.pages[i].isBase || s.pages[i].isPanel {
+		i--
+	}
+	if s.covered != nil && s.covered.page.Objects[0] == s.pages[i].Object {
+		s.covered.setPage(content)
+	}
+	s.pages[i].Object = content
+}
+
 // Top returns the top page, or the base screen.
 func (s *Stack) Top() Page { return *s.top() }
 

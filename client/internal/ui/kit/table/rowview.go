@@ -157,7 +157,7 @@ func (v *rowView) paint(p *painter, size fyne.Size) {
 	for i, c := range v.cells {
 		if v.state.hasCursor && v.state.cursorColumn == c.column {
 			p.rect("", theme.AccentColor, 2.5, c.x+1, c.y+1, c.width-2, c.height-3)
-		} else if v.hovered == i && c.hasAction() {
+		} else if v.hovered == i && c.hasAction() && !widget.IsTouchInput() {
 			p.rect("", theme.BorderColor, 1, c.x+1, c.y+2, c.width-2, c.height-5)
 		}
 		p.cell(c)

@@ -125,7 +125,7 @@ func canvasOf(object any) fyne.Canvas {
 
 // MouseIn implements desktop.Hoverable.
 func (p *Pressable) MouseIn(*desktop.MouseEvent) {
-	p.hovered = true
+	p.hovered = !IsTouchInput() // a browser reports a finger as a mouse that may never leave
 	p.Refresh()
 }
 
