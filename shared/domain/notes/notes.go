@@ -28,7 +28,7 @@ const (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot that was made with a different version is
 // ignored.
-const ReducerVersion = 3
+const ReducerVersion = 4
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {

@@ -191,7 +191,7 @@ func (c *comparePage) drawPages() fyne.CanvasObject {
 	c.newer.showPage(p.newerPage)
 	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return widget.EqualHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
+			return pane.EqualHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
 		}
 		s, page := c.newer, p.newerPage
 		if c.showOlderVersion {

@@ -136,7 +136,7 @@ func (p *sideBySidePage) Draw() fyne.CanvasObject {
 	case p.isPortrait():
 		body = container.NewGridWithRows(2, p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
 	default:
-		body = widget.EqualHalves(p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
+		body = pane.EqualHalves(p.drawSide(p.sides[0]), p.drawSide(p.sides[1]))
 	}
 	return widget.NewTopMiddleBottomLayout(bar.NewHeader(bar.CompactHeight, i18n.T("common.back"), p.Shell.GoBack, bar.NewTitle(p.Title(), p.Title())), body, nil)
 }

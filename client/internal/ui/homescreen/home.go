@@ -172,7 +172,7 @@ func (v *Page) buildSchedule() []fyne.CanvasObject {
 		if today := v.data.Meetings.Today; starts.Before(today) || starts.After(today.AddDate(0, 0, 21)) {
 			when = datefmt.TimeAndDate(starts) // the day alone is ambiguous
 		}
-		data := widget.CardData{Leading: widget.NewDayLabel(starts), Title: m.Title, ClampsTitle: true, ChipsBelow: true,
+		data := widget.CardData{Leading: newDayLabel(starts), Title: m.Title, ClampsTitle: true, ChipsBelow: true,
 			Subtitle: display.JoinWithDots(when, m.Place), Chips: v.stateChips(m)}
 		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
 	}

@@ -59,7 +59,7 @@ func seatNames(seats []chart.Seat, slide, sizeIndex int) fyne.CanvasObject {
 		columns[column] = append(columns[column], widget.Row(6, 1, widget.NewIcon(cmp.Or(s.State.Icon(), icons.Minus), theme.SecondaryTextColor, 16),
 			widget.NewText(strconv.Itoa(s.Number)+". "+s.Name, style)))
 	}
-	list := widget.EqualHalves(widget.Column(2, columns[0]...), widget.Column(2, columns[1]...))
+	list := pane.EqualHalves(widget.Column(2, columns[0]...), widget.Column(2, columns[1]...))
 	return widget.Column(4, append([]fyne.CanvasObject{list}, votescreen.PageIndicator(from, len(part), len(seats))...)...)
 }
 

@@ -104,7 +104,7 @@ func (v *editor) buildColumns(wide bool) fyne.CanvasObject {
 	case !v.isEditable():
 		return onPaper(v.preview.view)
 	case wide:
-		return widget.EqualHalves(v.text.view, onPaper(v.preview.view))
+		return pane.EqualHalves(v.text.view, onPaper(v.preview.view))
 	}
 	shown := fyne.CanvasObject(v.text.view)
 	if v.previewSelected {

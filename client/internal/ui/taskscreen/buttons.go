@@ -154,6 +154,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 
 // showCommandResult shows a confirmation or the refusal.
 func (v *taskPage) showCommandResult(err error) {
+	widget.IgnoreSecondTap() // the next decision takes the place of this one
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowSent(v.data.Status, "task.sent")

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -80,7 +81,7 @@ type Ballot struct {
 	lastDrawnModel any
 	timeLeftChip   *widget.Chip
 	turnoutText    *widget.Text
-	choiceButtons  []*widget.BallotButton
+	choiceButtons  []*ballotbutton.Button
 	continueButton *widget.Button
 	countLabel     *widget.Text
 }

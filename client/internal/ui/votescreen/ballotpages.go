@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -181,7 +182,7 @@ func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
 	}
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(resultview.Appearance(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
+		button := ballotbutton.New(resultview.Appearance(c.Side), translatePhrase(c.Label), func() { b.selectAndAskToConfirm([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
 			button.AsListRow(c.Position)
 		} else if b.isNarrowerThan(600) || b.isWindowShort() {
@@ -200,7 +201,7 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 	v := b.view
 	lines := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(widget.VoteAppearancePlain, translatePhrase(c.Label), nil).AsListRow(c.Position)
+		button := ballotbutton.New(ballotbutton.AppearancePlain, translatePhrase(c.Label), nil).AsListRow(c.Position)
 		button.SetSelected(isSelected(b.selection, i))
 		button.OnTapped = func() { b.toggleChoice(i) }
 		lines[i] = button
@@ -257,10 +258,10 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 		if c.Position != "" {
 			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 		}
-		row := make([]*widget.BallotButton, len(v.Grades))
+		row := make([]*ballotbutton.Button, len(v.Grades))
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
-			row[g] = widget.NewBallotButton(widget.VoteAppearancePlain, translatePhrase(grade.Label), nil).AsListRow("")
+			row[g] = ballotbutton.New(ballotbutton.AppearancePlain, translatePhrase(grade.Label), nil).AsListRow("")
 			row[g].Subject = translatePhrase(c.Label)
 			row[g].SetSelected(b.selection[i] == g)
 			row[g].OnTapped = func() {
@@ -297,7 +298,7 @@ func (b *Ballot) updateMissingGradeCount() {
 func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 	v := b.view
 	var out []fyne.CanvasObject
-	line := func(tone widget.VoteAppearance, text string) {
+	line := func(tone ballotbutton.Appearance, text string) {
 		strong, soft := tone.Colors()
 		row := widget.Row(14, 1, widget.NewIcon(tone.Icon(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
 		out = append(out, widget.NewPanel(row).WithColors(soft, strong))
@@ -305,13 +306,13 @@ func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			line(widget.VoteAppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
+			line(ballotbutton.AppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
 			line(resultview.Appearance(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
 		}
 	}
 	if len(out) == 0 {
-		line(widget.VoteAppearanceNeutral, i18n.T("vote.option.blank"))
+		line(ballotbutton.AppearanceNeutral, i18n.T("vote.option.blank"))
 	}
 	return out
 }

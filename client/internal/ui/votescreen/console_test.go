@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -157,7 +158,7 @@ func tapButton(t *testing.T, c fyne.Canvas, key string) {
 			return
 		}
 	}
-	for _, b := range findAll[*widget.BallotButton](c) {
+	for _, b := range findAll[*ballotbutton.Button](c) {
 		if b.LabelText() == i18n.T(key) {
 			b.Tapped(nil)
 			return

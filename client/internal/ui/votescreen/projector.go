@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -133,7 +134,7 @@ func projectorTurnout(v votes.VoteOnProjector) []fyne.CanvasObject {
 		figures = append(figures, buildLabeledNumberPanel(i18n.FormatDuration(v.RemainingTime), i18n.T("vote.time_left"), color, icons.Clock))
 	}
 	figures = append(figures, buildLabeledNumberPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
-	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
+	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 

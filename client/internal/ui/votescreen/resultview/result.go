@@ -9,6 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/progress"
@@ -107,12 +108,12 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 // buildGradeResultLines shows each person's grades as a bar, with their consequence. On the projector, one legend at
 // the top replaces the per-person labels.
 func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
-	tones := []widget.VoteAppearance{widget.VoteAppearanceFor, widget.VoteAppearanceNeutral, widget.VoteAppearanceAgainst}
-	toneAt := func(g int) widget.VoteAppearance {
+	tones := []ballotbutton.Appearance{ballotbutton.AppearanceFor, ballotbutton.AppearanceNeutral, ballotbutton.AppearanceAgainst}
+	toneAt := func(g int) ballotbutton.Appearance {
 		if len(result.Grades) == len(tones) {
 			return tones[g]
 		}
-		return widget.VoteAppearancePlain
+		return ballotbutton.AppearancePlain
 	}
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
@@ -169,14 +170,14 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 }
 
 // Appearance returns the colour and icon of an answer.
-func Appearance(s poll.Side) widget.VoteAppearance {
+func Appearance(s poll.Side) ballotbutton.Appearance {
 	switch s {
 	case poll.For:
-		return widget.VoteAppearanceFor
+		return ballotbutton.AppearanceFor
 	case poll.Against:
-		return widget.VoteAppearanceAgainst
+		return ballotbutton.AppearanceAgainst
 	case poll.Neutral:
-		return widget.VoteAppearanceNeutral
+		return ballotbutton.AppearanceNeutral
 	}
-	return widget.VoteAppearancePlain
+	return ballotbutton.AppearancePlain
 }

@@ -1,10 +1,11 @@
-package widget
+package pane
 
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // EqualHalves lays out two objects side by side, each with half the width.
@@ -16,7 +17,7 @@ type halvesLayout struct{}
 
 func (halvesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	return fyne.NewSize(MinWrapWidth, max(a.Height, b.Height))
+	return fyne.NewSize(widget.MinWrapWidth, max(a.Height, b.Height))
 }
 
 func (halvesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
