@@ -41,6 +41,7 @@ type Screen struct {
 
 	view           chair.ConsoleView
 	announcements  []requests.Announcement
+	undoOfferedIn  meeting.ItemID // so that the offer does not return after a vote
 	voteToAnnounce meeting.VoteID // see announceIfCounted
 
 	floor       *floorscreen.Section
@@ -143,11 +144,15 @@ func (s *Screen) closingSheet(action func()) func() {
 
 // showMessages shows a toast for a change since the previous view.
 func (s *Screen) showMessages(before chair.ConsoleView) {
+	if s.view.CurrentItem != before.CurrentItem {
+		s.undoOfferedIn = ""
+	}
 	switch v := s.view; {
 	case v.SecretaryActingWithoutConsent.ID != "" && before.SecretaryActingWithoutConsent.ID == "":
 		s.shell.ShowToast(i18n.T("chair.covered_by", v.SecretaryActingWithoutConsent.Name))
 	case !before.Exists:
-	case v.ItemToReturnTo.ID != "" && v.ItemToReturnTo != before.ItemToReturnTo:
+	case v.ItemToReturnTo.ID != "" && v.ItemToReturnTo != before.ItemToReturnTo && s.undoOfferedIn == "":
+		s.undoOfferedIn = v.CurrentItem
 		s.shell.ShowSuccessWithAction(i18n.T("chair.left_item", v.ItemToReturnTo.Number), i18n.T("chair.undo"), s.returnToItem)
 	case v.CanUndoSittingOpening && !before.CanUndoSittingOpening:
 		s.shell.ShowSuccessWithAction(i18n.T("chair.opened"), i18n.T("chair.undo"), s.undoOpening)

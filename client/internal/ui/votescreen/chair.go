@@ -356,6 +356,10 @@ func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
 
 func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {
 	c.confirm(closeVoteConfirmation(vote), func() {
+		if c.view.Status.ConnState.IsDisconnected() {
+			c.showCommandResult(votes.ErrCloseOffline)
+			return
+		}
 		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.CloseVote{Item: vote.Item, Vote: vote.Vote}))
 	})
 }

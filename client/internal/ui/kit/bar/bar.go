@@ -118,7 +118,7 @@ func (h *Header) fit(width float32) (items []Item, rest float32) {
 	return items, rest
 }
 
-// Parts returns what is shown, except a Title, which a message may cover.
+// Parts returns what is shown.
 func (h *Header) Parts() []fyne.CanvasObject { return h.parts }
 
 // CreateRenderer implements fyne.Widget.
@@ -147,7 +147,7 @@ func (h *Header) CreateRenderer() fyne.WidgetRenderer {
 			}
 			x += rest
 		}
-		h.parts = slices.DeleteFunc(slices.Clone(d.Children), func(o fyne.CanvasObject) bool { _, isTitle := o.(*Title); return isTitle })
+		h.parts = d.Children
 	}
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)

@@ -24,6 +24,7 @@ type Title struct {
 	icon     icons.Name
 	isTab    bool
 	selected bool
+	parts    []fyne.CanvasObject
 }
 
 // NewTitle creates a title that shows wholeText in a dialog when it is tapped.
@@ -39,6 +40,9 @@ func (t *Title) WithIcon(name icons.Name) *Title {
 	t.icon = name
 	return t
 }
+
+// Parts returns the text, so that a message may take its place.
+func (t *Title) Parts() []fyne.CanvasObject { return t.parts }
 
 // Selected reports whether the title is the current tab.
 func (t *Title) Selected() bool { return t.selected }
@@ -62,6 +66,7 @@ func (t *Title) style(width float32) widget.Style {
 // CreateRenderer implements fyne.Widget.
 func (t *Title) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, icon, text := render.NewRect(), render.NewRect(), render.NewIconRaster(), widget.NewText(t.text, widget.StyleBody)
+	t.parts = []fyne.CanvasObject{text}
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)

@@ -30,18 +30,16 @@ func (b Bounds) overlap(others ...Bounds) (area float32) {
 // Lengths of a message at 100 % scale.
 const messageMargin, messageWidth, narrowMessageWidth = 8, 640, 420
 
-// sidePanelCost is the cost of covering a side panel, relative to other content.
-const sidePanelCost = 50
-
 // obstacles lists what a message should not cover, relative to the origin of a screen.
 type obstacles struct {
 	size fyne.Size
-	// isLasting selects the rules for a notice that stays. Scrolled controls then count as content, at their
+	// isLasting selects the rules for a notice that stays. Scrolled controls then cost less, and count at their
 	// positions before scrolling, so that the notice does not move when the screen is drawn again.
-	isLasting         bool
-	controls, content []Bounds
-	scrolls           map[*Scroll]Bounds
-	notices           []placedNotice // also the collapsed ones
+	isLasting                   bool
+	controls, scrolled, content []Bounds
+	scrolls                     map[*Scroll]Bounds
+	titles                      map[*Text]Bounds // the texts outside lists
+	notices                     []placedNotice   // also the collapsed ones
 }
 
 type placedNotice struct {
@@ -50,7 +48,7 @@ type placedNotice struct {
 }
 
 func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *obstacles {
-	f := &obstacles{size: size, isLasting: isLasting, scrolls: map[*Scroll]Bounds{}}
+	f := &obstacles{size: size, isLasting: isLasting, scrolls: map[*Scroll]Bounds{}, titles: map[*Text]Bounds{}}
 	f.add(screen, fyne.Position{}, Bounds{0, 0, size.Width, size.Height}, &f.controls)
 	return f
 }
@@ -70,22 +68,27 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 		children = o.Objects
 	case *Scroll:
 		if children, clip, f.scrolls[o] = []fyne.CanvasObject{o.Content}, seen, seen; f.isLasting {
-			origin, controls = origin.Subtract(o.Content.Position()), &f.content
+			origin, controls = origin.Subtract(o.Content.Position()), &f.scrolled
 		}
 	case *Text:
 		if o.style.Align == fyne.TextAlignLeading && clip.Height == f.size.Height { // a title; measuring a list would be slow
 			seen.Width = min(seen.Width, o.NaturalWidth())
+			f.titles[o] = seen
 		}
 		f.content = append(f.content, seen)
 	case *Chip, *Icon, *fynewidget.Separator, *NoticeSummary:
 		f.content = append(f.content, seen)
+	case *Panel:
+		if children = o.Parts(); o.fill == theme.NavigationBackground {
+			children, *controls = nil, append(*controls, seen)
+		}
 	case *Floating:
 		if f.notices = append(f.notices, placedNotice{o, seen}); o.Visible() || f.isLasting {
 			*controls = append(*controls, seen)
 		}
 	case interface{ PanelSpan() (x, width float32) }: // a message belongs beside a side panel
 		x, width := o.PanelSpan()
-		f.content = append(f.content, slices.Repeat([]Bounds{{seen.X + x, seen.Y, width, seen.Height}}, sidePanelCost)...)
+		f.scrolled = append(f.scrolled, Bounds{seen.X + x, seen.Y, width, seen.Height})
 	case *Card, *fynewidget.GridWrap:
 		*controls = append(*controls, seen)
 	case interface{ Parts() []fyne.CanvasObject }:
@@ -115,7 +118,7 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 
 // bestArea returns the area that covers the fewest controls, and then is lowest and covers the least content.
 func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds) {
-	const controlCost = 1e5 // for each square unit; content costs 1
+	const controlCost, scrolledCost = 1e5, 10 // for each square unit; content costs 1
 	margin, lowestCost, distanceCost := theme.Scaled(messageMargin), float32(math.MaxFloat32), float32(20)
 	if f.isLasting {
 		distanceCost = 2000
@@ -126,7 +129,8 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 		for _, y := range f.tops(h, margin) {
 			for _, x := range []float32{(f.size.Width - w) / 2, f.size.Width - w - margin, margin} {
 				b := Bounds{x, y, w, h}
-				if cost := controlCost*b.overlap(f.controls...) + b.overlap(f.content...) + distanceCost*(f.size.Height-y-h) + h; cost < lowestCost {
+				cost := controlCost*b.overlap(f.controls...) + scrolledCost*b.overlap(f.scrolled...) + b.overlap(f.content...)
+				if cost += distanceCost*(f.size.Height-y-h) + h; cost < lowestCost {
 					best, lowestCost = b, cost
 				}
 			}

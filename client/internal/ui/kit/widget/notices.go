@@ -25,7 +25,7 @@ type noticesLayout struct{ notices *Floating }
 func (noticesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
 
 func (l noticesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	objects[0].Resize(size)
+	render.Place(objects[0], 0, 0, size.Width, size.Height)
 	var b Bounds
 	if size.Width > 0 && l.notices.content.height(size.Width) > 0 {
 		b = NoticeArea(objects[0], size, l.notices.content.height)

@@ -1,6 +1,8 @@
 package widget_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -133,8 +135,10 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(768, 640), func(c fyne.Canvas) fyne.CanvasObject {
 		notices := widget.Column(4, widget.NewBanner(widget.BannerOffline, "Mất mạng", "", nil),
 			widget.NewBanner(widget.BannerNotice, "Mời chụp ảnh", "Đã xem", func() { read++ }))
-		summary, page = widget.NewNoticeSummary(), widget.WithNotices(widget.NewScroll(rows), notices)
-		return container.NewStack(widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Nhiệm vụ"}.Build(c), page, nil),
+		list := widget.NewScroll(rows)
+		list.Move(fyne.NewPos(800, 0)) // where an earlier layout left it
+		summary, page = widget.NewNoticeSummary(), widget.WithNotices(list, notices)
+		return container.NewStack(widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12 năm 2026"}.Build(c), page, nil),
 			container.NewWithoutLayout(summary))
 	})
 	expect := func(step string, hasSummary, hasNotices bool) {
@@ -149,10 +153,13 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 		rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {}))
 	}
 	expect("long list", true, false)
+	if !slices.ContainsFunc(uitest.VisibleElements(c), func(e uitest.Element) bool { return strings.HasSuffix(e.Text, "…") }) {
+		t.Error("the summary cuts the title instead of shortening it")
+	}
 	at := summary.Position().AddXY(20, 20)
 	test.TapCanvas(c, at)
 	expect("expanded", true, true)
-	test.TapCanvas(c, at)
+	test.TapCanvas(c, at.AddXY(60, 0)) // not a double tap
 	expect("collapsed", true, false)
 	if test.TapCanvas(c, at.AddXY(summary.Size().Width-40, 0)); read != 1 {
 		t.Error("the summary lacks the button of the urgent notice")

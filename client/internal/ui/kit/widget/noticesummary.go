@@ -52,8 +52,8 @@ func summariesOf(o fyne.CanvasObject) (all []*Banner, ok bool) {
 	return nil, false
 }
 
-// NoticeSummary collapses the lasting notices that would cover a control or a long list. It shows their texts, and the
-// first one's button if that fits, in a gap of the header or footer. A tap on the text expands or collapses the notices.
+// NoticeSummary collapses the lasting notices that would cover a control or a long list. It shows the most urgent text,
+// and its button if that fits, in a gap of the header or footer. A tap on the text expands or collapses the notices.
 // Without a gap they stay expanded.
 type NoticeSummary struct {
 	fynewidget.BaseWidget
@@ -67,6 +67,7 @@ type NoticeSummary struct {
 // NewNoticeSummary creates an empty NoticeSummary. It positions itself, so its container needs no layout.
 func NewNoticeSummary() *NoticeSummary {
 	s := &NoticeSummary{message: newShortMessage(), action: NewButton("", ButtonTinted, nil).IgnoringSecondTap()}
+	s.message.ignoresSecondTap = true
 	s.box = container.NewWithoutLayout()
 	s.ExtendBaseWidget(s)
 	return s
@@ -91,6 +92,7 @@ func (s *NoticeSummary) Update(screen fyne.CanvasObject) {
 		covering, banners = nil, nil
 		s.Resize(fyne.Size{})
 	}
+	s.clampTitles(f.titles)
 	if len(banners) != s.count {
 		s.count, s.isExpanded = len(banners), false
 	}
@@ -103,6 +105,21 @@ func (s *NoticeSummary) Update(screen fyne.CanvasObject) {
 	s.message.OnPress = func() {
 		s.isExpanded = !s.isExpanded
 		s.Update(screen)
+	}
+}
+
+// clampTitles shortens the titles that s overlaps, and restores the others.
+func (s *NoticeSummary) clampTitles(titles map[*Text]Bounds) {
+	area := Bounds{s.Position().X, s.Position().Y, s.Size().Width, s.Size().Height}
+	for title, b := range titles {
+		covered := float32(0)
+		if area.overlap(b) > 0 {
+			covered = b.X + title.Size().Width - area.X + theme.Scaled(messageMargin)
+		}
+		if title.coveredWidth != covered {
+			title.coveredWidth = covered
+			title.Refresh()
+		}
 	}
 }
 
@@ -141,19 +158,26 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 		return nil
 	}
 	const minTextWidth, minTextWidthBesideButton = 90, 220
-	var whole, short []string
+	var whole []string
 	for _, b := range banners {
-		if whole, short = append(whole, b.text.text), append(short, b.text.text); b.kind == BannerOffline {
-			short[len(short)-1] = i18n.T("state.offline_short") // it may last for days, so it must leave the title visible
-		}
+		whole = append(whole, b.text.text)
 	}
-	text, parts := i18n.JoinWithDots(short...), []fyne.CanvasObject{s.message, s.action}
+	text, last := whole[0], banners[len(banners)-1]
+	switch offline := i18n.T("state.offline_short"); {
+	case banners[0].kind == BannerOffline: // it may last for days, so it must leave room for the title
+		text = offline
+	case len(banners) == 2 && last.kind == BannerOffline:
+		text = i18n.JoinWithDots(offline, text)
+	case len(banners) > 1:
+		text += " (+" + i18n.FormatNumber(len(banners)-1) + ")"
+	}
+	parts := []fyne.CanvasObject{s.message, s.action}
 	gap, buttonWidth := theme.Scaled(4), float32(0)
 	width := max(Style{Size: theme.SmallTextSize}.Measure(text).Width+theme.Scaled(2*messageMargin+2), theme.Scaled(minTextWidth))
 	if action := banners[0].action; action != nil {
 		s.action.SetLabel(action.label)
-		// A fixed width keeps the button in place during a countdown.
-		s.action.OnTapped, buttonWidth, width = action.OnTapped, s.action.NaturalWidth()+gap, theme.Scaled(messageWidth)
+		s.action.OnTapped, buttonWidth = action.OnTapped, s.action.NaturalWidth()+gap
+		width = max(width, theme.Scaled(minTextWidthBesideButton+1)) + buttonWidth
 	}
 	area := f.bestGap(min(width, theme.Scaled(messageWidth)))
 	render.Place(s, area.X, area.Y, area.Width, area.Height)

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/inertia"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
@@ -30,7 +31,7 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 
 // SetContentAndScrollToTop replaces the content and scrolls to the top.
 func (s *Scroll) SetContentAndScrollToTop(content fyne.CanvasObject) {
-	stopInertialScroll(s)
+	inertia.Stop(s)
 	s.column = content
 	s.Content = container.New(&scrollContentLayout{scroll: s, width: s.Size().Width}, content)
 	s.Offset = fyne.NewPos(0, 0)
@@ -48,7 +49,7 @@ func (s *Scroll) reserveAtEnd(height float32) {
 
 // ScrollIntoView scrolls the minimum distance that makes o visible, with a small margin.
 func (s *Scroll) ScrollIntoView(o fyne.CanvasObject) {
-	stopInertialScroll(s)
+	inertia.Stop(s)
 	above, below := s.distanceOutsideViewport(o)
 	switch {
 	case above > 0:
@@ -149,4 +150,12 @@ func (l *scrollContentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (l *scrollContentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	render.Place(objects[0], 0, 0, size.Width, max(size.Height, HeightFor(objects[0], size.Width)))
+}
+
+// StartInertialScroll starts inertial scrolling with the velocity of the finger that just left the list. scrollBy
+// scrolls the list (positive canvas units move it down) and reports whether it moved; scrolling ends when it did not.
+// A touch on the list stops it without pressing anything.
+func StartInertialScroll(list fyne.CanvasObject, scrollBy func(float32) bool) {
+	_, v := pointerVelocityAtRelease()
+	inertia.Start(list, v, scrollBy)
 }

@@ -85,6 +85,8 @@ type Text struct {
 	text  string
 	style Style
 	lines []*canvas.Text
+	// coveredWidth is the part at the right that a NoticeSummary takes. The text keeps its height and is clamped.
+	coveredWidth float32
 	// wrapCache holds the latest results, because layouts ask for the same widths repeatedly.
 	wrapCache [2]wrapResult
 }
@@ -180,8 +182,12 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: t.Size}
 	d.OnLayout = func(size fyne.Size) {
 		wrapped := t.wrapLines(size.Width)
-		if t.text == "" {
+		if free := size.Width - t.coveredWidth; t.text == "" || t.coveredWidth > 0 && free < 2*theme.ControlSize() {
 			wrapped = nil
+		} else if t.coveredWidth > 0 {
+			clamped := NewText(t.text, t.style)
+			clamped.style.MaxLines = len(wrapped)
+			wrapped = clamped.wrapLines(free)
 		}
 		for len(t.lines) < len(wrapped) {
 			t.lines = append(t.lines, &canvas.Text{})

@@ -1,4 +1,4 @@
-package widget
+package inertia_test
 
 import (
 	"testing"
@@ -7,16 +7,21 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/inertia"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
 )
 
 // newLongList shows a scrollable list of cards in a window.
-func newLongList(t *testing.T, cards int) *Scroll {
+func newLongList(t *testing.T, cards int) *widget.Scroll {
 	t.Helper()
+	uitest.App(theme.Options{})
 	var all []fyne.CanvasObject
 	for range cards {
-		all = append(all, NewCard(CardData{Title: "Báo cáo"}, func() {}))
+		all = append(all, widget.NewCard(widget.CardData{Title: "Báo cáo"}, func() {}))
 	}
-	s := NewScroll(Column(4, all...))
+	s := widget.NewScroll(widget.Column(4, all...))
 	w := test.NewWindow(s)
 	t.Cleanup(w.Close)
 	w.SetPadded(false)
@@ -24,28 +29,30 @@ func newLongList(t *testing.T, cards int) *Scroll {
 	return s
 }
 
-func (s *Scroll) drag(dy float32) bool {
-	before := s.Offset.Y
-	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, dy)})
-	return s.Offset.Y != before
+func dragOf(s *widget.Scroll) func(float32) bool {
+	return func(dy float32) bool {
+		before := s.Offset.Y
+		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, dy)})
+		return s.Offset.Y != before
+	}
 }
 
 func TestInertialScrollMovesList(t *testing.T) {
 	s := newLongList(t, 60)
-	startInertialScrollAtSpeed(s, -60, s.drag)
+	inertia.Start(s, -60, dragOf(s))
 	if s.Offset.Y != 0 {
 		t.Errorf("what was put down went on by %v", s.Offset.Y)
 	}
-	startInertialScrollAtSpeed(s, -1500, s.drag)
+	inertia.Start(s, -1500, dragOf(s))
 	g, _ := pointer.NewFling(-1500)
 	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
 		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
 	}
-	if activeInertialScroll.Load() != nil {
+	if inertia.StopAt(50, 100) {
 		t.Error("it glides on for ever")
 	}
-	startInertialScrollAtSpeed(s, 6000, s.drag)
-	if s.Offset.Y != 0 || activeInertialScroll.Load() != nil {
+	inertia.Start(s, 6000, dragOf(s))
+	if s.Offset.Y != 0 || inertia.StopAt(50, 100) {
 		t.Errorf("thrown to its top it is at %v", s.Offset.Y)
 	}
 }
@@ -54,27 +61,24 @@ func TestInertialScrollMovesList(t *testing.T) {
 // stops the scrolling.
 func TestTouchStopsInertialScroll(t *testing.T) {
 	s := newLongList(t, 20)
-	begin := func() *inertialScroll {
-		g := &inertialScroll{list: s, origin: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
-		activeInertialScroll.Store(g)
-		t.Cleanup(func() { activeInertialScroll.Store(nil) })
-		return g
+	begin := func() func() bool {
+		return inertia.StartWithoutAnimation(s, fyne.NewPos(10, 20), fyne.NewSize(100, 200))
 	}
-	g := begin()
+	isStopped := begin()
 	for _, sideBySide := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
-		if stopInertialScrollAt(sideBySide.X, sideBySide.Y) || g.stopped.Load() {
+		if inertia.StopAt(sideBySide.X, sideBySide.Y) || isStopped() {
 			t.Errorf("a finger at %v stopped it", sideBySide)
 		}
 	}
-	if !stopInertialScrollAt(50, 100) || !g.stopped.Load() {
+	if !inertia.StopAt(50, 100) || !isStopped() {
 		t.Error("a finger on it did not stop it")
 	}
-	if stopInertialScrollAt(50, 100) {
+	if inertia.StopAt(50, 100) {
 		t.Error("what rests was stopped again: the next finger would press nothing")
 	}
-	g = begin()
-	s.SetContentAndScrollToTop(Column(0))
-	if !g.stopped.Load() || stopInertialScrollAt(50, 100) {
+	isStopped = begin()
+	s.SetContentAndScrollToTop(widget.Column(0))
+	if !isStopped() || inertia.StopAt(50, 100) {
 		t.Error("another content glides on")
 	}
 }

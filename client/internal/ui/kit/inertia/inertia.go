@@ -1,4 +1,5 @@
-package widget
+// Package inertia keeps a list scrolling after the finger has left it.
+package inertia
 
 import (
 	"sync/atomic"
@@ -21,16 +22,8 @@ type inertialScroll struct {
 // activeInertialScroll is the one list that is currently in inertial scrolling, or nil.
 var activeInertialScroll atomic.Pointer[inertialScroll]
 
-// StartInertialScroll starts inertial scrolling with the velocity of the finger that just left the list. scrollBy
-// scrolls the list (positive canvas units move it down) and reports whether it moved; scrolling ends when it did not.
-// A touch on the list stops it without pressing anything.
-func StartInertialScroll(list fyne.CanvasObject, scrollBy func(float32) bool) {
-	_, v := pointerVelocityAtRelease()
-	startInertialScrollAtSpeed(list, v, scrollBy)
-}
-
-// startInertialScrollAtSpeed starts inertial scrolling at speed, in canvas units per second.
-func startInertialScrollAtSpeed(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
+// Start starts inertial scrolling at speed, in canvas units per second.
+func Start(list fyne.CanvasObject, speed float32, scrollBy func(float32) bool) {
 	g, ok := pointer.NewFling(speed)
 	if !ok || theme.ReduceMotion() {
 		return
@@ -54,17 +47,17 @@ func startInertialScrollAtSpeed(list fyne.CanvasObject, speed float32, scrollBy 
 	run.Start()
 }
 
-// stopInertialScroll stops a list's inertial scrolling when its content changes or it is scrolled by other means.
-func stopInertialScroll(list fyne.CanvasObject) {
+// Stop stops a list's inertial scrolling when its content changes or it is scrolled by other means.
+func Stop(list fyne.CanvasObject) {
 	if now := activeInertialScroll.Load(); now != nil && now.list == list {
 		now.stopped.Store(true)
 		activeInertialScroll.CompareAndSwap(now, nil)
 	}
 }
 
-// stopInertialScrollAt stops the list at (x, y) on the canvas and reports whether that list was scrolling. It may be
+// StopAt stops the list at (x, y) on the canvas and reports whether that list was scrolling. It may be
 // called from any goroutine.
-func stopInertialScrollAt(x, y float32) bool {
+func StopAt(x, y float32) bool {
 	now := activeInertialScroll.Load()
 	if now == nil || x < now.origin.X || y < now.origin.Y || x >= now.origin.X+now.size.Width || y >= now.origin.Y+now.size.Height {
 		return false
