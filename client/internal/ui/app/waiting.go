@@ -3,6 +3,7 @@ package app
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/waitingbar"
 )
 
@@ -18,6 +19,9 @@ func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 		return nil, func() fyne.CanvasObject { return nil }
 	}
 	return []any{w.Meeting, entries}, func() fyne.CanvasObject {
-		return waitingbar.New(entries, func() { a.OpenChairConsole(w.Meeting) })
+		return waitingbar.New(entries, func() {
+			widget.IgnoreSecondTap()
+			a.OpenChairConsole(w.Meeting)
+		})
 	}
 }

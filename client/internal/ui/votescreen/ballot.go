@@ -266,7 +266,7 @@ func (b *Ballot) model() any {
 	v := b.view
 	v.RemainingTime, v.VotedCount, v.VoterCount = 0, 0, 0
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
-	if v.Status.ConnState != session.ConnOffline {
+	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
 		v.Status.ConnState = session.ConnLive
 	}
 	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, b.isVoteOpen(), i18n.CurrentLanguage(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isWindowShort()}

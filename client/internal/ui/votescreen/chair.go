@@ -1,6 +1,7 @@
 package votescreen
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -83,6 +84,9 @@ func (c *ChairPanel) currentVotes() []votes.VoteRow {
 // Refresh loads the votes for the panel's pages and for Status.
 func (c *ChairPanel) Refresh() {
 	c.view = c.actions.ListVotes(c.meetingID)
+	if errors.Is(c.lastErr, votes.ErrCloseOffline) && !c.view.Status.ConnState.IsDisconnected() {
+		c.lastErr = nil
+	}
 	for _, r := range c.currentVotes() {
 		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.RefreshVoteStatus(r.VoteRef)

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -195,5 +196,17 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 	}
 	if b.dismiss(); b.isShown {
 		t.Errorf("%s came back", b.view.Vote)
+	}
+}
+
+func TestLosingTheConnectionKeepsTheSendButton(t *testing.T) {
+	v := newlyOpenedBallot()
+	b, c := showBallot(t, &fakeBallotActions{views: []votes.BallotView{v}}, theme.Options{}, fyne.NewSize(1024, 768))
+	b.selectAndAskToConfirm([]int{0})
+	before := findAll[*widget.Button](c)
+	v.Status.ConnState = session.ConnOffline
+	switchToView(v)(b)
+	if len(before) == 0 || !slices.Equal(before, findAll[*widget.Button](c)) {
+		t.Error("the button is replaced, so it ignores taps again")
 	}
 }

@@ -70,6 +70,17 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 		if children, clip, f.scrolls[o] = []fyne.CanvasObject{o.Content}, seen, seen; f.isLasting {
 			origin, controls = origin.Subtract(o.Content.Position()), &f.scrolled
 		}
+	default:
+		children = f.addWidget(o, seen, clip, controls)
+	}
+	for _, child := range children {
+		f.add(child, origin, clip, controls)
+	}
+}
+
+// addWidget records o, of which seen is visible, or returns its parts.
+func (f *obstacles) addWidget(o fyne.CanvasObject, seen, clip Bounds, controls *[]Bounds) (children []fyne.CanvasObject) {
+	switch o := o.(type) {
 	case *Text:
 		if o.style.Align == fyne.TextAlignLeading && clip.Height == f.size.Height { // a title; measuring a list would be slow
 			seen.Width = min(seen.Width, o.NaturalWidth())
@@ -98,9 +109,7 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 			*controls = append(*controls, seen) // a large widget outside a list is a document or a layer over one
 		}
 	}
-	for _, child := range children {
-		f.add(child, origin, clip, controls)
-	}
+	return children
 }
 
 // tops returns the upper edges at which an area of the given height touches the screen's edge or a control.
