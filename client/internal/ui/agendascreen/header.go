@@ -162,6 +162,14 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
 	case len(buttons) > 0:
+		const minWidthForTwoButtons = 330
+		isMeetingDay := agenda.IsSittingInProgress(v.view.Phase) || v.view.CheckIn.NeedsCheckIn()
+		if len(buttons) == 1 && isMeetingDay && v.isWiderThan(minWidthForTwoButtons) {
+			// The other button may come at any time, and must not move this one.
+			if buttons = append(buttons, widget.Column(0)); nextStep(v.view) != stepNone {
+				slices.Reverse(buttons)
+			}
+		}
 		footer = widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(10, 10, widget.EqualColumnsOrStack(10, 150, buttons...))))
 	}
 	return v.Shell.Header(h), footer

@@ -169,3 +169,15 @@ func TestPlannedStarts(t *testing.T) {
 		t.Errorf("starts = %v, want %v", got, want)
 	}
 }
+
+func TestCheckInStaysInPlaceWhenTheFloorOpens(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes {
+		f := screentest.FakeWithAttendance(false)
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
+		s.OpenAgenda("m")
+		f.FloorView.CanRequestToSpeak = true
+		if problems := uitest.MessageProblems(s.Window.Canvas(), s.Update); len(problems) > 0 || !s.ShowsText(i18n.T("floor.ask_short")) {
+			t.Errorf("%v: want the second button, and no problems: %q", size, problems)
+		}
+	}
+}

@@ -25,7 +25,10 @@ type noticesLayout struct{ notices *Floating }
 func (noticesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
 
 func (l noticesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	render.Place(objects[0], 0, 0, size.Width, size.Height)
+	if !objects[0].Position().IsZero() { // Container.Move repaints even if nothing moves
+		objects[0].Move(fyne.Position{})
+	}
+	objects[0].Resize(size)
 	var b Bounds
 	if size.Width > 0 && l.notices.content.height(size.Width) > 0 {
 		b = NoticeArea(objects[0], size, l.notices.content.height)
