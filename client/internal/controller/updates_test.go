@@ -78,7 +78,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	phone.waitFor("opened", func() bool {
 		return slices.Equal(kindsOfUpdates(phone.Agenda.Updates()), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
 	})
-	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.Updates()) <= 1 })
+	phone.Agenda.MarkMeetingSeen(id)
 	left := phone.Agenda.Updates()
 	if len(left) != 1 || left[0].Kind != agenda.UpdateKindDocument {
 		t.Fatalf("updates after viewing the meeting: %v, want the unopened document", kindsOfUpdates(left))

@@ -1,5 +1,7 @@
 package meeting
 
+import "time"
+
 // These commands save a person's reading position, bookmarks and last visit. They are sent to that person's private
 // notes stream and never to the shared meeting stream, so nobody else learns what the person reads.
 type (
@@ -14,9 +16,11 @@ type (
 		PageRef
 		On bool `json:"on"`
 	}
-	// MarkMeetingSeen records that the person has seen the meeting's current state. Later changes appear as new on all
-	// their devices.
-	MarkMeetingSeen struct{}
+	// MarkMeetingSeen records that the person has viewed the meeting. Later changes appear as new on all their devices.
+	MarkMeetingSeen struct {
+		// Through is the time of the latest change that the device showed. It is zero for the first view.
+		Through time.Time `json:"through,omitzero"`
+	}
 )
 
 // Kind implements Command.

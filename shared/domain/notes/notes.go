@@ -7,6 +7,7 @@
 package notes
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -66,8 +67,8 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	var id meeting.LayerID
 	var body ink.Body
 	var err error
-	if _, ok := c.(meeting.MarkMeetingSeen); ok {
-		return s.decideMarkMeetingSeen(at), nil
+	if c, ok := c.(meeting.MarkMeetingSeen); ok {
+		return s.decideMarkMeetingSeen(c, at), nil
 	}
 	switch c := c.(type) {
 	case meeting.AddStroke:
@@ -129,8 +130,8 @@ func (s State) exceededLimit() string {
 
 // Apply returns the state after one event. It never fails: an invalid event changes nothing.
 func Apply(s State, e Event) State {
-	if _, ok := e.Body.(MeetingSeen); ok {
-		if s.lastSeenAt = e.At; s.firstSeenAt.IsZero() {
+	if b, ok := e.Body.(MeetingSeen); ok {
+		if s.lastSeenAt = cmp.Or(b.Through, e.At); s.firstSeenAt.IsZero() {
 			s.firstSeenAt = e.At
 		}
 		return s
@@ -198,7 +199,7 @@ func decodeBody(in encodedEvent, data []byte) (ink.Body, error) {
 	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
 		return decodeBodyAs[BookmarkSet](in)
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
-		return MeetingSeen{}, nil
+		return decodeBodyAs[MeetingSeen](in)
 	}
 	return meeting.DecodeBody(data)
 }

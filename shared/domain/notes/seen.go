@@ -6,11 +6,10 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// MinSeenEventInterval is the minimum time between two MeetingSeen events.
-const MinSeenEventInterval = 10 * time.Second
-
-// MeetingSeen records that the person has seen the meeting's state at that time.
-type MeetingSeen struct{}
+// MeetingSeen records that the person has seen the changes up to Through, or up to the event's time if that is zero.
+type MeetingSeen struct {
+	Through time.Time `json:"through,omitzero"`
+}
 
 // Kind implements ink.Body.
 func (MeetingSeen) Kind() string { return "meeting.seen" }
@@ -18,14 +17,14 @@ func (MeetingSeen) Kind() string { return "meeting.seen" }
 // FirstSeenAt returns when the person first viewed the meeting, or zero.
 func (s State) FirstSeenAt() time.Time { return s.firstSeenAt }
 
-// LastSeenAt returns when the person last viewed the meeting, or zero.
+// LastSeenAt returns the time up to which the person has seen the changes of the meeting, or zero.
 func (s State) LastSeenAt() time.Time { return s.lastSeenAt }
 
-// decideMarkMeetingSeen returns a MeetingSeen event, or nil if the previous one is less than MinSeenEventInterval old.
-// The event refers to no document.
-func (s State) decideMarkMeetingSeen(at time.Time) *Event {
-	if !s.lastSeenAt.IsZero() && at.Sub(s.lastSeenAt) < MinSeenEventInterval {
+// decideMarkMeetingSeen returns nil if the person had already seen those changes. The result does not depend on the
+// clock, so a device predicts it correctly, and a command that waited offline hides no later change.
+func (s State) decideMarkMeetingSeen(c meeting.MarkMeetingSeen, at time.Time) *Event {
+	if !s.lastSeenAt.IsZero() && !c.Through.After(s.lastSeenAt) {
 		return nil
 	}
-	return &Event{Layer: meeting.LayerID{}, At: at, Body: MeetingSeen{}}
+	return &Event{At: at, Body: MeetingSeen(c)}
 }

@@ -11,15 +11,15 @@ import (
 )
 
 // The time when a person last viewed the meeting reaches all of their devices and does not affect annotations or
-// reading positions. Updates of this time are rate-limited.
+// reading positions.
 func TestMarkMeetingSeen(t *testing.T) {
 	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "stroke"))
 	if !s.LastSeenAt().IsZero() {
 		t.Fatal("seen before it was looked at")
 	}
-	look := func(s notes.State, at time.Time) (notes.State, bool) {
+	look := func(s notes.State, through, at time.Time) (notes.State, bool) {
 		t.Helper()
-		e, err := notes.Decide(s, meeting.MarkMeetingSeen{}, ink.PageBounds{}, at)
+		e, err := notes.Decide(s, meeting.MarkMeetingSeen{Through: through}, ink.PageBounds{}, at)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -36,17 +36,20 @@ func TestMarkMeetingSeen(t *testing.T) {
 		}
 		return notes.Apply(s, back), true
 	}
-	s, told := look(s, testTime)
+	s, told := look(s, time.Time{}, testTime)
 	if !told || !s.LastSeenAt().Equal(testTime) {
 		t.Fatalf("seen at %v", s.LastSeenAt())
 	}
-	if _, told = look(s, testTime.Add(notes.MinSeenEventInterval-time.Millisecond)); told {
-		t.Error("a look right after one is an event")
+	later := testTime.Add(time.Millisecond)
+	for _, at := range []time.Time{testTime.Add(-time.Hour), later, later.Add(time.Hour)} {
+		if _, told = look(s, testTime, at); told {
+			t.Errorf("at %v: a view without a change is an event", at)
+		}
+		if after, _ := look(s, later, at); !after.LastSeenAt().Equal(later) {
+			t.Errorf("at %v: seen through %v, want %v", at, after.LastSeenAt(), later)
+		}
 	}
-	later := testTime.Add(notes.MinSeenEventInterval)
-	if s, told = look(s, later); !told || !s.LastSeenAt().Equal(later) {
-		t.Errorf("a later look: %t, %v", told, s.LastSeenAt())
-	}
+	s, _ = look(s, later, later)
 	kept, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)

@@ -88,12 +88,17 @@ func (svc *Service) Updates() (out []ReadingListEntry) {
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	// A new document is no reason to mark the meeting: its entry stays until the document is opened.
-	isUnseen := func(e ReadingListEntry) bool { return e.Document.ID == "" && e.ChangedAt.After(at.lastViewedAt()) }
-	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || slices.ContainsFunc(at.updatesSinceLastView(), isUnseen)) {
+	var through time.Time
+	for _, e := range at.updatesSinceLastView() {
+		// A new document is no reason to mark the meeting: its entry stays until the document is opened.
+		if e.Document.ID == "" && e.ChangedAt.After(through) {
+			through = e.ChangedAt
+		}
+	}
+	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || !through.IsZero()) {
 		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
 		// changes then stay marked as new.
-		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
+		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{Through: through})
 	}
 }
 
