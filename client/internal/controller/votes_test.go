@@ -4,6 +4,7 @@ package controller
 
 import (
 	"encoding/json"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -425,7 +426,11 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 		}
 	}
 	away()
-	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
+	if err := h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep); !errors.Is(err, device.ErrCloseVoteOffline) {
+		t.Errorf("closing the vote offline: %v", err)
+	}
+	// A device that has not noticed the outage yet queues the command.
+	h.secretary.mustSucceed(h.secretary.Device.CurrentLogin().Session.Submit(h.id, meeting.CloseVote{Item: h.item, Vote: h.voteRef.Vote}))
 	waits(meeting.AcceptingBallots)
 	h.room.Start()
 	h.secretary.waitFor("counted", func() bool { r := h.currentVoteRow(); return r.Result != nil && !r.HasPendingCommand })

@@ -18,8 +18,15 @@ func (d *Device) Submit(meetingID string, cmd meeting.Command) error {
 	if login == nil {
 		return ErrSignedOut
 	}
+	if _, closes := cmd.(meeting.CloseVote); closes && d.SessionView().ConnState.IsDisconnected() {
+		return ErrCloseVoteOffline
+	}
 	return login.Session.Submit(meetingID, cmd)
 }
+
+// ErrCloseVoteOffline is returned by Submit for a meeting.CloseVote without a connection. The queued command could reach the
+// server before ballots that were cast earlier.
+var ErrCloseVoteOffline = NewError("close_vote_offline")
 
 // SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,
 // if private is set, to the user's private notes.

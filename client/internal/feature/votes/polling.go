@@ -337,7 +337,3 @@ func (c meetingContext) sortByPrecedence(people []meeting.PersonID) []meeting.Pe
 	})
 	return people
 }
-
-// ErrCloseOffline refuses to close a vote without a connection. The queued command could reach the server before ballots
-// that were cast earlier.
-var ErrCloseOffline = device.NewError("close_vote_offline")

@@ -19,13 +19,13 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	m := a.Agenda.Meeting(meetingID)
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
-	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 460)
-	column.Add(a.buildReplyButtons(meetingID, dialog.Hide))
+	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
+	column.Add(widget.DialogButtons(a.buildReplyButtons(meetingID, dialog.Hide)...)) // too tall for a fixed footer on a phone
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
-// buildReplyButtons returns a button for each reply, and one to give none. They are too long for one row.
-func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) fyne.CanvasObject {
+// buildReplyButtons returns a button for each reply, and one to give none.
+func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) []fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
@@ -36,9 +36,9 @@ func (a *Area) buildReplyButtons(meetingID string, closeDialog func()) fyne.Canv
 			}
 		}).IgnoringSecondTap()
 	}
-	return widget.Column(8, button(meeting.Coming, widget.ButtonFilled),
-		button(meeting.SendsSubstitute, widget.ButtonTinted), button(meeting.Absent, widget.ButtonTinted),
-		widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap())
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog).IgnoringSecondTap(),
+		button(meeting.Absent, widget.ButtonTinted), button(meeting.SendsSubstitute, widget.ButtonTinted),
+		button(meeting.Coming, widget.ButtonFilled)}
 }
 
 // invitationHelp returns the earlier date, if any, and the user's reply or why one is needed now.

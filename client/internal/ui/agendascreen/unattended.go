@@ -23,14 +23,15 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 	if absence.UserCanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
 	}
+	title := i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local()))
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(display.MeetingAndItem(absence.MeetingTitle, absence.ItemNumber), widget.StyleSecondary),
-		widget.NewText(i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local())), widget.StyleStrong),
+		widget.NewText(title, widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T(yes), widget.ButtonTinted, func() { a.continueMeetingWithoutChair(absence) }),
 			widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),
-		))).WithColors(theme.NoticeBackground, theme.BorderColor)
+		))).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
 }
 
 // continueMeetingWithoutChair lets the user take over a meeting whose chair is offline, and then opens the chair's

@@ -6,7 +6,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
-	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -46,8 +45,6 @@ func (s *Screen) runStep(st chair.Step) {
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
 		s.shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
-	case st.Kind == chair.StepCloseVote && s.view.Status.ConnState.IsDisconnected():
-		s.shell.ShowCommandResult(votes.ErrCloseOffline)
 	case asksAboutVote && st.Kind == chair.StepCloseVote:
 		s.confirmClosingVote(voteQuestion, st)
 	case asksAboutVote:
@@ -68,10 +65,7 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 	button := func(label string, kind widget.ButtonKind, announces bool) fyne.CanvasObject {
 		b := widget.NewButton("", kind, func() {
 			dialog.Hide()
-			err := votes.ErrCloseOffline
-			if !s.view.Status.ConnState.IsDisconnected() {
-				err = s.services.Chair.PerformStep(s.meetingID, st)
-			}
+			err := s.services.Chair.PerformStep(s.meetingID, st)
 			if err == nil && announces {
 				s.voteToAnnounce = st.Vote
 			}

@@ -6,7 +6,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -41,23 +40,6 @@ func TestClosingAVoteNamesWhoIsDisconnected(t *testing.T) {
 		pressButton(t, c, i18n.T("vote.chair.close"))
 		if !containsText(c, i18n.T("vote.chair.close_disconnected", "An")) || len(r.recordedCommands) > 0 {
 			t.Error("the chair ends a vote without its figures")
-		}
-	})
-}
-
-func TestVoteIsNotClosedWithoutAConnection(t *testing.T) {
-	v := viewOfMeetingInProgress()
-	v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelTranslationKey: "vote.chair.close", Vote: "v1", Enabled: true}
-	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
-		r.votes = busySitting().votes
-		pressButton(t, c, i18n.T("vote.chair.close"))
-		r.view.Status.ConnState = session.ConnOffline
-		s.shell.Update()
-		for _, key := range []string{"vote.chair.close_and_announce", "vote.chair.close"} {
-			s.shell.HideToast()
-			if pressButton(t, c, i18n.T(key)); len(r.recordedCommands) > 0 || !containsText(c, i18n.Refusal("close_vote_offline")) {
-				t.Errorf("%s: want a refusal, got the commands %q", key, r.recordedCommands)
-			}
 		}
 	})
 }

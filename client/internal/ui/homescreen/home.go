@@ -151,7 +151,7 @@ func (v *Page) buildStarted() []fyne.CanvasObject {
 	for _, e := range v.data.Started {
 		d := e.Document
 		data := widget.CardData{Title: d.Title, Subtitle: i18n.T("home.page", d.LastReadPage, d.PageCount), ShowChevron: true,
-			Leading: v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil)}
+			ClampsTitle: true, Leading: v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil)}
 		if e.NotedPages > 0 {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
 		}

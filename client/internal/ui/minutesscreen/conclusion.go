@@ -48,7 +48,7 @@ func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
 
 // conclusionPage is the screen for reading, projecting and approving the conclusion of an item.
 type conclusionPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID      string
 	item           meeting.ItemID
@@ -137,22 +137,24 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	return widget.NewPanel(widget.Column(10, append(objects, pane.Paragraphs(conclusion.Text, style), widget.NewText(about, widget.StyleSecondary))...))
 }
 
-// buttons returns the buttons for the actions that the user can take next. The first button is highlighted as the
-// primary action until the conclusion is approved.
+// buttons returns the buttons for the actions that the user can take next. The first one is filled.
 func (v *conclusionPage) buttons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
 		kind := widget.ButtonTinted
-		if len(out) == 0 && v.conclusionView.Item.Conclusion.ApprovedAt.IsZero() {
+		if len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
 		button := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
-		if key == "conclusion.mend" || key == "conclusion.approve" { // they take the place of the previous step's button
+		if key == "conclusion.mend" || key == "conclusion.approve" || key == "common.done" { // they take the place of the previous step's button
 			button.IgnoringSecondTap()
 		}
 		out = append(out, button)
 	}
 	number := v.conclusionView.Item.Conclusion.Revision
+	if !v.conclusionView.Item.Conclusion.ApprovedAt.IsZero() {
+		add("common.done", icons.Check, v.Shell.GoBack)
+	}
 	if v.conclusionView.CanApprove {
 		add("conclusion.approve", icons.Check, func() {
 			if time.Since(v.revisedAt) < widget.DoubleTapGuardDelay {

@@ -101,7 +101,10 @@ func (s *Harness) AssertMessagesDisturbNothing() {
 			}
 		}
 		check("toast", show)
-		s.HideToast()
+		shown := uitest.CountMessages(s.Window.Canvas())
+		if s.HideToast(); uitest.CountMessages(s.Window.Canvas()) != shown-1 {
+			t.Errorf("%v: the toast did not appear", size)
+		}
 		announcements, live := s.Fake.AnnouncementRows, liveConnections(reflect.ValueOf(s.Fake).Elem())
 		setConnections := func(state session.ConnState) {
 			for _, at := range live {

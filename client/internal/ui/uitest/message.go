@@ -21,19 +21,30 @@ func isMessage(o fyne.CanvasObject) bool {
 	return false
 }
 
+func inspectContent(c fyne.Canvas, skipsMessages bool) *layoutChecker {
+	l := &layoutChecker{window: rectOf(fyne.Position{}, c.Size()), skipsMessages: skipsMessages}
+	l.walk(c.Content(), fyne.Position{}, ancestorLayoutContext{clip: l.window})
+	return l
+}
+
+// CountMessages returns the number of visible toasts and groups of notices.
+func CountMessages(c fyne.Canvas) int {
+	return len(slices.DeleteFunc(inspectContent(c, true).messages, rect.empty))
+}
+
 // MessageProblems calls show, and lists the controls that this moves, or that a new toast or notice covers.
 func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
-	look := func() *layoutChecker {
-		l := &layoutChecker{window: rectOf(fyne.Position{}, c.Size()), skipsMessages: true}
-		l.walk(c.Content(), fyne.Position{}, ancestorLayoutContext{clip: l.window})
-		return l
-	}
-	before := look()
+	before, withNotices := inspectContent(c, true), inspectContent(c, false)
 	show()
-	after := look()
+	after := inspectContent(c, true)
 	for _, control := range before.controls {
 		if !slices.ContainsFunc(after.controls, func(now paintedItem) bool { return now.bounds == control.bounds }) {
 			problems = append(problems, fmt.Sprintf("the message moves %s at %v", control.name, control.bounds))
+		}
+	}
+	for _, control := range withNotices.controls {
+		if slices.ContainsFunc(before.messages, func(m rect) bool { return m.contains(control.bounds, 0.5) && slices.Contains(after.messages, m) }) {
+			after.controls = append(after.controls, control) // a button of a notice that is still shown
 		}
 	}
 	for _, message := range after.messages {

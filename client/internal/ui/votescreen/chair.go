@@ -84,7 +84,7 @@ func (c *ChairPanel) currentVotes() []votes.VoteRow {
 // Refresh loads the votes for the panel's pages and for Status.
 func (c *ChairPanel) Refresh() {
 	c.view = c.actions.ListVotes(c.meetingID)
-	if errors.Is(c.lastErr, votes.ErrCloseOffline) && !c.view.Status.ConnState.IsDisconnected() {
+	if errors.Is(c.lastErr, device.ErrCloseVoteOffline) && !c.view.Status.ConnState.IsDisconnected() {
 		c.lastErr = nil
 	}
 	for _, r := range c.currentVotes() {
@@ -360,10 +360,6 @@ func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
 
 func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {
 	c.confirm(closeVoteConfirmation(vote), func() {
-		if c.view.Status.ConnState.IsDisconnected() {
-			c.showCommandResult(votes.ErrCloseOffline)
-			return
-		}
 		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.CloseVote{Item: vote.Item, Vote: vote.Vote}))
 	})
 }

@@ -151,13 +151,13 @@ func (e *Row) buildTextSegments() (out []fyne.CanvasObject) {
 		for _, p := range line {
 			if p.highlighted {
 				box := render.NewRect()
-				render.StyleRect(box, theme.NoticeBackground, theme.NoticeColor, 1, 4)
+				render.StyleRect(box, theme.AccentBackground, theme.AccentColor, 1, 4)
 				out = append(out, box)
 			}
 			t := &canvas.Text{}
 			s := e.style(p.highlighted)
 			if p.highlighted {
-				s = s.Colored(theme.NoticeColor)
+				s = s.Colored(theme.AccentColor)
 			}
 			widget.SetCanvasText(t, p.text, s)
 			out = append(out, t)
