@@ -143,3 +143,23 @@ func TestReadingListPriority(t *testing.T) {
 	d.Reader.LeaveReader(near)
 	d.waitFor("read to the end", func() bool { return slices.Equal(list(), []string{"near report", "far vote", "far report"}) })
 }
+
+func TestFirstViewWhileOfflineHidesNoLaterChange(t *testing.T) {
+	t.Parallel()
+	r, dir := servertest.New(t), t.TempDir()
+	secretary, tablet := startDevice(t, t.TempDir()), startDevice(t, dir)
+	secretary.signIn(r, servertest.Secretary, false)
+	id := publishFutureMeeting(secretary)
+	tablet.signIn(r, servertest.Delegate, false)
+	tablet.waitFor("the meeting", func() bool { return findUpcomingMeetingRow(tablet, id).Unseen })
+	r.Stop()
+	tablet.waitFor("offline", func() bool { return tablet.Device.SessionView().ConnState.IsDisconnected() })
+	tablet.Agenda.MarkMeetingSeen(id)
+	tablet.Device.Close()
+	r.Start()
+	_, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecide}, "")
+	secretary.mustSucceed(err)
+	secretary.waitFor("the item", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
+	tablet = startDevice(t, dir)
+	tablet.waitFor("the new item", func() bool { return len(tablet.Agenda.Updates()) == 1 })
+}

@@ -18,7 +18,7 @@ type (
 	}
 	// MarkMeetingSeen records that the person has viewed the meeting. Later changes appear as new on all their devices.
 	MarkMeetingSeen struct {
-		// Through is the time of the latest change that the device showed. It is zero for the first view.
+		// Through is the time up to which the device showed all changes. Zero means the time of arrival of a first view.
 		Through time.Time `json:"through,omitzero"`
 	}
 )

@@ -132,7 +132,7 @@ func (s State) exceededLimit() string {
 func Apply(s State, e Event) State {
 	if b, ok := e.Body.(MeetingSeen); ok {
 		if s.lastSeenAt = cmp.Or(b.Through, e.At); s.firstSeenAt.IsZero() {
-			s.firstSeenAt = e.At
+			s.firstSeenAt = s.lastSeenAt
 		}
 		return s
 	}

@@ -28,6 +28,9 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 func (c MeetingContext) invitation() InvitationStatus {
 	out := InvitationStatus{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
 	out.CanAnswer = out.CanAnswer && c.State.Attendance.LatestEntry(c.Me).As != attendance.Present
+	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
+		out.CanAnswer = false // the invitation was for the sitting that has ended
+	}
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out
 }

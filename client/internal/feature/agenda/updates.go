@@ -88,18 +88,29 @@ func (svc *Service) Updates() (out []ReadingListEntry) {
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	var through time.Time
-	for _, e := range at.updatesSinceLastView() {
-		// A new document is no reason to mark the meeting: its entry stays until the document is opened.
-		if e.Document.ID == "" && e.ChangedAt.After(through) {
-			through = e.ChangedAt
-		}
-	}
-	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || !through.IsZero()) {
-		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
-		// changes then stay marked as new.
+	if through := at.shownThrough(); v.NotesLoaded[meetingID] && at.isUpcoming() && through.After(at.lastViewedAt()) {
+		// This call fails only if the queue of pending commands is full. The meeting's changes then stay marked as new.
 		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{Through: through})
 	}
+}
+
+// shownThrough returns the time of the latest change that viewing the meeting marks as seen. After the first view,
+// documents do not count: their entries stay until they are opened.
+func (c MeetingContext) shownThrough() time.Time {
+	isFirstView := c.lastViewedAt().IsZero()
+	times := []time.Time{time.Unix(0, 0).UTC(), c.State.Rescheduled.At}
+	if isFirstView && c.View.ConnState == session.ConnLive { // some documents may still be loading
+		times = append(times, c.Now.UTC())
+	}
+	for id, i := range c.State.Items {
+		times = append(times, i.AddedAt)
+		for _, d := range c.State.Contents[id].Documents {
+			if isFirstView {
+				times = append(times, d.LatestVersion().At)
+			}
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
 }
 
 func readingListView(v session.View, deviceTime time.Time) ReadingListView {

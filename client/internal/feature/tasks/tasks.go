@@ -4,6 +4,7 @@ package tasks
 
 import (
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -229,7 +230,7 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 	var out []TaskDraft
 	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
-			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
+			return x.Source.Meeting == meetingID && x.Source.Item == item && strings.TrimSuffix(x.Description, ".") == strings.TrimSuffix(p.Description, ".")
 		})
 		if !given {
 			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})

@@ -28,7 +28,7 @@ const (
 
 // Page is the one page of a meeting, for every role.
 type Page struct {
-	shell.BaseView
+	shell.LiveView
 	*Area
 	MeetingID string
 

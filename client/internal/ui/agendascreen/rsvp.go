@@ -20,7 +20,12 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
-	column.Add(widget.DialogButtons(a.buildReplyButtons(meetingID, dialog.Hide)...)) // too tall for a fixed footer on a phone
+	buttons := a.buildReplyButtons(meetingID, func() { widget.IgnoreSecondTap(); dialog.Hide() })
+	if a.Shell.IsCompact() {
+		column.Add(widget.Column(8, buttons...))
+	} else {
+		column.Add(widget.DialogButtons(buttons...))
+	}
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 

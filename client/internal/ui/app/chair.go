@@ -35,7 +35,7 @@ func (a *App) OpenChairConsole(meetingID string) {
 // meeting has loaded.
 func (a *App) autoOpenChairConsole() {
 	id := a.autoOpenedMeetingID
-	if id == a.consoleCheckedFor || a.routeToRestore != nil {
+	if id == "" || id == a.consoleCheckedFor || a.routeToRestore != nil {
 		return
 	}
 	if meetingOrShelfOf(a.Shell.TopView()) == id {

@@ -3,6 +3,7 @@ package chairscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
@@ -45,6 +46,8 @@ func (s *Screen) runStep(st chair.Step) {
 		s.links.OpenConclusion(s.meetingID, st.Item)
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
 		s.shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
+	case st.Kind == chair.StepCloseVote && s.view.Status.ConnState.IsDisconnected():
+		s.shell.ShowCommandResult(device.ErrCloseVoteOffline) // at once, instead of after the confirmation
 	case asksAboutVote && st.Kind == chair.StepCloseVote:
 		s.confirmClosingVote(voteQuestion, st)
 	case asksAboutVote:

@@ -25,7 +25,7 @@ const maxInboxRows, maxStartedRows, maxScheduleRows = 4, 2, 4
 
 // Page is the home screen: the next meeting, the inbox, the documents being read and the coming meetings.
 type Page struct {
-	shell.BaseView
+	shell.LiveView
 	*Area
 	data   homeModel
 	scroll *widget.Scroll

@@ -37,28 +37,43 @@ func panelUseOf(v View) pane.PanelUse {
 	return pane.NoPanels
 }
 
+// LiveView is embedded, in place of BaseView, by a page that is updated below a side panel, because it shows documents.
+type LiveView struct{ BaseView }
+
+func (LiveView) updatesBelowPanel() {}
+
+// viewBelowPanels returns the topmost view that is not a PanelView, or nil.
+func (s *Shell) viewBelowPanels() View {
+	for _, v := range slices.Backward(s.viewStack) {
+		if panelUseOf(v) != pane.BaseInPanel {
+			return v
+		}
+	}
+	return nil
+}
+
 // fullWindowView returns the FullWindowView that is on top or has only panels over it, or nil.
 func (s *Shell) fullWindowView() View {
-	for _, v := range slices.Backward(s.viewStack) {
-		if use := panelUseOf(v); use == pane.PagesInPanel {
-			return v
-		} else if use == pane.NoPanels {
-			break
-		}
+	if v := s.viewBelowPanels(); panelUseOf(v) == pane.PagesInPanel {
+		return v
 	}
 	return nil
 }
 
 // refreshCoveredView updates a document below a panel, because it must disappear when the user loses access to it.
 func (s *Shell) refreshCoveredView() {
-	v := s.fullWindowView()
-	if v == nil || v == s.TopView() {
+	v := s.viewBelowPanels()
+	if _, isLive := v.(interface{ updatesBelowPanel() }); !isLive && s.fullWindowView() == nil || v == s.TopView() {
 		s.coveredModel = nil
 		return
 	}
 	if m := v.Model(); s.NeedsFullRedraw() || !reflect.DeepEqual(m, s.coveredModel) {
 		s.coveredModel = m
-		s.Host.Stack.SetCoveredBase(v.Draw())
+		all := s.viewStack
+		s.viewStack = all[:slices.Index(all, v)+1] // its header depends on the top of the stack
+		content := v.Draw()
+		s.viewStack = all
+		s.Host.Stack.SetCoveredBase(content)
 	}
 }
 

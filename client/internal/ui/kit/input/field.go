@@ -62,6 +62,7 @@ type textEntry struct {
 	onFocus      func()
 	onFocusLost  func()
 	hasFocus     bool
+	movesToEnd   bool // at the first layout
 	onCursorLeft func(step int)
 	press        entryPress
 	caretOffset  int // runes before the cursor; used in browsers
@@ -204,9 +205,18 @@ func (f *TextField) SetTextAndMoveToEnd(text string) {
 	f.entry.caretOffset = len([]rune(text))
 	if f.entry.MultiLine {
 		f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown}) // the end of the last line
+		f.entry.movesToEnd = f.entry.Size().Width <= 0
 		return
 	}
 	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+}
+
+// Resize completes SetTextAndMoveToEnd, because Fyne finds the last line only in an entry that has a width.
+func (l *textEntry) Resize(size fyne.Size) {
+	if l.Entry.Resize(size); l.movesToEnd && size.Width > 0 {
+		l.movesToEnd = false
+		l.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
+	}
 }
 
 // SetTextAndSelectAll replaces the content and selects it, so that typing or pasting replaces it.

@@ -1,0 +1,23 @@
+package input_test
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/uitest"
+)
+
+func TestCursorStaysAtTheEndWhenTheTextWraps(t *testing.T) {
+	uitest.App(theme.Options{})
+	f, text := input.NewTextArea("", "", 4), strings.Repeat("Giao Sở Tài chính chủ trì. ", 8)+"\nHạn"
+	f.SetTextAndMoveToEnd(text)
+	test.NewTempWindow(t, f).Resize(fyne.NewSize(400, 400))
+	if f.Focusable().TypedRune(':'); f.Text() != text+":" {
+		t.Errorf("got %q", f.Text())
+	}
+}
