@@ -3,6 +3,8 @@ package browser
 import (
 	"context"
 	"image"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -60,6 +62,10 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b.waitFor("the field is open", func() bool { return eval[string](b, `document.getElementById("keyboard").className`) == "open" })
 	b.typeText("nông thôn")
 	b.pressKeys("\r")
+	isHit := func(n axNode) bool { return n.role == "button" && strings.Contains(n.name, "nông thôn") }
+	b.waitForAXNode("a match is listed", isHit)
+	tree := b.accessibilityTree()
+	b.tapControl(control{"button", tree[slices.IndexFunc(tree, isHit)].name})
 	b.waitFor("a match is highlighted", func() bool { return countHighlightPixels(b.screenshot()) > 200 })
 	if changedPixelRatio(before, b.screenshot()) < 0.05 {
 		t.Error("the screen shows no list")

@@ -112,26 +112,22 @@ func (m *Mirror) afterDialog() *Node {
 }
 
 // replacement returns the button that has taken the place of the focused one between the same neighbours, or nil. This
-// is how a rebuilt button with a new label appears.
+// is how a rebuilt button with a new label appears. Of several new buttons it is the last, because a row of actions ends
+// with its main one.
 func (m *Mirror) replacement(previous []*Node) *Node {
 	was := indexOf(previous, m.focusID)
 	if was < 1 || previous[was].Role != RoleButton {
 		return nil
 	}
-	at := indexOf(m.nodes, previous[was-1].ID) + 1
-	if at == 0 || at == len(m.nodes) || m.nodes[at].Role != RoleButton || find(previous, m.nodes[at].ID) != nil {
+	from, to := indexOf(m.nodes, previous[was-1].ID)+1, len(m.nodes)
+	if was+1 < len(previous) {
+		to = indexOf(m.nodes, previous[was+1].ID)
+	}
+	isOther := func(n *Node) bool { return n.Role != RoleButton || find(previous, n.ID) != nil }
+	if from == 0 || to <= from || slices.ContainsFunc(m.nodes[from:to], isOther) {
 		return nil
 	}
-	idAt := func(nodes []*Node, i int) int {
-		if i < len(nodes) {
-			return nodes[i].ID
-		}
-		return 0
-	}
-	if idAt(previous, was+1) != idAt(m.nodes, at+1) {
-		return nil
-	}
-	return m.nodes[at]
+	return m.nodes[to-1]
 }
 
 // firstNewText returns the text from which to continue after the focused node has disappeared. In a dialog that is always
