@@ -89,10 +89,13 @@ func dispatchTouches(ctx context.Context, interval time.Duration, events []input
 	results, began := make(chan error, len(events)), time.Now()
 	for i, e := range events {
 		e.Timestamp = input.TimeSinceEpoch(began.Add(time.Duration(i)*interval).UnixMicro()) / 1e6
+		started := make(chan struct{})
 		go func() {
+			close(started)
 			_, err := chromedp.Call(ctx, input.DispatchTouchEvent, e)
 			results <- err
 		}()
+		<-started // on a busy machine, the next goroutine could otherwise run first
 		time.Sleep(interval)
 	}
 	for range events {

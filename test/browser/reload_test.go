@@ -242,8 +242,9 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	front(two)
 	two.waitForPage(all, 2)
 
-	h.proxy.setDisconnected(true)
 	front(one)
+	one.waitFor("the first turn is acknowledged, so that nobody resends it", func() bool { return one.countPendingPageTurns(2) == 0 })
+	h.proxy.setDisconnected(true)
 	one.turnPageByKey(all, 3)
 	one.waitForPageTurnInOutbox(3)
 	if err := chromedp.Cancel(one.ctx); err != nil {
