@@ -26,7 +26,8 @@ const (
 	Arrow         Tool = "arrow"          // 2 points; the arrowhead is at the second
 	Rect          Tool = "rect"           // 2 points: opposite corners
 	Ellipse       Tool = "ellipse"        // 2 points: opposite corners of the bounding box
-	Note          Tool = "note"           // 1 point: the top left corner of its text
+	Note          Tool = "note"           // 2 points: top left and bottom right of the box in which its text wraps
+	BlankPage     Tool = "blank_page"     // 2 points: the corners of a blank page (see Paper); it draws nothing
 )
 
 // Limits on handwritten annotations. A command that exceeds a limit is refused; existing strokes are never dropped.
@@ -34,7 +35,7 @@ const (
 	MaxStrokePoints   = 4000        // per stroke
 	MaxHighlightLines = 200         // lines of text per TextHighlight
 	MaxText           = 1000        // runes per note
-	MaxNoteLines      = 40          // lines per note
+	MaxNoteLines      = 40          // paragraphs per note
 	MaxStrokeMillis   = 10 * 60_000 // maximum duration of a stroke
 	// MaxPageNumber is the highest page number.
 	MaxPageNumber = 5000
@@ -79,7 +80,9 @@ type Stroke struct {
 	Width   int    `json:"width"`
 	Ink     string `json:"ink"`
 	Text    string `json:"text,omitempty"`
-	Author  string `json:"author,omitempty"`
+	// AttachedTo is the ID of the highlight on which a Note comments, or "". That stroke may no longer exist.
+	AttachedTo string `json:"attached_to,omitempty"`
+	Author     string `json:"author,omitempty"`
 	// At is when the stroke was stored, in Unix milliseconds.
 	At int64 `json:"at,omitempty"`
 }
@@ -120,6 +123,13 @@ func (s Stroke) Normalize() (Stroke, error) {
 	if !s.Tool.acceptsPointCount(len(points)) {
 		return s, newOutOfBoundsError("tool or points")
 	}
+	return s.normalizeText()
+}
+
+func (s Stroke) normalizeText() (Stroke, error) {
+	if s.AttachedTo != "" && (s.Tool != Note || !text.ValidID(s.AttachedTo)) {
+		return s, newOutOfBoundsError("attached_to")
+	}
 	if s.Tool != Note {
 		if s.Text != "" {
 			return s, newOutOfBoundsError("text")
@@ -150,10 +160,8 @@ func (t Tool) acceptsPointCount(points int) bool {
 		return points >= 1 && points <= MaxStrokePoints
 	case TextHighlight:
 		return points >= 2 && points%2 == 0 && points <= 2*MaxHighlightLines
-	case Line, Arrow, Rect, Ellipse:
+	case Line, Arrow, Rect, Ellipse, Note, BlankPage:
 		return points == 2
-	case Note:
-		return points == 1
 	}
 	return false
 }
@@ -180,7 +188,7 @@ var (
 	highlightColours = [ColourCount]RGB{{0xff, 0xe9, 0x4d}, {0xff, 0xb3, 0xc7}, {0xd0, 0xd0, 0xd0}, {0xa8, 0xea, 0xa0}, {0xff, 0xcc, 0x80}}
 	penWidths        = [WidthCount]float64{0.8, 1.6, 3.2}
 	highlightWidths  = [WidthCount]float64{8, 13, 20}
-	textSizes        = [WidthCount]float64{10, 13, 18}
+	textSizes        = [WidthCount]float64{10, 12, 16}
 )
 
 // UsesMultiplyBlend reports whether the tool's colour is multiplied with the page's colours, as for a highlighter. Dark
@@ -215,8 +223,8 @@ const (
 	NoteBaselineFactor   = 1.0
 )
 
-// NotePadding is how far the background of a note extends beyond its text, in points.
-const NotePadding = 3
+// NotePadding is the space between the box of a note and its text, in points.
+const NotePadding = 6
 
 // NoteBackground is the colour behind a note's text, which keeps it readable over the text of the page.
 var NoteBackground = RGB{0xff, 0xf6, 0xc8}
@@ -234,15 +242,14 @@ func (b Box) Grow(margin float64) Box {
 	return Box{b.MinX - margin, b.MinY - margin, b.MaxX + margin, b.MaxY + margin}
 }
 
-// Bounds returns the bounding box of the drawn stroke. For a text note, the box is estimated from the number of
-// characters and may be too small by up to one character.
+// Bounds returns the bounding box of the drawn stroke.
 func (s Stroke) Bounds() Box {
-	if s.Tool == Note {
-		points, err := Unpack(s.Ink)
-		if err != nil || len(points) == 0 {
+	if s.Tool == Note || s.Tool == BlankPage {
+		p, err := Unpack(s.Ink)
+		if err != nil || len(p) != 2 {
 			return Box{}
 		}
-		return s.noteBox(points[0])
+		return Box{min(p[0].X, p[1].X), min(p[0].Y, p[1].Y), max(p[0].X, p[1].X), max(p[0].Y, p[1].Y)}
 	}
 	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
 	for _, path := range s.Paths(DrawTolerance) {
@@ -256,19 +263,17 @@ func (s Stroke) Bounds() Box {
 	return box
 }
 
-func (s Stroke) noteBox(at Point) Box {
-	longest, n, count := 0, 1, 0
-	for _, r := range s.Text {
-		if r == '\n' {
-			n++
-			count = 0
-			continue
-		}
-		count++
-		longest = max(longest, count)
-	}
-	size := s.Thickness()
-	return Box{at.X, at.Y, at.X + float64(longest)*size*0.62, at.Y + float64(n)*size*NoteLineHeightFactor}
+// Union returns the smallest box that contains b and o.
+func (b Box) Union(o Box) Box {
+	return Box{min(b.MinX, o.MinX), min(b.MinY, o.MinY), max(b.MaxX, o.MaxX), max(b.MaxY, o.MaxY)}
+}
+
+// Contains reports whether a point is inside b or on its edge.
+func (b Box) Contains(x, y float64) bool { return b.Overlaps(Box{x, y, x, y}) }
+
+// Pack encodes the top left and bottom right corners, like the function Pack.
+func (b Box) Pack() (string, error) {
+	return Pack([]Point{{X: b.MinX, Y: b.MinY}, {X: b.MaxX, Y: b.MaxY}}, false)
 }
 
 // String identifies the stroke for logs without revealing its content.

@@ -15,22 +15,23 @@ import (
 	"phonghop/shared/replica"
 )
 
-// undoHistoryKey identifies one page of one annotation layer. Each page has its own undo history, so that undo never
-// changes a page that is not shown.
+// undoHistoryKey identifies a document. One history covers all its pages, and its private and shared layers.
 type undoHistoryKey struct {
 	meeting string
-	target  StrokeDestination
+	layer   meeting.LayerID
 }
 
-// undoHistory holds the user's undo and redo stacks for one page of a layer.
+// undoHistory holds the user's undo and redo stacks for one document.
 type undoHistory struct{ undoStack, redoStack []inkEdit }
 
 // inkEdit is one undoable change: strokes removed and added.
-type inkEdit struct{ removed, added []ink.Stroke }
+type inkEdit struct {
+	target         StrokeDestination
+	removed, added []ink.Stroke
+}
 
 func undoHistoryKeyOf(meetingID string, t StrokeDestination) undoHistoryKey {
-	t.Version = 0
-	return undoHistoryKey{meetingID, t}
+	return undoHistoryKey{meetingID, t.Layer}
 }
 
 // NewStrokeID returns a new unique stroke ID.
@@ -123,6 +124,12 @@ func (svc *Service) submitEraseStrokes(meetingID string, target StrokeDestinatio
 }
 
 func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestination, ids []string, replacements []ink.Stroke) error {
+	if note := replacements[0]; note.Tool == ink.Note { // typed text must survive even if another device has erased the note
+		if err := svc.submitAddStroke(meetingID, target, note); err != nil {
+			return err
+		}
+		return svc.submitEraseStrokes(meetingID, target, ids)
+	}
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids, Strokes: replacements})
 }
 
@@ -137,44 +144,57 @@ func (svc *Service) pushUndo(meetingID string, target StrokeDestination, edit in
 		h = &undoHistory{}
 		svc.undoHistories[undoHistoryKeyOf(meetingID, target)] = h
 	}
+	edit.target = target
 	h.undoStack, h.redoStack = append(h.undoStack, edit), nil
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }
 
-// UndoInk undoes the user's last edit on the current page and layer.
-func (svc *Service) UndoInk(meetingID string) error {
-	return svc.undoOrRedo(meetingID, func(h *undoHistory) (from, to *[]inkEdit, reverse bool) { return &h.undoStack, &h.redoStack, true })
-}
+// InkChange is the visible effect of UndoInk or RedoInk. The strokes have their positions in the displayed version, unless
+// they could not be moved there.
+type InkChange struct{ Removed, Added []ink.Stroke }
+
+// UndoInk undoes the user's last edit in the open document, on whichever page and layer that was.
+func (svc *Service) UndoInk(meetingID string) (InkChange, error) { return svc.revert(meetingID, false) }
 
 // RedoInk repeats the last edit undone by UndoInk.
-func (svc *Service) RedoInk(meetingID string) error {
-	return svc.undoOrRedo(meetingID, func(h *undoHistory) (from, to *[]inkEdit, reverse bool) { return &h.redoStack, &h.undoStack, false })
-}
+func (svc *Service) RedoInk(meetingID string) (InkChange, error) { return svc.revert(meetingID, true) }
 
-func (svc *Service) undoOrRedo(meetingID string, selectStacks func(*undoHistory) (from, to *[]inkEdit, reverse bool)) error {
-	target := svc.Ink(meetingID).Target
+// revert submits the inverse of the newest edit on one stack, and puts it on the other. An edit that is refused is
+// dropped, so that it does not block the earlier ones.
+func (svc *Service) revert(meetingID string, isRedo bool) (InkChange, error) {
+	before := svc.Ink(meetingID)
 	svc.mu.Lock()
-	h := svc.undoHistories[undoHistoryKeyOf(meetingID, target)]
-	if h == nil {
-		svc.mu.Unlock()
-		return nil
+	h := cmp.Or(svc.undoHistories[undoHistoryKeyOf(meetingID, before.Target)], &undoHistory{})
+	from, to := &h.undoStack, &h.redoStack
+	if isRedo {
+		from, to = to, from
 	}
-	from, to, reverse := selectStacks(h)
 	if len(*from) == 0 {
 		svc.mu.Unlock()
-		return nil
+		return InkChange{}, nil
 	}
 	edit := (*from)[len(*from)-1]
 	*from = (*from)[:len(*from)-1]
+	svc.mu.Unlock()
+	defer svc.device.MarkChanged()
+	edit.added, edit.removed = edit.removed, edit.added
+	if err := svc.submitEdit(meetingID, edit.target, edit); err != nil {
+		return InkChange{}, err
+	}
+	svc.mu.Lock()
 	*to = append(*to, edit)
 	svc.mu.Unlock()
-	if reverse {
-		edit.added, edit.removed = edit.removed, edit.added
+	return InkChange{before.asDisplayed(edit.removed), svc.Ink(meetingID).asDisplayed(edit.added)}, nil
+}
+
+func (v InkView) asDisplayed(strokes []ink.Stroke) (out []ink.Stroke) {
+	for _, s := range strokes {
+		private, _ := v.Private.Stroke(s.ID)
+		shared, _ := v.Shared.Stroke(s.ID)
+		out = append(out, cmp.Or(private, shared, s))
 	}
-	err := svc.submitEdit(meetingID, target, edit)
-	svc.device.MarkChanged()
-	return err
+	return out
 }
 
 // submitEdit submits the commands that remove and add the strokes of an edit. A stroke that has already been deleted
@@ -193,8 +213,9 @@ func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit 
 	return err
 }
 
-// CopyInk copies the user's strokes on this page from the private layer to the shared one, or back.
-func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
+// CopyInk copies the user's strokes on this page from the private layer to the shared one, or back. It skips
+// those that reach beyond page, which is the page without its margin and blank pages.
+func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (err error) {
 	v := svc.Ink(meetingID)
 	from, to := v.Private, v.Target
 	to.IsShared = toShared
@@ -205,7 +226,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 	}
 	var edit inkEdit
 	for _, s := range from.StrokesOnPage(to.Page) {
-		if !toShared && s.Author != string(v.Me) {
+		if !toShared && s.Author != string(v.Me) || toShared && ink.PaperFor(page.Width, page.Height, []ink.Stroke{s}) != page {
 			continue
 		}
 		s = withoutServerFields(s)

@@ -44,8 +44,8 @@ type PenSettings struct {
 	Width             int `json:"width"`
 	HighlighterColour int `json:"highlighter_colour"`
 	HighlighterWidth  int `json:"highlighter_width"`
-	// UsePressure lets stylus pressure vary the stroke width.
-	UsePressure bool `json:"use_pressure,omitempty"`
+	// TogglesMargin is set for each orientation, portrait first, in which the user has reversed the margin's default state.
+	TogglesMargin [2]bool `json:"toggles_margin"`
 }
 
 // Style returns the colour and width of the selected tool.

@@ -14,6 +14,8 @@ import (
 // are commands that change the presented page and do not go through this type.
 type PresenterFollowState struct {
 	stoppedFollowing             bool
+	isPaused                     bool // following was stopped by writing
+	isHeld                       bool // the user is writing, so nobody else may move the position
 	position                     agenda.Position
 	presentedPosition            agenda.Position
 	returnToPresenterCountByItem map[meeting.ItemID]int
@@ -28,17 +30,17 @@ func (f PresenterFollowState) Position() agenda.Position { return f.position }
 // PresentedPosition returns the presented page, or zero if there is none or it is hidden from the user.
 func (f PresenterFollowState) PresentedPosition() agenda.Position { return f.presentedPosition }
 
-// IsAwayFromPresentedPage reports whether the reader is on another page than the presenter, so that "back to the
+// IsAwayFromPresentedPage reports whether the reader is on another page than the presenter, or has paused, so that "back to the
 // presented page" should be offered.
 func (f PresenterFollowState) IsAwayFromPresentedPage() bool {
-	return f.stoppedFollowing && !f.presentedPosition.IsZero() && f.position != f.presentedPosition
+	return f.stoppedFollowing && !f.presentedPosition.IsZero() && (f.isPaused || f.position != f.presentedPosition)
 }
 
 // Update returns the follow state that results from the meeting's current state. The result does not depend on meeting
 // states that the device missed, so a device that was asleep shows the right page immediately.
 func (f PresenterFollowState) Update(s meeting.State) PresenterFollowState {
 	f.presentedPosition = agenda.PresentedPosition(s)
-	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
+	if c, ok := s.Contents[s.Current]; ok && s.Current != "" && !f.isHeld {
 		if c.RecallCount > f.returnToPresenterCountByItem[s.Current] {
 			f.stoppedFollowing = false
 		}
@@ -63,7 +65,7 @@ func (f PresenterFollowState) Update(s meeting.State) PresenterFollowState {
 
 // OpenPosition goes to a position chosen by the reader. Opening the presented page does not stop following.
 func (f PresenterFollowState) OpenPosition(to agenda.Position) PresenterFollowState {
-	f.position = to
+	f.position, f.isPaused = to, f.isPaused && f.stoppedFollowing
 	if to != f.presentedPosition {
 		f.stoppedFollowing = true
 	}
@@ -77,13 +79,26 @@ func (f PresenterFollowState) TurnToPage(page int) PresenterFollowState {
 	if to == f.position {
 		return f
 	}
-	f.position, f.stoppedFollowing = to, true
+	f.position, f.isPaused, f.stoppedFollowing = to, f.isPaused && f.stoppedFollowing, true
+	return f
+}
+
+// Hold pauses following on the page that the user sees. Until Release, the chair's call to the presented page and the
+// limit on reading ahead wait.
+func (f PresenterFollowState) Hold(shown agenda.Position) PresenterFollowState {
+	f.position, f.stoppedFollowing, f.isPaused, f.isHeld = shown, true, true, true
+	return f
+}
+
+// Release ends Hold. Following stays paused.
+func (f PresenterFollowState) Release() PresenterFollowState {
+	f.isHeld = false
 	return f
 }
 
 // ResumeFollowing resumes following the presenter.
 func (f PresenterFollowState) ResumeFollowing() PresenterFollowState {
-	f.stoppedFollowing = false
+	f.stoppedFollowing, f.isHeld = false, false
 	if !f.presentedPosition.IsZero() {
 		f.position = f.presentedPosition
 	}

@@ -22,7 +22,7 @@ func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 // ClampToPage moves a reader who is on a page after maxPage back to maxPage. A maxPage of 0 means no limit. If the move
 // puts the reader on the presented page, the reader follows the presenter again.
 func (f PresenterFollowState) ClampToPage(maxPage int) PresenterFollowState {
-	if maxPage < 1 || f.position.Place.Page <= maxPage {
+	if maxPage < 1 || f.isHeld || f.position.Place.Page <= maxPage {
 		return f
 	}
 	f.position.Place.Page = maxPage

@@ -70,6 +70,19 @@ func (svc *Service) BackToPresenter(meetingID string) {
 	svc.navigate(meetingID, PresenterFollowState.ResumeFollowing)
 }
 
+// HoldPosition keeps the reader on the shown page while the user writes, selects or types; see
+// PresenterFollowState.Hold. It does nothing for the presenter, whose page turns must go on applying to everyone.
+func (svc *Service) HoldPosition(meetingID string, shown agenda.Position) {
+	if !shown.IsZero() && !svc.View(meetingID).CanTurnPageForAll {
+		svc.navigateWithoutHistory(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.Hold(shown) })
+	}
+}
+
+// ReleasePosition ends HoldPosition.
+func (svc *Service) ReleasePosition(meetingID string) {
+	svc.navigateWithoutHistory(meetingID, PresenterFollowState.Release)
+}
+
 // PresentCurrentPage presents the current page to everyone and resumes following.
 func (svc *Service) PresentCurrentPage(meetingID string) error {
 	pos := svc.View(meetingID).Position

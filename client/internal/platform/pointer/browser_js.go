@@ -158,6 +158,9 @@ func (b *Browser) Close() {
 // IsTouch reports whether the last pointer that went down was a finger or a pen.
 func (b *Browser) IsTouch() bool { return b.lastKind != KindMouse }
 
+// IsPen reports whether the last pointer that went down was a pen.
+func (b *Browser) IsPen() bool { return b.lastKind == KindPen }
+
 // FlingVelocity returns the velocity, in canvas units per second, at which the last pointer lifted. It ignores pointers
 // for which a widget called AttachReceiver. It returns 0 while another pointer is down.
 func (b *Browser) FlingVelocity() (vx, vy float32) {
@@ -391,7 +394,7 @@ func toEvent(event js.Value, phase EventPhase) Event {
 	}
 	switch event.Get("pointerType").String() {
 	case "touch":
-		e.Kind = KindFinger
+		e.Kind, e.ContactSize = KindFinger, float32(max(event.Get("width").Float(), event.Get("height").Float()))
 	case "pen":
 		e.Kind = KindPen
 		e.Pressure = float32(event.Get("pressure").Float())

@@ -33,12 +33,13 @@ const DefaultPressure float32 = 0.5
 
 // Event is one sample of one pointer.
 type Event struct {
-	ID       int // constant from Down to Up, and unique per finger
-	Kind     Kind
-	Phase    EventPhase
-	X, Y     float32       // canvas units, relative to the listener
-	Pressure float32       // 0 to 1, or DefaultPressure
-	Time     time.Duration // monotonic time since an arbitrary origin
+	ID          int // constant from Down to Up, and unique per finger
+	Kind        Kind
+	Phase       EventPhase
+	X, Y        float32       // canvas units, relative to the listener
+	Pressure    float32       // 0 to 1, or DefaultPressure
+	ContactSize float32       // the longer side of a touch in canvas units, or 0 if unknown
+	Time        time.Duration // monotonic time since an arbitrary origin
 }
 
 // WheelEvent is a scroll from a mouse wheel or a two-finger touchpad gesture.

@@ -41,6 +41,7 @@ type Gesture struct {
 	VX, VY         float32 // canvas units per second at lift; 0 if the pointer had stopped
 	Scale          float32 // 1 means no change
 	SwipeDirection Direction
+	IsLifted       bool // a PanEnd was caused by lifting the pointer, and not by an interruption
 }
 
 // TapSlop is how far a tap may drift on each axis, in canvas units. It also applies to the mouse, because desktops
@@ -296,6 +297,7 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 	if e.Phase == Cancel {
 		return g
 	}
+	g.IsLifted = true
 	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
 	isFast, isOnward := abs(g.VX) >= minSwipeSpeed, (g.VX > 0) == (dx > 0)

@@ -1,250 +1,186 @@
 package pointer
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// InkRouter splits a pointer stream into ink events and page events. Like Recognizer it is pure, and it runs first:
-// the page events from Feed go on to a Recognizer.
+// InkRouter splits a pointer stream into ink events and page events, which go on to a GestureRecognizer.
 //
-//   - While Enabled, one finger, the mouse or a pen writes, and two fingers always move the page. A second finger
-//     cancels a stroke that has just begun.
-//   - Once a pen is detected, fingers never write. Two fingers that land together and move control the page; a resting
-//     palm does nothing.
-//   - While not Enabled, all events go to the page.
+//   - A pen always writes. It cancels whatever the fingers were doing.
+//   - Fingers and the mouse move the page. While FingerWrites is set, one finger or the mouse writes, and two fingers
+//     move the page.
+//   - A palm does nothing. That is a large touch, or any touch while the pen writes or just after.
 //
 // The zero value is ready to use. It is not safe for concurrent use.
 type InkRouter struct {
-	Enabled bool
+	// FingerWrites is cleared when a pen goes down.
+	FingerWrites bool
 
-	penDetected      bool
-	strokeInProgress bool
-	firstStrokeEvent Event // Down event of the writing pointer
-	lastStrokeEvent  Event // latest event of the writing pointer
-	fingers          []fingerState
-	pinching         bool // two fingers control the page
-	lastPenTime      time.Duration
-	hasLastPenTime   bool // lastPenTime is valid
+	contacts    []contact // pointers that are down, oldest first
+	hasSeenPen  bool
+	lastPenTime time.Duration
 }
 
-// fingerState is a finger that is down.
-type fingerState struct {
-	downEvent, lastEvent Event
-	// ignored is true for a palm, or for a finger whose gesture has ended. Its events are dropped until it lifts.
-	ignored bool
+type contact struct {
+	first, last Event
+	role        contactRole
 }
 
-// Thresholds for two-finger gestures and palm rejection.
+type contactRole uint8
+
 const (
-	// maxTwoFingerDelay is the longest time between the touches of two fingers for which they are still treated as one
-	// two-finger gesture.
-	maxTwoFingerDelay = 250 * time.Millisecond
-	// A second finger cancels the stroke in progress, unless the stroke is both older than strokeCancelWindow and
-	// longer than strokeCancelDistance.
-	strokeCancelWindow   = 400 * time.Millisecond
-	strokeCancelDistance = 24 // canvas units
-	pinchStartDistance   = 10 // canvas units; applies once a pen is detected
-	palmRejectionPeriod  = 400 * time.Millisecond
+	roleIgnored contactRole = iota // until it lifts
+	roleInk
+	rolePage
+	roleWaiting // a second touch that is a part of the hand unless the two move
 )
 
-// PenDetected reports whether a pen has been used.
-func (r *InkRouter) PenDetected() bool { return r.penDetected }
+const (
+	// maxTwoFingerDelay is the longest time between the touches of a two-finger gesture while a pen is in use.
+	maxTwoFingerDelay = 250 * time.Millisecond
+	// A second finger cancels a finger's stroke, unless that is both older and longer than this.
+	strokeCancelWindow   = 400 * time.Millisecond
+	strokeCancelDistance = 24 // canvas units
+	// A touch is a palm for palmRejectionPeriod after the pen. Until penInUsePeriod, a smaller size makes it one.
+	palmRejectionPeriod = 400 * time.Millisecond
+	penInUsePeriod      = 10 * time.Second
+	minPalmSize         = 88 // canvas units; about 17 mm on a tablet
+	minPalmSizeWithPen  = 56
+)
 
 // IsWriting reports whether a stroke is in progress.
-func (r *InkRouter) IsWriting() bool { return r.strokeInProgress }
+func (r *InkRouter) IsWriting() bool { return r.find(roleInk) != nil }
 
-// StartsStroke reports whether a pointer going down now would start a stroke. A palm or a second finger would not.
+// StartsStroke reports whether a pointer going down now would start a stroke.
 func (r *InkRouter) StartsStroke(e Event) bool {
+	writer := r.find(roleInk)
 	switch {
-	case !r.Enabled:
+	case r.indexOf(e) >= 0:
 		return false
-	case e.Kind == KindFinger:
-		return !r.penDetected && len(r.fingers) == 0 && !r.isPalm(e.Time)
+	case e.Kind == KindPen:
+		return writer == nil || writer.first.Kind != KindPen
 	}
-	return !r.strokeInProgress || r.firstStrokeEvent.Kind == KindFinger
+	return r.FingerWrites && writer == nil && r.find(rolePage) == nil && !r.isPalm(e)
 }
 
 // RouteEvent processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the
-// stroke. Mouse and pen Hover also go to inkEvents, so that a cursor can be shown.
+// stroke. It also holds the Hover of a pointer that would write.
 func (r *InkRouter) RouteEvent(e Event) (inkEvents, pageEvents []Event) {
 	if e.Kind == KindPen {
-		r.penDetected, r.hasLastPenTime, r.lastPenTime = true, true, e.Time
+		r.hasSeenPen, r.lastPenTime = true, e.Time
 	}
-	if !r.Enabled && !r.strokeInProgress {
-		r.fingers, r.pinching = nil, false
+	i := r.indexOf(e)
+	switch {
+	case e.Phase == Hover && (r.FingerWrites || e.Kind == KindPen):
+		return []Event{e}, nil
+	case e.Phase == Hover:
+		return nil, []Event{e}
+	case e.Phase == Down && i < 0:
+		return r.down(e)
+	case e.Phase == Down || i < 0:
+		return nil, nil
+	case e.Phase == Move:
+		return r.move(&r.contacts[i], e)
+	}
+	role := r.contacts[i].role
+	r.contacts = slices.Delete(r.contacts, i, i+1)
+	inkEvents, pageEvents = role.route(e)
+	if role == rolePage && r.FingerWrites { // the other finger must neither write nor move the page
+		_, rest := r.cancel(e.Time, rolePage)
+		pageEvents = append(pageEvents, rest...)
+	}
+	return inkEvents, pageEvents
+}
+
+func (role contactRole) route(e Event) (inkEvents, pageEvents []Event) {
+	switch role {
+	case roleInk:
+		return []Event{e}, nil
+	case rolePage:
 		return nil, []Event{e}
 	}
+	return nil, nil
+}
+
+func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
+	c, writer, other := contact{first: e, last: e}, r.find(roleInk), r.find(rolePage)
 	switch {
-	case e.Phase == Hover:
-		return []Event{e}, nil
-	case e.Kind == KindFinger:
-		return r.routeFingerEvent(e)
-	default:
-		return r.routePenOrMouseEvent(e)
+	case r.StartsStroke(e):
+		inkEvents, pageEvents = r.cancel(e.Time, roleInk, rolePage, roleWaiting)
+		c.role, inkEvents = roleInk, append(inkEvents, e)
+		r.FingerWrites = r.FingerWrites && e.Kind != KindPen
+	case e.Kind == KindPen || r.isPalm(e):
+	case writer != nil:
+		isLong := e.Time-writer.first.Time > strokeCancelWindow && distance(writer.first, writer.last) > strokeCancelDistance
+		if !isLong && writer.first.Kind == KindFinger && e.Kind == KindFinger {
+			inkEvents, pageEvents = []Event{writer.event(Cancel, e.Time)}, []Event{writer.event(Down, e.Time), e}
+			writer.role, c.role = rolePage, rolePage
+		}
+	case other == nil || !r.isPenInUse(e.Time):
+		c.role, pageEvents = rolePage, []Event{e}
+	case e.Time-other.first.Time <= maxTwoFingerDelay:
+		c.role = roleWaiting
 	}
+	r.contacts = append(r.contacts, c)
+	return inkEvents, pageEvents
 }
 
-// routePenOrMouseEvent handles mouse and pen events. Unlike a finger, a mouse or pen draws ink and does not move the
-// page.
-func (r *InkRouter) routePenOrMouseEvent(e Event) (inkEvents, pageEvents []Event) {
-	switch e.Phase {
-	case Down:
-		if r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger {
-			return nil, nil
-		}
-		if r.strokeInProgress { // a palm was mistaken for a finger
-			inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
-		}
-		pageEvents = r.cancelFingers(e.Time)
-		r.strokeInProgress, r.firstStrokeEvent, r.lastStrokeEvent = true, e, e
-		return append(inkEvents, e), pageEvents
-	case Move, Up, Cancel:
-		if !r.strokeInProgress || r.firstStrokeEvent.ID != e.ID || r.firstStrokeEvent.Kind != e.Kind {
-			return nil, nil
-		}
-		r.lastStrokeEvent = e
-		r.strokeInProgress = e.Phase == Move
-		return []Event{e}, nil
-	default:
-		return nil, nil
+func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
+	c.last = e
+	if role := c.role; r.isLarge(e) { // a hand touches with a small part first
+		c.role = roleIgnored
+		return role.route(c.event(Cancel, e.Time))
 	}
+	if second := r.find(roleWaiting); second != nil && c.role != roleIgnored && distance(c.first, e) > TapSlop {
+		if second.role = rolePage; second == c {
+			return nil, []Event{c.event(Down, e.Time)}
+		}
+		return nil, []Event{second.event(Down, e.Time), e}
+	}
+	return c.role.route(e)
 }
 
-// endStroke ends the current stroke.
-func (r *InkRouter) endStroke(p EventPhase, at time.Duration) Event {
-	e := r.lastStrokeEvent
-	e.Phase, e.Time = p, at
-	r.strokeInProgress = false
+// cancel ends the actions of the pointers with the given roles, and ignores them until they lift.
+func (r *InkRouter) cancel(at time.Duration, roles ...contactRole) (inkEvents, pageEvents []Event) {
+	for i, c := range r.contacts {
+		if slices.Contains(roles, c.role) {
+			ink, page := c.role.route(c.event(Cancel, at))
+			inkEvents, pageEvents, r.contacts[i].role = append(inkEvents, ink...), append(pageEvents, page...), roleIgnored
+		}
+	}
+	return inkEvents, pageEvents
+}
+
+func (c *contact) event(phase EventPhase, at time.Duration) Event {
+	e := c.last
+	e.Phase, e.Time = phase, at
 	return e
 }
 
-// cancelFingers cancels any page gesture and ignores all fingers until they lift.
-func (r *InkRouter) cancelFingers(at time.Duration) (pageEvents []Event) {
-	for i := range r.fingers {
-		f := &r.fingers[i]
-		if r.pinching && !f.ignored {
-			e := f.lastEvent
-			e.Phase, e.Time = Cancel, at
-			pageEvents = append(pageEvents, e)
-		}
-		f.ignored = true
-	}
-	r.pinching = false
-	return pageEvents
-}
-
-func (r *InkRouter) fingerIndexByID(id int) int {
-	for i := range r.fingers {
-		if r.fingers[i].downEvent.ID == id {
-			return i
+func (r *InkRouter) find(role contactRole) *contact {
+	for i := range r.contacts {
+		if r.contacts[i].role == role {
+			return &r.contacts[i]
 		}
 	}
-	return -1
+	return nil
 }
 
-func (r *InkRouter) routeFingerEvent(e Event) (inkEvents, pageEvents []Event) {
-	i := r.fingerIndexByID(e.ID)
-	switch e.Phase {
-	case Down:
-		if i >= 0 {
-			return nil, nil
-		}
-		r.fingers = append(r.fingers, fingerState{downEvent: e, lastEvent: e})
-		return r.fingerDown(e)
-	case Move:
-		if i < 0 {
-			return nil, nil
-		}
-		r.fingers[i].lastEvent = e
-		return r.fingerMove(i, e)
-	default:
-		if i < 0 {
-			return nil, nil
-		}
-		return r.fingerUp(i, e)
-	}
+func (r *InkRouter) indexOf(e Event) int {
+	return slices.IndexFunc(r.contacts, func(c contact) bool { return c.first.ID == e.ID && c.first.Kind == e.Kind })
 }
 
-// isPalm reports whether a new touch comes from the user's hand resting on the screen while writing with a pen.
-func (r *InkRouter) isPalm(at time.Duration) bool {
-	return r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger || r.hasLastPenTime && at-r.lastPenTime < palmRejectionPeriod
+func (r *InkRouter) isPenInUse(at time.Duration) bool {
+	return r.hasSeenPen && at-r.lastPenTime < penInUsePeriod
 }
 
-func (r *InkRouter) fingerDown(e Event) (inkEvents, pageEvents []Event) {
-	last := &r.fingers[len(r.fingers)-1]
-	switch {
-	case r.isPalm(e.Time):
-		last.ignored = true
-	case len(r.fingers) > 2:
-		last.ignored = true
-	case len(r.fingers) == 1 && !r.penDetected:
-		r.strokeInProgress, r.firstStrokeEvent, r.lastStrokeEvent = true, e, e
-		return []Event{e}, nil
-	case len(r.fingers) == 2 && !r.penDetected:
-		return r.secondFingerDown(e)
-	case len(r.fingers) == 2 && e.Time-r.fingers[0].downEvent.Time > maxTwoFingerDelay:
-		last.ignored = true // a shifting hand, not a two-finger gesture
-	}
-	return nil, nil
+func (r *InkRouter) isLarge(e Event) bool {
+	return e.ContactSize >= minPalmSize || e.ContactSize >= minPalmSizeWithPen && r.isPenInUse(e.Time)
 }
 
-// secondFingerDown handles a second finger when no pen has been detected.
-func (r *InkRouter) secondFingerDown(e Event) (inkEvents, pageEvents []Event) {
-	before := &r.fingers[0]
-	if before.ignored {
-		r.fingers[1].ignored = true
-		return nil, nil
-	}
-	long := e.Time-before.downEvent.Time > strokeCancelWindow && distance(before.downEvent, before.lastEvent) > strokeCancelDistance
-	if r.strokeInProgress && long {
-		r.fingers[1].ignored = true
-		return nil, nil
-	}
-	if r.strokeInProgress {
-		inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
-	}
-	return inkEvents, r.startPinch(e.Time)
-}
-
-// startPinch returns the Down events of both fingers as page events, which starts a pinch.
-func (r *InkRouter) startPinch(at time.Duration) []Event {
-	r.pinching = true
-	page := make([]Event, 0, 2)
-	for _, f := range r.fingers[:2] {
-		d := f.lastEvent
-		d.Phase, d.Time = Down, at
-		page = append(page, d)
-	}
-	return page
-}
-
-func (r *InkRouter) fingerMove(i int, e Event) (inkEvents, pageEvents []Event) {
-	f := &r.fingers[i]
-	switch {
-	case r.strokeInProgress && r.firstStrokeEvent.Kind == KindFinger && r.firstStrokeEvent.ID == e.ID:
-		r.lastStrokeEvent = e
-		return []Event{e}, nil
-	case f.ignored:
-		return nil, nil
-	case r.pinching:
-		return nil, []Event{e}
-	case r.penDetected && len(r.fingers) == 2 && !r.fingers[0].ignored && !r.fingers[1].ignored && distance(f.downEvent, e) > pinchStartDistance:
-		return nil, r.startPinch(e.Time)
-	}
-	return nil, nil
-}
-
-func (r *InkRouter) fingerUp(i int, e Event) (inkEvents, pageEvents []Event) {
-	f := r.fingers[i]
-	r.fingers = append(r.fingers[:i], r.fingers[i+1:]...)
-	switch {
-	case r.strokeInProgress && r.firstStrokeEvent.Kind == KindFinger && r.firstStrokeEvent.ID == e.ID:
-		r.strokeInProgress = false
-		return []Event{e}, nil
-	case r.pinching && !f.ignored:
-		pageEvents = append(pageEvents, e)
-		// Cancel the other finger too, so that it neither writes nor moves the page.
-		pageEvents = append(pageEvents, r.cancelFingers(e.Time)...)
-	}
-	return nil, pageEvents
+func (r *InkRouter) isPalm(e Event) bool {
+	return e.Kind == KindFinger && (r.isLarge(e) || r.hasSeenPen && e.Time-r.lastPenTime < palmRejectionPeriod)
 }
 
 func distance(a, b Event) float32 { return max(abs(a.X-b.X), abs(a.Y-b.Y)) }

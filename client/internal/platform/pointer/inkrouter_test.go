@@ -27,7 +27,7 @@ func TestInkRouterWithRecordedStreams(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = file.Close() }()
-			w := &InkRouter{Enabled: true}
+			w := &InkRouter{FingerWrites: true}
 			for lines := bufio.NewScanner(file); lines.Scan(); {
 				line, want, _ := strings.Cut(lines.Text(), ">")
 				if line == "" || line[0] == '#' {
@@ -72,17 +72,23 @@ func describeRoutedEvents(inkEvents, pageEvents []Event) string {
 	return strings.Join(out, "; ")
 }
 
-func TestDisabledRouterSendsAllToPage(t *testing.T) {
+func TestPenWritesFingerScrollsAndPalmDoesNothing(t *testing.T) {
 	var w InkRouter
-	for _, line := range []string{"0 down pen 1 5 5", "10 move pen 1 6 6", "20 up pen 1 6 6", "30 down finger 2 5 5", "40 up finger 2 5 5"} {
-		e := parseEvent(t, line)
-		ink, page := w.RouteEvent(e)
-		if len(ink) != 0 || len(page) != 1 || page[0] != e {
-			t.Errorf("%s: ink %v, page %v", line, ink, page)
+	for _, step := range []struct {
+		event string
+		size  float32
+		want  string
+	}{
+		{"0 down finger 1 5 5", 92, ""}, {"10 move finger 1 90 5", 40, ""},
+		{"20 down finger 2 5 5", 30, "page down 5 5"}, {"30 move finger 2 6 6", 95, "page cancel 6 6"},
+		{"40 down pen 3 7 7", 0, "ink down 7 7"}, {"50 up pen 3 7 7", 0, "ink up 7 7"},
+		{"1000 down finger 4 5 5", 60, ""}, {"1010 down finger 5 8 8", 30, "page down 8 8"},
+	} {
+		e := parseEvent(t, step.event)
+		e.ContactSize = step.size
+		if got := describeRoutedEvents(w.RouteEvent(e)); got != step.want {
+			t.Errorf("%s: got %q, want %q", step.event, got, step.want)
 		}
-	}
-	if !w.PenDetected() {
-		t.Error("the pen was not noted")
 	}
 }
 
@@ -90,16 +96,19 @@ func TestDisabledRouterSendsAllToPage(t *testing.T) {
 // After a pen has been detected, a finger never draws ink.
 func TestInkRouterInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := &InkRouter{Enabled: true}
+		w := &InkRouter{FingerWrites: true}
 		now := time.Duration(0)
 		var open *Event
 		held := map[int]bool{}
 		for range rapid.IntRange(1, 80).Draw(t, "events") {
 			now += time.Duration(rapid.IntRange(0, 300).Draw(t, "ms")) * time.Millisecond
-			seen := w.PenDetected()
+			seen := !w.FingerWrites
 			kind := Kind(rapid.IntRange(0, 2).Draw(t, "kind"))
 			e := Event{ID: int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"), Kind: kind, Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
 				X: float32(rapid.IntRange(0, 500).Draw(t, "x")), Y: float32(rapid.IntRange(0, 500).Draw(t, "y")), Time: now}
+			if kind == KindFinger {
+				e.ContactSize = float32(rapid.IntRange(0, 100).Draw(t, "size"))
+			}
 			begins := w.StartsStroke(e)
 			ink, page := w.RouteEvent(e)
 			if e.Phase == Down && begins != slices.ContainsFunc(ink, func(i Event) bool { return i.Phase == Down }) {
@@ -121,6 +130,7 @@ func TestInkRouterInvariants(t *testing.T) {
 			}
 			for _, p := range page {
 				switch p.Phase {
+				case Hover:
 				case Down:
 					if held[p.ID] {
 						t.Fatalf("%v twice", p)

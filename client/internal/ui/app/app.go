@@ -138,7 +138,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 		return a.SignIn.NewLockPage()
 	}
 	if stage != device.StageSignedIn {
-		a.Reader.CloseTabs() // the next user has other documents
+		a.Reader.ForgetUser() // the next user has other documents
 	}
 	switch {
 	case stage == device.StageSignIn:

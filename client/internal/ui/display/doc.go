@@ -32,10 +32,10 @@ type RequestToSpeakControls interface {
 	// Model loads and returns the state that the controls display. The other methods use the state from the last call
 	// of Model.
 	Model() any
-	// Button and ToolbarButton return a button that asks to speak or shows the user's queue position. They return nil
-	// if the user cannot ask.
+	// Button returns a button that asks to speak or shows the user's queue position. It returns nil if the user cannot ask.
 	Button() fyne.CanvasObject
-	ToolbarButton() *widget.IconButton
+	// SpeakerName returns who has the floor, or "" if that is nobody or the user.
+	SpeakerName() string
 	// Action returns what Button does. Its Run is nil if the user cannot ask.
 	Action() widget.MenuItem
 	// Banner returns a banner that says it is the user's turn to speak, or nil at other times.

@@ -1,6 +1,7 @@
 package inkview
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -27,9 +28,18 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.closed {
 		return nil
 	}
+	if v.callbacks.OnStroke == nil {
+		return []pointer.Event{e}
+	}
 	marks, page := v.inkRouter.RouteEvent(e)
 	for _, m := range marks {
+		if m.Phase == pointer.Down && v.callbacks.OnGesture != nil {
+			v.callbacks.OnGesture(m.Kind, true)
+		}
 		v.handleToolEvent(m)
+		if (m.Phase == pointer.Up || m.Phase == pointer.Cancel) && v.callbacks.OnGesture != nil {
+			v.callbacks.OnGesture(m.Kind, false)
+		}
 	}
 	return page
 }
@@ -73,8 +83,8 @@ const maxDistanceOutsidePage = ink.AllowedPointsBeyondPageEdge / 2
 // the position is clamped to just outside the page's edge.
 func (v *View) toPageCoordinates(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
-	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.Time / time.Millisecond)}
-	if v.pointerKind == pointer.KindPen && v.inkState.Pen.UsePressure {
+	p := ink.Point{X: clampToPage(x, v.gestureArea.MaxX), Y: clampToPage(y, v.gestureArea.MaxY), Millis: int(e.Time / time.Millisecond)}
+	if v.pointerKind == pointer.KindPen && e.Pressure > 0 { // a pen without a sensor reports 0, or the neutral 0.5
 		p.Pressure = math.Max(0.02, math.Min(float64(e.Pressure), 1))
 	}
 	return p
@@ -88,8 +98,10 @@ func clampToPage(x, limit float64) float64 {
 }
 
 func (v *View) beginGesture(e pointer.Event) gesture {
+	to := v.TargetAt(v.placement.ToPage(fyne.NewPos(e.X, e.Y)))
+	v.gestureArea = v.PaperOf(to).Bounds()
 	p := v.toPageCoordinates(e)
-	to := v.inkState.Target
+	p.X, p.Y = min(p.X, v.gestureArea.MaxX), min(p.Y, v.gestureArea.MaxY) // see ink.PaperFor
 	switch v.inkState.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		return newEraseGesture(v, to, p, v.inkState.Pen.Tool == annotations.ToolPartialEraser)
@@ -100,7 +112,7 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 		l.move(p)
 		return l
 	case annotations.ToolNote:
-		return &noteGesture{v, to, p}
+		return v.beginNoteGesture(p)
 	case annotations.ToolHighlighter:
 		if text, ok := v.textAt(p); ok {
 			stroke := v.newStroke()
@@ -120,7 +132,7 @@ func (v *View) handleHover(e pointer.Event) {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		v.showEraserIndicator(fyne.NewPos(e.X, e.Y))
 	case annotations.ToolLaser:
-		v.pointerKind = e.Kind
+		v.pointerKind, v.gestureArea = e.Kind, v.Paper().Bounds()
 		p := v.toPageCoordinates(e)
 		if v.inkState.CanUseLaser {
 			notifyLaser(v.callbacks.OnLaser, p.X, p.Y, false)
@@ -179,7 +191,7 @@ type freehandGesture struct {
 }
 
 func newFreehandGesture(v *View, target annotations.StrokeDestination, p ink.Point) *freehandGesture {
-	w := &freehandGesture{view: v, target: target, liveStroke: v.startLiveStroke(v.newStroke()), startMillis: p.Millis, hasPressure: p.Pressure > 0}
+	w := &freehandGesture{view: v, target: target, liveStroke: v.startLiveStroke(v.newStroke()), startMillis: p.Millis}
 	w.addPoint(p)
 	return w
 }
@@ -194,12 +206,12 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 	p.Millis = max(p.Millis-g.startMillis, 0)
 	if n := len(g.rawPoints); n > 0 {
 		last := g.rawPoints[n-1]
-		p.Millis = max(p.Millis, last.Millis)
+		p.Millis, p.Pressure = max(p.Millis, last.Millis), cmp.Or(p.Pressure, last.Pressure) // a lifted pen reports none
 		if p.X == last.X && p.Y == last.Y {
 			return // the pointer did not move
 		}
 	}
-	g.rawPoints = append(g.rawPoints, p)
+	g.rawPoints, g.hasPressure = append(g.rawPoints, p), g.hasPressure || p.Pressure > 0
 	g.liveStroke.addPoints(g.smoothingFilter.Next(p))
 	g.sendLivePoints()
 	if len(g.rawPoints) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
@@ -230,6 +242,13 @@ func (g *freehandGesture) move(p ink.Point) { g.addPoint(p) }
 
 func (g *freehandGesture) end(p ink.Point) {
 	g.addPoint(p)
+	if g.liveStroke.stroke.Tool == ink.Highlighter && len(g.rawPoints) > 1 {
+		if text, ok := g.view.textAt(g.rawPoints[0]); ok { // the text was still loading when the stroke began
+			g.liveStroke.stroke.Tool = ink.TextHighlight
+			(&shapeGesture{g.view, g.target, g.liveStroke, g.rawPoints[0], text}).end(p)
+			return
+		}
+	}
 	g.finish()
 }
 
@@ -296,23 +315,6 @@ func (s *shapeGesture) end(p ink.Point) {
 func (s *shapeGesture) cancel()     { s.view.removeLiveStroke(s.liveStroke) }
 func (s *shapeGesture) reposition() { s.liveStroke.setPlacement(s.view.placement) }
 
-// noteGesture is a tap that places a text note.
-type noteGesture struct {
-	view   *View
-	target annotations.StrokeDestination
-	point  ink.Point
-}
-
-func (n *noteGesture) move(ink.Point) {}
-func (n *noteGesture) cancel()        {}
-func (n *noteGesture) reposition()    {}
-
-func (n *noteGesture) end(ink.Point) {
-	if n.view.callbacks.OnNote != nil {
-		n.view.callbacks.OnNote(n.target, n.point.X, n.point.Y)
-	}
-}
-
 // laserGesture moves the laser pointer.
 type laserGesture struct{ view *View }
 
@@ -320,16 +322,5 @@ func (l *laserGesture) move(p ink.Point) { notifyLaser(l.view.callbacks.OnLaser,
 func (l *laserGesture) end(p ink.Point)  { notifyLaser(l.view.callbacks.OnLaser, p.X, p.Y, true) }
 func (l *laserGesture) cancel()          { notifyLaser(l.view.callbacks.OnLaser, 0, 0, true) }
 func (l *laserGesture) reposition()      {}
-
-// NewTextNote returns a text note at (x, y) with the given pen settings. ok is false if the text is empty or too long.
-func NewTextNote(settings annotations.PenSettings, target annotations.StrokeDestination, x, y float64, text string) (s ink.Stroke, ok bool) {
-	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: target.Page, Version: target.Version, Tool: ink.Note, Colour: settings.Colour, Width: settings.Width, Text: text}
-	var err error
-	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {
-		return s, false
-	}
-	s, err = s.Normalize()
-	return s, err == nil
-}
 
 var _ pageview.Overlay = (*View)(nil)

@@ -33,7 +33,7 @@ type moveSelectionGesture struct {
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
 func (v *View) beginLasso(target annotations.StrokeDestination, p ink.Point) gesture {
 	if b := v.selectionBox.Grow(8); len(v.selectedStrokes) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
-		return &moveSelectionGesture{v, target, p, p}
+		return &moveSelectionGesture{v, v.selectionTarget, p, p}
 	}
 	v.ClearSelection()
 	return &lassoGesture{view: v, target: target, path: [][2]float64{{p.X, p.Y}}}
@@ -59,6 +59,7 @@ func (l *lassoGesture) end(p ink.Point) {
 	v.clearIndicator(lassoIndicator)
 	all := v.editableStrokes(l.target, false)
 	inside := ink.NewStrokeGridIndex(all).StrokesInsideLasso(l.path)
+	v.selectionTarget = l.target
 	v.selectStrokes(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
 }
 
@@ -79,7 +80,7 @@ func (v *View) selectStrokes(strokes []ink.Stroke) {
 		if i == 0 {
 			v.selectionBox = b
 		}
-		v.selectionBox = ink.Box{MinX: min(v.selectionBox.MinX, b.MinX), MinY: min(v.selectionBox.MinY, b.MinY), MaxX: max(v.selectionBox.MaxX, b.MaxX), MaxY: max(v.selectionBox.MaxY, b.MaxY)}
+		v.selectionBox = v.selectionBox.Union(b)
 	}
 	v.drawSelectionBox()
 	if v.callbacks.OnSelectionChanged != nil {
@@ -96,10 +97,13 @@ func (v *View) drawSelectionBox() {
 
 func (v *View) drawSelectionBoxAt(dx, dy float64) {
 	b := v.selectionBox.Grow(4)
-	corners := [][2]float64{{b.MinX + dx, b.MinY + dy}, {b.MaxX + dx, b.MinY + dy}, {b.MaxX + dx, b.MaxY + dy}, {b.MinX + dx, b.MaxY + dy}}
-	for i := range corners {
-		v.addLine(lassoIndicator, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.AccentColor), 2)
-	}
+	v.addBox(lassoIndicator, ink.Box{MinX: b.MinX + dx, MinY: b.MinY + dy, MaxX: b.MaxX + dx, MaxY: b.MaxY + dy})
+}
+
+// isOnPaper reports whether a moved stroke is still wholly visible.
+func (v *View) isOnPaper(s ink.Stroke) bool {
+	area := v.PaperOf(v.selectionTarget).Bounds()
+	return area.Union(s.Bounds()) == area
 }
 
 // SelectedStrokeCount returns the number of strokes selected with the lasso.
@@ -125,7 +129,7 @@ func (v *View) DeleteSelection() {
 		all[i].Stroke = s
 	}
 	if len(all) > 0 && v.callbacks.OnErase != nil {
-		v.callbacks.OnErase(v.inkState.Target, all)
+		v.callbacks.OnErase(v.selectionTarget, all)
 	}
 	v.ClearSelection()
 }
@@ -149,7 +153,7 @@ func (g *moveSelectionGesture) end(p ink.Point) {
 	var moved []ink.Stroke
 	for _, s := range v.selectedStrokes {
 		m, err := s.Translate(annotations.NewStrokeID(), dx, dy)
-		if err != nil || !m.IsOnPage(float64(v.placement.W), float64(v.placement.H)) {
+		if err != nil || !v.isOnPaper(m) {
 			v.drawSelectionBox() // do not move strokes off the page
 			return
 		}

@@ -198,8 +198,9 @@ func (w *liveStroke) drawPointsAsImage(points []ink.Point) {
 	p.Refresh()
 }
 
-// pageBoundsInPixels returns the page bounds in pixels.
+// pageBoundsInPixels returns the bounds of the page and its writing space in pixels.
 func pageBoundsInPixels(placement pageview.Placement) image.Rectangle {
 	s := float64(placement.Zoom * placement.PixelsPerUnit)
-	return image.Rect(0, 0, int(math.Round(float64(placement.W)*s)), int(math.Round(float64(placement.H)*s)))
+	b := paperOf(placement).Bounds()
+	return image.Rect(0, 0, int(math.Round(b.MaxX*s)), int(math.Round(b.MaxY*s)))
 }

@@ -5,7 +5,6 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
-	"strings"
 	"sync"
 
 	"golang.org/x/image/font"
@@ -16,6 +15,7 @@ import (
 	"phonghop/assets/fonts"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/notetext"
 )
 
 // brush draws strokes onto images. Pixel coordinates are relative to the whole page, so an image tile has the same
@@ -189,26 +189,19 @@ func (b *brush) fontFace(size float64) font.Face {
 
 // drawNote draws a note's background and then its text, line by line.
 func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
-	points, err := ink.Unpack(s.Ink)
-	size := s.Thickness()
+	size, box := s.Thickness(), s.Bounds()
 	face := b.fontFace(size * scale)
-	if err != nil || len(points) != 1 || face == nil {
+	if face == nil {
 		return
 	}
-	lines, width := strings.Split(s.Text, "\n"), 0.0
-	for _, line := range lines {
-		width = max(width, float64(font.MeasureString(face, line))/64/scale)
-	}
-	box := s.Bounds()
-	box.MaxX = box.MinX + width
 	paper := color.RGBA{A: 255}
 	paper.R, paper.G, paper.B = b.colorMode.MapColor(ink.NoteBackground.R, ink.NoteBackground.G, ink.NoteBackground.B)
-	draw.Draw(dst, pixelBounds(box.Grow(ink.NotePadding), scale), image.NewUniform(paper), image.Point{}, draw.Src)
+	draw.Draw(dst, pixelBounds(box, scale), image.NewUniform(paper), image.Point{}, draw.Src)
 	c := b.colour(s)
 	d := font.Drawer{Dst: dst, Src: image.NewUniform(color.RGBA{c.R, c.G, c.B, 255}), Face: face}
-	for i, line := range lines {
-		y := points[0].Y + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
-		d.Dot = fixed.Point26_6{X: fixed.Int26_6(points[0].X * scale * 64), Y: fixed.Int26_6(y * scale * 64)}
+	for i, line := range notetext.Lines(s) {
+		y := box.MinY + ink.NotePadding + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
+		d.Dot = fixed.Point26_6{X: fixed.Int26_6((box.MinX + ink.NotePadding) * scale * 64), Y: fixed.Int26_6(y * scale * 64)}
 		d.DrawString(line)
 	}
 }
@@ -218,13 +211,10 @@ func pixelBounds(box ink.Box, scale float64) image.Rectangle {
 	return image.Rect(toPixelCoordinate(box.MinX*scale)-1, toPixelCoordinate(box.MinY*scale)-1, toPixelCoordinate(box.MaxX*scale)+2, toPixelCoordinate(box.MaxY*scale)+2)
 }
 
-// boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve. A note's box is an
-// estimate and is padded.
+// boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve.
 func boundingBox(s ink.Stroke) ink.Box {
 	if s.Tool == ink.Note {
-		box := s.Bounds().Grow(s.Thickness())
-		box.MaxX += (box.MaxX - box.MinX) / 2
-		return box
+		return s.Bounds()
 	}
 	const coarse = 1.0 // in points
 	box := ink.Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}

@@ -22,7 +22,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Callbacks connects a View to its owner. Any field may be nil.
+// Callbacks connects a View to its owner. Any field may be nil. Without OnStroke the view is read-only.
 type Callbacks struct {
 	// OnStroke asks to save a finished stroke in the target layer.
 	OnStroke func(target annotations.StrokeDestination, s ink.Stroke)
@@ -32,8 +32,10 @@ type Callbacks struct {
 	OnErase func(target annotations.StrokeDestination, results []annotations.EraseResult)
 	// OnLaser reports the laser pointer's position in page points; hidden is true when the pointer is turned off.
 	OnLaser func(x, y float64, hidden bool)
-	// OnNote asks for the text of a new note at a page position.
-	OnNote func(target annotations.StrokeDestination, x, y float64)
+	// OnGesture is called before a tool starts to act, and with isActive false after it has ended.
+	OnGesture func(kind pointer.Kind, isActive bool)
+	// OnNote asks to edit the note at a page position, or to create one there.
+	OnNote func(x, y float64)
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
 	PageText func() (t protocol.PageText, ok bool)
 	// OnSelectionChanged is called when the lasso selection changes.
@@ -63,14 +65,18 @@ type View struct {
 
 	inkRouter       pointer.InkRouter
 	gesture         gesture
+	gestureArea     ink.Box // the paper of the gesture's layer
 	pointerKind     pointer.Kind
 	liveStrokes     map[string]*liveStroke
 	selectedStrokes []ink.Stroke
+	selectionTarget annotations.StrokeDestination
 	selectionBox    ink.Box
 
 	laser          *session.LaserPointer
 	laserFadeTimer *time.Timer
 	redrawTimer    *time.Timer
+	changeTimer    *time.Timer
+	shownChange    annotations.InkChange
 	now            func() time.Time
 }
 
@@ -94,7 +100,7 @@ func (v *View) Close() {
 		return
 	}
 	v.closed = true
-	for _, t := range []*time.Timer{v.laserFadeTimer, v.redrawTimer} {
+	for _, t := range []*time.Timer{v.laserFadeTimer, v.redrawTimer, v.changeTimer} {
 		if t != nil {
 			t.Stop()
 		}
@@ -103,27 +109,46 @@ func (v *View) Close() {
 	v.tiles.close()
 }
 
-// SetDrawingEnabled sets whether pointer input draws. If not, all input goes to the page view.
-func (v *View) SetDrawingEnabled(enabled bool) {
-	if v.inkRouter.Enabled == enabled {
-		return
-	}
-	v.inkRouter.Enabled = enabled
-	if !enabled {
-		v.cancelGesture()
+// SetFingerWrites sets whether a finger or the mouse uses the tool. A pen always does, and turns this off.
+func (v *View) SetFingerWrites(enabled bool) {
+	if v.inkRouter.FingerWrites = enabled; !enabled {
+		v.interruptGesture()
 		v.ClearSelection()
 	}
 }
 
-// IsDrawingEnabled reports whether drawing is enabled.
-func (v *View) IsDrawingEnabled() bool { return v.inkRouter.Enabled }
+// FingerWrites reports whether a finger or the mouse uses the tool.
+func (v *View) FingerWrites() bool { return v.inkRouter.FingerWrites }
 
 // StartsStroke reports whether a pointer-down event would start a stroke.
-func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.inkRouter.StartsStroke(e) }
+func (v *View) StartsStroke(e pointer.Event) bool {
+	return !v.closed && v.callbacks.OnStroke != nil && v.inkRouter.StartsStroke(e)
+}
 
-// HasDetectedStylus reports whether the user has used a stylus. Once a stylus is detected, finger touches no longer
-// draw.
-func (v *View) HasDetectedStylus() bool { return v.inkRouter.PenDetected() }
+// Paper returns the shown page with its writing space.
+func (v *View) Paper() ink.Paper { return paperOf(v.placement) }
+
+func paperOf(p pageview.Placement) ink.Paper {
+	return ink.Paper{Width: float64(p.W), Height: float64(p.H), HasMargin: p.HasMargin, BlankPages: p.BlankPages}
+}
+
+// PaperOf returns the part of Paper that belongs to the target's layer.
+func (v *View) PaperOf(target annotations.StrokeDestination) ink.Paper {
+	p := v.Paper()
+	if target.IsShared {
+		p.HasMargin, p.BlankPages = false, 0
+	}
+	return p
+}
+
+// TargetAt returns the layer for writing at a page position. The margin and blank pages are always private.
+func (v *View) TargetAt(x, y float64) annotations.StrokeDestination {
+	to := v.inkState.Target
+	if v.Paper().Bounds().Contains(x, y) && !v.PaperOf(to).Bounds().Contains(x, y) {
+		to.IsShared = false
+	}
+	return to
+}
 
 // Object implements pageview.Overlay.
 func (v *View) Object() fyne.CanvasObject { return v.container }
@@ -167,6 +192,8 @@ func (v *View) update() {
 		}
 	}
 	v.showRemoteStrokes()
+	v.drawNoteHandles()
+	v.drawChange()
 	v.showLaser(v.inkState.Laser)
 	v.scheduleTileRequest()
 }
@@ -302,7 +329,7 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 	if v.closed {
 		return
 	}
-	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation {
+	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || paperOf(placement) != v.Paper() {
 		v.tiles.brush.colorMode, v.tiles.rotateImage = placement.ColorMode, placement.Rotate
 		v.tiles.clear()
 	}

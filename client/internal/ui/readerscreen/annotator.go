@@ -5,18 +5,22 @@ import (
 	"image/color"
 	"io"
 	"net/url"
-	"strings"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/platform/pointer"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
@@ -29,6 +33,12 @@ type annotator struct {
 	view                            *inkview.View
 	inkState                        annotations.InkView
 	lastDocumentHashCheckedForDraft string // hash of the document last checked for a note draft
+
+	paper     paperCache
+	isHolding bool // see hold
+	holdCount int
+	editor    *widget.Dialog // the last editor of a typed note
+	sheet     *widget.Dialog // the last menu with tools
 
 	exportProgress *annotations.DownloadProgress // progress of the running export, or nil
 	cancel         context.CancelFunc
@@ -64,6 +74,7 @@ func newAnnotator(r *Page) *annotator {
 			a.Ink.SendLiveStroke(id, to, s, from, points)
 		},
 		OnLaser:            func(x, y float64, off bool) { a.Ink.MoveLaser(id, x, y, off) },
+		OnGesture:          p.onGesture,
 		OnNote:             p.startNote,
 		PageText:           p.pageText,
 		OnSelectionChanged: func() { r.Shell.Refresh() },
@@ -73,6 +84,12 @@ func newAnnotator(r *Page) *annotator {
 
 func (p *annotator) close() {
 	p.cancel()
+	p.release()
+	_ = p.reader.Ink.SelectSharedLayer(p.reader.meetingID, false)                         // only turning it on can fail
+	if pen := p.inkState.Pen; pen.Tool != "" && pen.Tool != annotations.ToolHighlighter { // nobody expects to begin with the eraser
+		pen.Tool = annotations.ToolPen
+		p.reader.Ink.SetPenSettings(pen)
+	}
 	p.view.Close()
 }
 
@@ -81,18 +98,10 @@ func (p *annotator) showCommandResult(err error) { p.reader.Shell.ShowCommandRes
 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
-	IsDrawingEnabled                               bool
-	Pen                                            annotations.PenSettings
-	OnSharedLayer, MayShare                        bool
-	CannotShareTranslationKey                      string
-	CanUndo, CanRedo, CanUseLaser                  bool
-	EveryoneMayDraw, AnnotationsLocked, Hidden     bool
-	CanLetEveryoneDraw, CanLock, CanHide, CanClear bool
-	OldVersionNumber, SelectedStrokeCount          int
-	AnnotatedPagesText                             string
-	AuthorsText                                    string
-	StylusDetected                                 bool
-	OldVersionNotesPosition                        agenda.Position // where the strokes are that could not be moved to this version
+	Ink                                   annotations.InkView
+	Space                                 pageview.WritingSpace
+	FingerWrites, UsesPen, HasHiddenNotes bool
+	SelectedStrokeCount                   int
 }
 
 // model loads and shows the current annotations, and returns the visible state.
@@ -102,58 +111,120 @@ func (p *annotator) model() annotatorState {
 	if r.doc != nil && r.documentHash == r.readerView.DocumentHash {
 		p.inkState = r.Ink.Ink(r.meetingID)
 	}
+	if p.editor != nil && !p.isTyping() { // Back and a ballot close dialogs too
+		p.editor = nil
+		p.release()
+	}
 	p.view.Show(p.inkState)
 	p.restoreNoteDraft()
 	r.showAdjacentInk()
 	v := p.inkState
-	var pages, people []string
-	for _, n := range v.AnnotatedPages {
-		pages = append(pages, i18n.FormatNumber(n))
+	v.Private, v.Shared, v.LiveStrokes, v.Laser, v.PendingCommandCount, v.Target.Page = ink.Layer{}, ink.Layer{}, nil, nil, 0, 0
+	if r.openSidePanel == noPanel {
+		v.Authors, v.AnnotatedPages, v.OldestSourceVersion, v.CanClear = nil, nil, 0, false
 	}
-	for _, w := range v.Authors {
-		people = append(people, i18n.T("ink.writer", w.Name, w.StrokeCount))
-	}
-	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.CanWriteSharedLayer, v.SharingDeniedTranslationKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedStrokeCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.HasDetectedStylus(), p.positionOfOldVersionNotes()}
+	return annotatorState{v, p.writingSpace(), p.view.FingerWrites(), r.usesPen, p.hasHiddenNotes(), p.view.SelectedStrokeCount()}
 }
 
-// toggleDrawing switches between reading and annotating.
-func (p *annotator) toggleDrawing() {
-	p.setEnabled(!p.view.IsDrawingEnabled())
+// strokeGap is the longest pause between two strokes of a word. The chair's call to the page waits that long.
+const strokeGap = 1200 * time.Millisecond
+
+func (p *annotator) onGesture(kind pointer.Kind, isActive bool) {
+	if isActive {
+		p.reader.usesPen = p.reader.usesPen || kind == pointer.KindPen
+		p.hold()
+		p.reader.pageView.ClearSelection() // a resting hand may have selected a word
+		return
+	}
+	count := p.holdCount
+	time.AfterFunc(strokeGap, func() {
+		mainthread.Do(func() {
+			if count == p.holdCount && !p.isTyping() {
+				p.release()
+			}
+		})
+	})
 }
 
-func (p *annotator) setEnabled(enabled bool) {
+// hold pauses following, and keeps the page in place until release.
+func (p *annotator) hold() {
 	r := p.reader
-	p.view.SetDrawingEnabled(enabled)
-	r.barsHidden = false
-	if enabled {
-		r.reflow.Enabled = false
-		r.openSidePanel = noPanel
-		r.Shell.Window.Canvas().Unfocus()
-	} else if p.inkState.Target.IsShared {
-		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
+	if p.holdCount++; !p.isHolding || r.readerView.IsFollowingPresenter {
+		p.isHolding = true
+		r.Reader.HoldPosition(r.meetingID, r.readerView.Position)
 	}
-	r.Shell.Redraw()
+}
+
+func (p *annotator) release() {
+	if p.isHolding {
+		p.isHolding = false
+		p.reader.Reader.ReleasePosition(p.reader.meetingID)
+	}
+}
+
+func (p *annotator) pauseFollowing() {
+	if !p.isHolding && p.reader.readerView.IsFollowingPresenter {
+		p.hold()
+		p.release()
+	}
+}
+
+// isToolActive reports whether the user has a pointer that uses the selected tool.
+func (p *annotator) isToolActive() bool {
+	return (p.reader.usesPen || p.view.FingerWrites()) && !p.reader.reflow.Enabled
+}
+
+// selectTool chooses the tool of the pen. Without a pen, it lets a finger use the tool.
+func (p *annotator) selectTool(tool annotations.Tool) {
+	r, settings := p.reader, p.inkState.Pen
+	r.usesPen, r.reflow.Enabled, settings.Tool = r.usesPen || pageview.WasPenUsedLast(), false, tool
+	if r.panelCoversPage() {
+		r.openSidePanel = noPanel
+	}
+	p.view.SetFingerWrites(!r.usesPen)
+	p.applySettings(settings)
+}
+
+func (p *annotator) stopFingerWriting() {
+	p.view.SetFingerWrites(false)
+	p.reader.Shell.Redraw()
+}
+
+func (p *annotator) applySettings(settings annotations.PenSettings) {
+	if p.sheet != nil {
+		p.sheet.Hide()
+	}
+	if p.reader.doc != nil { // otherwise the saved settings are not loaded
+		p.reader.Ink.SetPenSettings(settings)
+	}
+	p.reader.Shell.Redraw()
+}
+
+func (p *annotator) undo() {
+	r := p.reader
+	from := r.readerView.Position
+	if p.showChange(r.Ink.UndoInk(r.meetingID)); r.readerView.Position != from {
+		r.Shell.ShowSuccessWithAction(i18n.T("ink.undone_on", r.readerView.Page), i18n.T("ink.redo"), p.redo)
+	}
+}
+
+func (p *annotator) redo() { p.showChange(p.reader.Ink.RedoInk(p.reader.meetingID)) }
+
+func (p *annotator) showChange(change annotations.InkChange, err error) {
+	if all := slices.Concat(change.Removed, change.Added); len(all) > 0 {
+		at := p.reader.readerView.Position
+		at.Place.Version, at.Place.Page = all[0].Version, all[0].Page
+		p.reader.ShowArea(at, all[0].Bounds())
+		p.view.ShowChange(change)
+	}
+	p.showCommandResult(err)
 }
 
 // selectSharedLayer selects the shared or the private layer.
 func (p *annotator) selectSharedLayer(enabled bool) {
 	r := p.reader
-	if enabled && !p.inkState.CanWriteSharedLayer {
-		r.Shell.ShowToast(i18n.T(p.inkState.SharingDeniedTranslationKey))
-		r.Shell.Redraw()
-		return
-	}
 	p.showCommandResult(r.Ink.SelectSharedLayer(r.meetingID, enabled))
 	r.Shell.Redraw()
-}
-
-func (p *annotator) applySettings(settings annotations.PenSettings) {
-	p.reader.Ink.SetPenSettings(settings)
-	if p.reader.openSidePanel == inkPanel {
-		p.reader.openSidePanel = noPanel
-	}
-	p.reader.Shell.Redraw()
 }
 
 // pageText returns the text of the current page, or false if it has none or is not loaded yet.
@@ -162,50 +233,14 @@ func (p *annotator) pageText() (protocol.PageText, bool) {
 	return layer.text, layer.loadedPage == p.reader.currentPageID() && len(layer.words) > 0
 }
 
-// noteRunesPerLine estimates how many runes of a text note fit in a width given in points.
-func noteRunesPerLine(settings annotations.PenSettings, widthPoints float64) int {
-	size := ink.Stroke{Tool: ink.Note, Width: settings.Width}.Thickness()
-	return max(int(widthPoints/(size*0.58)), 8)
-}
-
-// wrapText wraps text at word boundaries to lines of the given number of runes.
-func wrapText(text string, maxRunes int) string {
-	var lines []string
-	for written := range strings.Lines(text) {
-		line := ""
-		for _, word := range strings.Fields(written) {
-			if line != "" && len([]rune(line))+1+len([]rune(word)) > maxRunes {
-				lines, line = append(lines, line), ""
-			}
-			if line != "" {
-				line += " "
-			}
-			line += word
-		}
-		lines = append(lines, line)
-	}
-	return strings.Join(lines, "\n")
-}
-
 // withLayerBorder draws a border around the page while the user annotates the shared layer.
 func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
-	if !p.view.IsDrawingEnabled() || !p.inkState.Target.IsShared {
+	if !p.inkState.Target.IsShared {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
 	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.SharedAnnotationColor), theme.Scaled(5)
 	return container.NewStack(page, edge)
-}
-
-// layerChip names the active layer, or returns nil if the user is not annotating.
-func (p *annotator) layerChip() fyne.CanvasObject {
-	switch {
-	case !p.view.IsDrawingEnabled():
-		return nil
-	case p.inkState.Target.IsShared:
-		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation).WithIcon(icons.Users)
-	}
-	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral).WithIcon(icons.Lock)
 }
 
 // exportPDF saves the current document as a PDF. If the PDF includes annotations, its file name marks it as a copy.
@@ -238,17 +273,4 @@ func (p *annotator) positionOfOldVersionNotes() agenda.Position {
 		return agenda.Position{}
 	}
 	return p.inkState.UnmatchedPages[0].Position
-}
-
-// buildOldVersionNotesButton returns the button that opens annotations left on an earlier version, or nil if there are
-// none.
-func (p *annotator) buildOldVersionNotesButton() fyne.CanvasObject {
-	at, r := p.positionOfOldVersionNotes(), p.reader
-	if at.IsZero() {
-		return nil
-	}
-	return widget.NewIconButton(icons.Pencil, i18n.T("ink.left_on", at.Place.Version), func() {
-		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
-		r.Shell.Redraw()
-	}).WithLabelBeside()
 }

@@ -1,4 +1,4 @@
-// Package readerscreen implements the document reader (Page): following the presenter, tabs, annotations, reflowed
+// Package readerscreen implements the document reader (Page): following the presenter, annotations, reflowed
 // text, and the search in the documents of a meeting.
 package readerscreen
 
@@ -37,7 +37,8 @@ type Area struct {
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
 	NewFloorControls      func(meetingID string) display.RequestToSpeakControls
 
-	tabsByMeeting map[string]*openTabs
+	recentByMeeting map[string][]recentDocument
+	usesPen         bool // a pen has been used, so choosing a tool does not make fingers write
 }
 
 // Open shows the reader at the user's current position in a meeting.
@@ -53,8 +54,8 @@ func (a *Area) OpenSearch(meetingID string) {
 // OpenSearchResults is like OpenSearch for a search that has already started. It does not focus the field.
 func (a *Area) OpenSearchResults(meetingID string) { a.Shell.Push(newSearchScreen(a, meetingID)) }
 
-// CloseTabs forgets the open documents of all meetings.
-func (a *Area) CloseTabs() { a.tabsByMeeting = nil }
+// ForgetUser forgets the recently read documents, and whether a pen was used.
+func (a *Area) ForgetUser() { a.recentByMeeting, a.usesPen = nil, false }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
@@ -80,6 +81,8 @@ type ReaderService interface {
 	ShowPage(meetingID string, page int) error
 	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
 	BackToPresenter(meetingID string)
+	HoldPosition(meetingID string, shown agenda.Position)
+	ReleasePosition(meetingID string)
 	PresentCurrentPage(meetingID string) error
 	PresentLatestVersion(meetingID string) error
 	ShareViewport(meetingID string, top, height float64)
@@ -116,9 +119,9 @@ type InkService interface {
 	DownloadAll(meetingID string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress))
 	AddStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke) error
 	EraseStrokes(meetingID string, target annotations.StrokeDestination, results []annotations.EraseResult) error
-	UndoInk(meetingID string) error
-	RedoInk(meetingID string) error
-	CopyInk(meetingID string, toShared bool) error
+	UndoInk(meetingID string) (annotations.InkChange, error)
+	RedoInk(meetingID string) (annotations.InkChange, error)
+	CopyInk(meetingID string, toShared bool, page ink.Paper) error
 	Download(meetingID string, variant session.DownloadVariant, out io.WriteCloser, done func(error))
 	DownloadURL(meetingID string, variant session.DownloadVariant) string
 }

@@ -2,7 +2,6 @@ package readerscreen
 
 import (
 	"reflect"
-	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -17,8 +16,7 @@ type toolbarCache struct {
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
 	top, bottom      fyne.CanvasObject
-	toolbar          *bar.Toolbar    // part of bottom; built on first use
-	layouts          []toolbarLayout // the variants of toolbar
+	toolbar          *bar.Toolbar // part of bottom; built on first use
 	pageTurnControls []pageTurnButtons
 	surroundOnlyPage bool // the last Draw put nothing but the page view between the bars
 }
@@ -32,7 +30,7 @@ type pageTurnButtons struct {
 
 func (t pageTurnButtons) update(r *Page) {
 	t.previous.SetEnabled(r.readerView.HasPreviousPage)
-	t.next.SetEnabled(r.readerView.HasNextPage)
+	t.next.SetEnabled(r.readerView.HasNextPage || r.turnsToNextDocument())
 	if t.pageNumberButton != nil {
 		t.pageNumberButton.SetLabel(r.pageNumberLabel())
 	}
@@ -45,7 +43,7 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 		return r.cachedToolbars.top, r.cachedToolbars.bottom
 	}
 	r.cachedToolbars = toolbarCache{model: modelForToolbars(r.lastModel), pageNumberLength: len(r.pageNumberLabel())}
-	if !r.barsHidden && !r.IsConsole() {
+	if !r.IsConsole() {
 		r.cachedToolbars.top = r.topBar()
 	}
 	r.cachedToolbars.bottom = r.footer()
@@ -80,16 +78,10 @@ func (r *Page) UpdateInPlace() bool {
 func modelForToolbars(m readerModel) readerModel {
 	v := &m.View
 	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
-	v.HasPreviousPage, v.HasNextPage, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
+	v.HasPreviousPage, v.HasNextPage, v.CanGoBack, v.CanGoForward = false, false, false, false
 	if !v.IsAwayFromPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}
 	m.TextLayer = textLayerState{}
-	m.Tabs = slices.Clone(m.Tabs)
-	for i := range m.Tabs {
-		if m.Tabs[i].IsCurrent {
-			m.Tabs[i].Position.Place.Page = 1
-		}
-	}
 	return m
 }

@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -12,43 +14,83 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 )
 
-// minWideReaderWidth is the width from which the bars also show document tabs and the pen's tools.
+// minWideReaderWidth is the width from which the bars have all their controls.
 const minWideReaderWidth = 760
 
-// barTitle returns the item number and the document title.
-func (r *Page) barTitle() string {
-	title := r.readerView.Document.Title
-	if n := r.readerView.ItemRow.Number; n != "" && title != "" {
-		return display.JoinWithDots(i18n.T("agenda.item", n), title)
-	}
-	return title
-}
-
-// topBar builds the one row above the page: the back button, the title or the tabs, and the status.
+// topBar builds the one row above the page: the back button, the title with its menu of documents, and the floor.
 func (r *Page) topBar() fyne.CanvasObject {
-	var items []bar.Item
-	middle := r.tabs.buildStrip()
-	switch {
-	case r.annotator.usesCompactToolbar():
-		return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, nil, bar.NewItem(r.annotator.layerChip()))
-	case r.annotator.usesPenBars():
-		return bar.NewHeader(bar.CompactHeight, "", r.leaveReader, nil, r.annotator.topBarItems()...).WithLeadingItems(2)
-	case middle != nil || r.barTitle() == "":
-	case r.isNarrowReader():
-		middle = bar.NewTitle(r.readerView.Document.Title, r.barTitle())
-	default:
-		middle = bar.NewTitle(r.barTitle(), r.barTitle())
+	v := r.readerView
+	var middle bar.Middle
+	if v.Document.Title != "" {
+		title := bar.NewTitle(v.Document.Title, "").WithIcon(icons.ChevronDown)
+		middle, title.OnPress = title, func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
-	if r.lastModel.ShowsSignature && !r.showsSignersBelowPage() {
-		items = append(items, r.signatureBarItem())
+	var items []bar.Item
+	if name := r.lastModel.SpeakerName; name != "" {
+		items = append(items, bar.Item{widget.NewChip(i18n.T("floor.speaker_now", name), widget.ChipNeutral).WithIcon(icons.Mic), nil})
 	}
 	for _, o := range r.statusChips() {
 		items = append(items, bar.NewItem(o))
 	}
-	return bar.NewHeader(bar.CompactHeight, display.ReaderBackLabel(r.meetingID), r.leaveReader, middle, items...)
+	if agenda.IsSittingInProgress(v.Phase) {
+		items = append(items, r.speakItem())
+	}
+	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
+	return bar.NewHeader(bar.CompactHeight, back, r.leaveReader, middle, items...)
+}
+
+// speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
+func (r *Page) speakItem() bar.Item {
+	a := r.speakerControls.Action()
+	if a.Run == nil {
+		reason := "floor.not_now"
+		if r.speakerControls.IsSpeaking() {
+			reason = "floor.yours"
+		}
+		a.Label, a.Run = i18n.T("floor.ask_short"), func() { r.Shell.ShowToast(i18n.T(reason)) }
+	}
+	if r.isNarrowReader() {
+		return bar.NewItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
+	}
+	return bar.Item{widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon)}
+}
+
+// pageActions returns what is unusual about the current page, most important first. The menu has all of them.
+func (r *Page) pageActions() (items []widget.MenuItem) {
+	pen := r.annotator
+	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
+		items = append(items, widget.MenuItem{Icon: icons.Pencil, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
+	}
+	if pen.hasHiddenNotes() {
+		items = append(items, widget.MenuItem{Icon: icons.PanelRight, Label: i18n.T("ink.in_margin"), Run: func() { pen.setMargin(true) }})
+	}
+	if r.showsJumpToPresenterButton && r.readerView.Viewport != nil && r.readerView.IsFollowingPresenter {
+		items = append(items, widget.MenuItem{Icon: icons.Eye, Label: i18n.T("reader.presenter_part"), Run: r.jumpToPresenterViewport})
+	}
+	return items
+}
+
+// pageIndicator returns the most important thing to say about the page, or nil. It is a button unless the window would
+// then have more than 15 controls.
+func (r *Page) pageIndicator() fyne.CanvasObject {
+	items, isFull := r.pageActions(), r.toolbarLayout().hasSearch
+	if r.lastModel.ShowsSignature {
+		items = append(items, widget.MenuItem{Icon: pane.SignatureIcon(r.doc.Signatures()), Label: i18n.T("signed.title"), Run: func() { r.togglePanel(signaturesPanel) }})
+	}
+	if r.annotator.view.FingerWrites() && !isFull {
+		items = []widget.MenuItem{{Icon: icons.Check, Label: i18n.T("ink.read"), Run: r.annotator.stopFingerWriting}}
+	}
+	switch {
+	case len(items) == 0 || r.panelCoversPage():
+		return nil
+	case isFull && agenda.IsSittingInProgress(r.readerView.Phase) && r.buildNotice() != nil:
+		return widget.NewChip(items[0].Label, widget.ChipNeutral).WithIcon(items[0].Icon)
+	}
+	return widget.NewIconButton(items[0].Icon, items[0].Label, items[0].Run).WithLabelBeside()
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -68,36 +110,20 @@ func (r *Page) leaveReader() {
 	r.Shell.Pop()
 }
 
-// statusChips returns the top bar indicators, such as whether the user is presenting, following or reading alone.
-func (r *Page) statusChips() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
+// statusChips returns the top bar's indicators. Following is the usual state, and has none.
+func (r *Page) statusChips() (out []fyne.CanvasObject) {
 	v := r.readerView
-	switch {
-	case v.CanTurnPageForAll:
+	if v.HasFollowerCounts && v.Followers.Following+v.Followers.NotFollowing > 0 {
+		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral))
+	}
+	if v.CanTurnPageForAll {
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
-	case v.Presenting.Position.IsZero():
-	case v.IsFollowingPresenter:
-		out = append(out, widget.NewChip(i18n.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
-	default:
-		out = append(out, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
-	}
-	if offer := r.presenterViewportButton(); offer != nil {
-		out = append(out, offer)
-	}
-	if v.HasFollowerCounts && !r.annotator.view.IsDrawingEnabled() && v.Followers.Following+v.Followers.NotFollowing > 0 {
-		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
-	}
-	if b := r.reflow.topBarButton(); b != nil {
-		out = append(out, b)
-	}
-	if r.panelCoversPage() {
-		return out
 	}
 	if v.CanWithdrawPresenterRequest {
-		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
+		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Presentation))
 	}
-	if left := r.annotator.buildOldVersionNotesButton(); left != nil {
-		out = append(out, left)
+	if o := cmp.Or(r.pageIndicator(), r.reflow.topBarButton()); o != nil {
+		out = append(out, o)
 	}
 	return out
 }
@@ -119,36 +145,23 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
 
-// footer builds the bottom toolbar, or returns nil while the bars are hidden.
 func (r *Page) footer() fyne.CanvasObject {
-	switch {
-	case r.barsHidden:
-		return nil
-	case r.IsConsole():
+	if r.IsConsole() {
 		return r.consoleToolbar()
-	case r.annotator.usesCompactToolbar():
-		return widget.Column(0, widget.Divider(), r.annotator.compactToolbar())
-	case r.annotator.usesPenBars():
-		return r.annotator.toolbar()
 	}
 	return r.toolbar()
 }
 
-// barsHaveBackButton reports whether one of the bars has room for the button that returns to the presented page.
-func (r *Page) barsHaveBackButton() bool {
-	return !r.barsHidden && !r.IsConsole() && (r.annotator.usesPenBars() || r.toolbarLayout().hasBackButton())
-}
-
 // buildSittingMessage returns the notice about the user's speaking turn or an announcement, or nil.
 func (r *Page) buildSittingMessage() fyne.CanvasObject {
-	if mine := r.speakerControls.Banner(); mine != nil || r.IsConsole() || r.annotator.view.IsDrawingEnabled() {
-		return mine // an announcement must not get under the pen
+	if mine := r.speakerControls.Banner(); mine != nil || r.IsConsole() || len(r.lastModel.Announcements) == 0 {
+		return mine
 	}
 	return r.AnnouncementBanner(r.meetingID)
 }
 
 // buildNotice returns the most important notice about the document, or nil. The order is: search hits, meeting ended,
-// back to presenter, newer version, everybody locked to one page, signatures.
+// back to presenter, newer version, everybody locked to one page, a bad signature, the next document.
 func (r *Page) buildNotice() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
 	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
@@ -164,18 +177,25 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 		return widget.NewBanner(widget.BannerInfo, key, action, do)
 	}
 	switch {
-	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
+	case r.meetingChanges.hasMeetingEnded(r.readerView.Phase) && !r.readerView.Position.IsZero():
 		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
-	case r.readerView.IsAwayFromPresentedPage && r.barsHaveBackButton():
+	case r.annotator.view.SelectedStrokeCount() > 0:
+		return widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, r.annotator.view.DeleteSelection).WithIcon(icons.Trash2)
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over:
-	case r.readerView.HasNewerVersion && !r.barsHidden:
+	case r.readerView.HasNewerVersion:
 		return r.newVersionBanner()
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
+	case low:
+	case r.lastModel.ShowsSignature && pane.SignatureIcon(r.doc.Signatures()) == icons.TriangleAlert:
+		return widget.NewTightPanel(r.signatureButton())
+	case r.lastModel.NextDocumentTitle != "" && (r.readerView.CanTurnPageForAll || r.readerView.Presenting.Position.IsZero()):
+		label := i18n.T("reader.next_document", display.Truncate(r.lastModel.NextDocumentTitle, maxBarTitleRunes/2))
+		return widget.NewButton(label, widget.ButtonTinted, r.openNextDocument).WithIcon(icons.ChevronRight)
 	}
-	return r.signatureFooter(low || over)
+	return nil
 }
 
 // buildBackToPresenterButton builds the row with the button that returns to the presented page. The button has the
@@ -259,7 +279,7 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[sidePanelKind]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
+	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.shared_title", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}

@@ -10,7 +10,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -64,7 +63,7 @@ func (r *Page) loadView() {
 		r.closeConsole()
 		return
 	}
-	if r.meetingChanges.initialized && previousItem != r.readerView.CurrentItem && !r.annotator.view.IsDrawingEnabled() {
+	if r.meetingChanges.initialized && previousItem != r.readerView.CurrentItem && !r.annotator.isHolding {
 		r.Reader.BackToPresenter(r.meetingID)
 		r.readerView = r.Reader.View(r.meetingID)
 	}
@@ -101,7 +100,10 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 	case r.reflow.Enabled && toolbar != nil:
 		return widget.NewTopMiddleBottomLayout(nil, r.withOverlays(area, nil), container.NewCenter(toolbar))
 	}
-	corner := []fyne.CanvasObject{r.annotator.layerChip(), r.presenterViewportButton(), r.annotator.buildOldVersionNotesButton()}
+	corner := []fyne.CanvasObject{r.pageIndicator()}
+	if r.annotator.isToolActive() {
+		corner = append(corner, r.annotator.layerChip())
+	}
 	if r.readerView.Presenting.PageTurnUnsent {
 		corner = append(corner, r.presentingChip())
 	}
@@ -111,40 +113,20 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 
 // consoleToolbar builds the toolbar that floats over the page.
 func (r *Page) consoleToolbar() fyne.CanvasObject {
-	pen, isWide := r.annotator, !r.Shell.IsCompact()
+	l := r.toolbarLayout()
 	documents := widget.NewIconButton(icons.Files, i18n.T("reader.tab_documents"), r.showDocumentsMenu)
-	var row []fyne.CanvasObject
-	switch isDrawing := pen.view.IsDrawingEnabled(); {
-	case isDrawing && r.isTinyWindow:
-		return widget.NewTightPanel(widget.Row(0, -1, pen.buildAnnotateToggleButton(), r.panelButton(icons.Ellipsis, "common.more", inkPanel)))
-	case isDrawing:
-		read := pen.buildAnnotateToggleButton()
-		read.SetSelected(false) // only the tool beside it is selected
-		if row = append(row, read); isWide {
-			row = append(row, pen.toolButtons(3)...)
-		}
-		row = append(row, r.panelButton(icons.Ellipsis, "reader.tools", inkPanel), pen.undoButton().WithoutLabel())
-	case r.isTinyWindow:
-		row = append(row, documents.WithoutLabel())
-	default:
-		present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), r.showPresenterMenu)
-		present.SetSelected(r.readerView.CanTurnPageForAll)
-		row = append(row, widget.NewIconButton(icons.Pencil, i18n.T("reader.pen"), pen.toggleDrawing), documents, present)
+	if r.isTinyWindow {
+		return widget.NewTightPanel(widget.Row(0, -1, documents.WithoutLabel(), r.buildPageTurnButtons(false)))
 	}
-	return widget.NewTightPanel(widget.Row(0, -1, append(row, r.buildPageTurnButtons(false, isWide))...))
+	present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), r.showPresenterMenu)
+	present.SetSelected(r.readerView.CanTurnPageForAll)
+	return widget.NewTightPanel(widget.Row(0, -1, append(r.writingButtons(l), documents, present, r.buildPageTurnButtons(l.hasPageNumber))...))
 }
 
 // showDocumentsMenu lists the documents of the running item, and leads to the reader's other tools.
 func (r *Page) showDocumentsMenu() {
-	var items []widget.MenuItem
-	for _, d := range r.documentsOf(cmp.Or(r.readerView.CurrentItem, r.readerView.Position.Item)) {
-		item := widget.MenuItem{Icon: icons.FileText, Label: display.Truncate(d.Title, maxBarTitleRunes), Run: func() { r.OpenDocument(r.meetingID, d) }}
-		if d.ID == r.readerView.Document.ID {
-			item.Icon = icons.Check
-		}
-		items = append(items, item)
-	}
-	tools := widget.MenuItem{Icon: icons.Ellipsis, Label: i18n.T("reader.tools"), Run: r.showToolsMenu}
+	items := r.documentsMenu(cmp.Or(r.readerView.CurrentItem, r.readerView.Position.Item))
+	tools := widget.MenuItem{Icon: icons.Ellipsis, Label: i18n.T("common.more"), Run: r.showToolsMenu}
 	widget.ShowMenu(r.Shell.Window.Canvas(), append(items, tools)...)
 }
 

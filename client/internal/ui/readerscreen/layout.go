@@ -32,6 +32,7 @@ func (r *Page) applyLayout() {
 	r.pageView.SetLastPage(r.readerView.LastAllowedPage)
 	r.pageView.SetRotation(r.Reader.DocumentRotation(r.documentHash))
 	r.pageView.SetLayout(l)
+	r.pageView.SetWritingSpace(r.annotator.writingSpace())
 }
 
 // fitsTwoPages reports whether the window is large enough for two readable pages side by side.
@@ -114,8 +115,18 @@ func (r *Page) pageNumberLabel() string {
 	return i18n.T("reader.page_short", r.readerView.Page, r.readerView.PageCount)
 }
 
+// turnsToNextDocument reports whether the next page is in another document. One tap too many must not change the
+// document of the whole room.
+func (r *Page) turnsToNextDocument() bool {
+	return r.nextDocument().ID != "" && !r.readerView.CanTurnPageForAll
+}
+
 // turnPages moves by delta pages. Pages shown side by side turn together.
 func (r *Page) turnPages(delta int) {
+	if delta > 0 && r.turnsToNextDocument() {
+		r.openNextDocument()
+		return
+	}
 	if first, last := r.pageView.FacingPages(); r.doc != nil && first < last {
 		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageNumberAfterStep(delta)))
 		return
@@ -169,15 +180,6 @@ func (r *Page) jumpToPresenterViewport() {
 		r.viewport = *p
 	}
 	r.Shell.Refresh()
-}
-
-// presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
-// followed automatically.
-func (r *Page) presenterViewportButton() fyne.CanvasObject {
-	if !r.showsJumpToPresenterButton || r.readerView.Viewport == nil || !r.readerView.IsFollowingPresenter {
-		return nil
-	}
-	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
 }
 
 // shareViewportButton returns the button with which the presenter shares or hides their viewport.

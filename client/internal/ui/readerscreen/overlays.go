@@ -25,6 +25,10 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 		floating := widget.NewFloating(toolbar)
 		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
 	}
+	if b, ok := notice.(*widget.Button); ok && toolbar == nil {
+		floating := widget.NewFloating(b)
+		area, l.overlays, notice = container.New(floatingToolbarLayout{toolbar: b}, area, floating), append(l.overlays, floating), nil
+	}
 	for _, o := range []fyne.CanvasObject{notice, message} {
 		withNotice := widget.WithNotices(area, o)
 		area, l.overlays = withNotice, append(l.overlays, withNotice.Objects[1:]...)
@@ -59,6 +63,9 @@ type floatingToolbarLayout struct {
 func (l floatingToolbarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	render.Place(objects[0], 0, 0, size.Width, size.Height)
 	w := l.toolbar.MinSize().Width
+	if b, ok := l.toolbar.(*widget.Button); ok {
+		w = min(b.NaturalWidth(), size.Width-theme.Scaled(8))
+	}
 	h := widget.HeightFor(l.toolbar, w)
 	render.Place(objects[1], (size.Width-w)/2, max(size.Height-h-theme.Scaled(8), 0), w, h)
 }

@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/thumbgrid"
-	"phonghop/shared/domain/meeting"
 )
 
 // outlinePageSize is how many outline entries are listed initially, and how many the "show more" button adds.
@@ -28,11 +27,9 @@ const (
 	thumbnailsTab pageListTab = iota
 	outlineTab
 	bookmarksTab
-	documentsTab
 )
 
-// pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline, bookmarks and the
-// item's other documents.
+// pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline and bookmarks.
 type pageList struct {
 	reader                  *Page
 	shownDoc                display.Document // current source of the page view
@@ -43,6 +40,12 @@ type pageList struct {
 
 func newPageList(r *Page) *pageList {
 	return &pageList{reader: r, maxListedOutlineEntries: outlinePageSize}
+}
+
+// toggle opens the panel at a tab, or closes it.
+func (l *pageList) toggle(tab pageListTab) {
+	l.tab = tab
+	l.reader.togglePanel(pagesPanel)
 }
 
 // close stops loading thumbnails.
@@ -57,9 +60,9 @@ func (l *pageList) close() {
 func (l *pageList) draw() fyne.CanvasObject {
 	if l.reader.doc == nil {
 		l.close()
-		return l.wrapInScroll(l.buildDocumentRows())
+		return l.wrapInScroll(nil)
 	}
-	if l.tab == documentsTab && len(l.reader.readerView.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
+	if l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
 		l.tab = thumbnailsTab
 	}
 	top := []fyne.CanvasObject{widget.NewWrappingRow(4, l.tabButtons()...)}
@@ -88,8 +91,6 @@ func (l *pageList) tabContent() []fyne.CanvasObject {
 		return l.buildOutlineRows()
 	case bookmarksTab:
 		return l.buildBookmarkRows()
-	case documentsTab:
-		return l.buildDocumentRows()
 	}
 	return nil
 }
@@ -111,7 +112,6 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 		{thumbnailsTab, icons.LayoutGrid, "reader.tab_pages", true},
 		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
 		{bookmarksTab, icons.Bookmark, "reader.bookmarks", true},
-		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.readerView.ItemRow.Documents) > 1},
 	} {
 		if !t.live {
 			continue
@@ -233,39 +233,4 @@ func bookmarkSubtitle(b reader.Bookmark) string {
 		return display.JoinWithDots(display.ItemLabel(b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
 	return display.ItemLabel(b.ItemNumber)
-}
-
-// buildDocumentRows lists the documents of the item, if it has several.
-func (l *pageList) buildDocumentRows() []fyne.CanvasObject {
-	r := l.reader
-	docs := r.readerView.ItemRow.Documents
-	if len(docs) < 2 {
-		return nil
-	}
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.readerView.ItemRow.Number), widget.StyleHeading)}
-	for _, d := range docs {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount)),
-			Compact: true, Selected: d.ID == r.readerView.Document.ID}
-		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
-	}
-	return out
-}
-
-func (l *pageList) openDocument(id meeting.DocumentID) {
-	r := l.reader
-	if id == r.readerView.Document.ID {
-		return
-	}
-	for _, d := range r.readerView.ItemRow.Documents {
-		if d.ID != id {
-			continue
-		}
-		r.openSidePanel = noPanel
-		if d.PresentedPage > 0 {
-			r.Reader.BackToPresenter(r.meetingID)
-			r.Shell.Update()
-			return
-		}
-		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastReadPage(r.meetingID, d.Item, d.ID)))
-	}
 }

@@ -1,6 +1,7 @@
 package readerscreen
 
 import (
+	"cmp"
 	"image/color"
 	"slices"
 
@@ -28,7 +29,10 @@ type penTool struct {
 	labelTranslationKey string
 }
 
-// penTools lists the tools, most used first. The toolbar shows as many as fit.
+// mainToolCount is how many of penTools a wide toolbar shows.
+const mainToolCount = 4
+
+// penTools lists the tools, most used first.
 var penTools = []penTool{
 	{annotations.ToolPen, icons.Pencil, "reader.pen"},
 	{annotations.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
@@ -49,62 +53,89 @@ var highlighterColourLabelKeys = [ink.ColourCount]string{"ink.yellow", "ink.pink
 
 var penWidthLabelKeys = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.thick"}
 
-// buildAnnotateToggleButton returns the button that toggles between reading and annotating.
-func (p *annotator) buildAnnotateToggleButton() *widget.IconButton {
-	if p.view.IsDrawingEnabled() {
-		return widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggleDrawing)
+// toolButtons returns a button for each available tool. A tap on the selected one opens its colours and widths.
+func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
+	for _, t := range tools {
+		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser && p.inkState.Pen.Tool != t.tool {
+			continue
+		}
+		isSelected := p.isToolActive() && p.selectedTool() == t
+		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
+			if p.selectTool(t.tool); isSelected {
+				p.showStyleMenu()
+			}
+		})
+		b.SetSelected(isSelected)
+		all = append(all, b)
 	}
-	return widget.NewIconButton(icons.Pencil, i18n.T("ink.write"), p.toggleDrawing)
+	return all
 }
 
-// layerSelector returns the always-visible choice between the private and the shared layer.
+func (p *annotator) selectedTool() penTool {
+	return penTools[max(slices.IndexFunc(penTools, func(t penTool) bool { return t.tool == p.inkState.Pen.Tool }), 0)]
+}
+
+// toolbarTools returns the first count tools. The selected tool replaces the last one if it is not among them.
+func (p *annotator) toolbarTools(count int) []penTool {
+	tools := slices.Clone(penTools[:count])
+	if count > 0 && p.isToolActive() && !slices.Contains(tools, p.selectedTool()) {
+		tools[count-1] = p.selectedTool()
+	}
+	return tools
+}
+
+// showStyleMenu offers the colours and widths of the selected tool, and what a narrow toolbar lacks.
+func (p *annotator) showStyleMenu() {
+	r, top := p.reader, p.styleControls()
+	if r.toolbarLayout().toolCount < mainToolCount || top == nil {
+		top = slices.Insert(top, 0, fyne.CanvasObject(bar.NewGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
+	}
+	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.stopFingerWriting}
+	if r.usesPen {
+		finger.Label, finger.Run = i18n.T("ink.finger"), func() {
+			r.usesPen = false
+			p.view.SetFingerWrites(true)
+			r.Shell.Redraw()
+		}
+	}
+	p.sheet = widget.ShowMenuBelow(r.Shell.Window.Canvas(), append(top, widget.Divider()), append(p.undoMenu(), finger)...)
+}
+
+func (p *annotator) undoMenu() (items []widget.MenuItem) {
+	if p.inkState.CanUndo && !p.reader.toolbarLayout().hasUndo {
+		items = append(items, widget.MenuItem{Icon: icons.Undo2, Label: i18n.T("ink.undo"), Run: p.undo})
+	}
+	if p.inkState.CanRedo {
+		items = append(items, widget.MenuItem{Icon: icons.Redo2, Label: i18n.T("ink.redo"), Run: p.redo})
+	}
+	return items
+}
+
+// layerChip names the layer on which the user writes. A user who may write on both switches with it.
+func (p *annotator) layerChip() fyne.CanvasObject {
+	icon, label, kind, isShared := icons.Lock, i18n.T("reader.private_layer"), widget.ChipNeutral, p.inkState.Target.IsShared
+	if isShared {
+		icon, label, kind = icons.Users, i18n.T("reader.shared_layer"), widget.ChipSharedAnnotation
+	}
+	if !p.inkState.CanWriteSharedLayer {
+		return widget.NewChip(label, kind).WithIcon(icon)
+	}
+	return widget.NewIconButton(icon, label, func() { p.selectSharedLayer(!isShared) }).AsChip(kind)
+}
+
+// layerSelector returns the choice of the layer, or the reason why there is none.
 func (p *annotator) layerSelector() fyne.CanvasObject {
+	if !p.inkState.CanWriteSharedLayer {
+		return widget.NewText(i18n.T(cmp.Or(p.inkState.SharingDeniedTranslationKey, "ink.private_note")), widget.StyleSecondary)
+	}
 	chosen := 0
 	if p.inkState.Target.IsShared {
 		chosen = 1
 	}
-	return input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.selectSharedLayer(i == 1) })
-}
-
-// layerHint explains the selected layer, or why the shared layer is unavailable.
-func (p *annotator) layerHint() fyne.CanvasObject {
-	switch {
-	case p.inkState.Target.IsShared:
-		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedAnnotationColor))
-	case p.inkState.SharingDeniedTranslationKey != "" && p.inkState.SharingDeniedTranslationKey != "ink.why_not_running" && p.inkState.SharingDeniedTranslationKey != "ink.why_not_presenter":
-		return widget.NewText(i18n.T(p.inkState.SharingDeniedTranslationKey), widget.StyleSecondary)
-	}
-	return widget.NewText(i18n.T("ink.private_note"), widget.StyleSecondary)
-}
-
-// toolControls returns the controls for tool, colour, width and undo.
-func (p *annotator) toolControls() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{bar.NewGrid(penToolWidth, p.toolButtons(len(penTools))...)}
-	out = append(out, p.styleControls()...)
-	out = append(out, widget.Row(8, -1, p.undoButton(), p.redoButton()))
-	if p.view.SelectedStrokeCount() > 0 {
-		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, p.view.DeleteSelection).WithIcon(icons.Trash2))
-	}
-	return out
-}
-
-// toolButtons returns the buttons of the most used tools, at most limit. The selected tool is always among them.
-func (p *annotator) toolButtons(limit int) []fyne.CanvasObject {
-	var all []fyne.CanvasObject
-	for _, t := range penTools {
-		selected := p.inkState.Pen.Tool == t.tool
-		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser || len(all) == limit && !selected {
-			continue
-		}
-		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
-			h := p.inkState.Pen
-			h.Tool = t.tool
-			p.applySettings(h)
-		})
-		b.SetSelected(selected)
-		all = append(all[:min(len(all), limit-1)], b)
-	}
-	return all
+	return input.NewChoice([]string{i18n.T("ink.private_note"), i18n.T("reader.shared_note")}, chosen, func(i int) {
+		p.reader.openSidePanel = noPanel
+		p.selectSharedLayer(i == 1)
+	})
 }
 
 // styleSwatches returns the colour and width choices of the selected tool, and the names of the chosen ones. An eraser
@@ -134,7 +165,7 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 	return colours, widths, caption
 }
 
-// styleControls returns the colour and width choices for the panel.
+// styleControls returns the colour and width choices.
 func (p *annotator) styleControls() []fyne.CanvasObject {
 	colours, widths, caption := p.styleSwatches()
 	if caption == "" {
@@ -143,58 +174,12 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewWrappingRow(2, colours...), widget.Row(8, 1, widget.Row(2, -1, widths...), widget.NewText(caption, widget.StyleSecondary))}
 }
 
-func (p *annotator) undoButton() *widget.IconButton {
-	key := "ink.undo"
-	if p.inkState.Target.IsShared {
-		key = "ink.withdraw"
-	}
-	b := widget.NewIconButton(icons.Undo2, i18n.T(key), func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
-	b.SetEnabled(p.inkState.CanUndo)
-	return b
-}
-
-func (p *annotator) redoButton() *widget.IconButton {
-	b := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.showCommandResult(p.reader.Ink.RedoInk(p.reader.meetingID)) })
-	b.SetEnabled(p.inkState.CanRedo)
-	return b
-}
-
-// compactToolbar builds the toolbar for annotating on narrow screens.
-func (p *annotator) compactToolbar() fyne.CanvasObject {
-	tool := penTools[0]
-	for _, t := range penTools {
-		if t.tool == p.inkState.Pen.Tool {
-			tool = t
-		}
-	}
-	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelTranslationKey), func() { p.reader.togglePanel(inkPanel) })
-	now.SetSelected(true)
-	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), p.undoButton().WithoutLabel(), p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.HasPreviousPage), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.HasNextPage)}
-	if p.reader.isTinyWindow {
-		row = row[:3]
-	}
-	return widget.WithPadding(12, 4, widget.Column(6, p.layerSelector(), widget.Row(4, 2, row...)))
-}
-
-func (p *annotator) pageButton(icon icons.Name, delta int, enabled bool) fyne.CanvasObject {
-	b := widget.NewIconButton(icon, "", func() { p.reader.turnPages(delta) })
-	b.SetEnabled(enabled)
-	return b
-}
-
-// usesCompactToolbar reports whether the user is annotating on a narrow screen, where only essential controls are
-// shown.
-func (p *annotator) usesCompactToolbar() bool {
-	return p.view.IsDrawingEnabled() && p.reader.isNarrowReader() && p.reader.openSidePanel == noPanel
-}
-
-// panelContent returns all tools and the less frequently used annotation actions.
+// panelContent returns the actions for the shared layer.
 func (p *annotator) panelContent() []fyne.CanvasObject {
-	out := append([]fyne.CanvasObject{p.layerHint()}, p.toolControls()...)
-	if p.reader.IsConsole() {
-		out = slices.Insert(out, 0, p.layerSelector())
+	out := []fyne.CanvasObject{p.layerSelector()}
+	copyInk := func(toShared bool) error {
+		return p.reader.Ink.CopyInk(p.reader.meetingID, toShared, p.view.PaperOf(annotations.StrokeDestination{IsShared: true}))
 	}
-	out = append(out, widget.Divider())
 	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
@@ -205,9 +190,8 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 			}).WithIcon(icon))
 		}
 	}
-	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.ButtonTinted, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
-	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
-	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
+	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return copyInk(true) })
+	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return copyInk(false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
 	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, false) })
 	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() error { return a.Ink.LockInk(id, true) })
@@ -230,7 +214,7 @@ func (p *annotator) confirmClearAnnotations() {
 		})
 }
 
-// buildLayerInfoRows lists the authors of the annotations, the version they were made on, and the stylus settings.
+// buildLayerInfoRows lists the authors of the annotations, and the version they were made on.
 func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if len(p.inkState.Authors) > 0 {
@@ -241,18 +225,6 @@ func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	}
 	if p.inkState.OldestSourceVersion > 0 {
 		out = append(out, widget.NewText(i18n.T("ink.old_version", p.inkState.OldestSourceVersion), widget.StyleSecondary))
-	}
-	if p.view.HasDetectedStylus() {
-		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
-		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.ButtonTinted, func() {
-			h := p.inkState.Pen
-			h.UsePressure = !h.UsePressure
-			p.applySettings(h)
-		})
-		if p.inkState.Pen.UsePressure {
-			press.SetLabel(i18n.T("ink.pressure_off"))
-		}
-		out = append(out, press)
 	}
 	return out
 }

@@ -14,6 +14,9 @@ func (r *Page) sendViewport() {
 		return
 	}
 	top, height := r.projectorViewport()
+	if r.annotator.view.Paper().BlankPages > 0 && top > 1-projectedPageHeightFraction {
+		return // the presenter has scrolled to a private blank page
+	}
 	r.Reader.ShareViewport(r.meetingID, top, height)
 	r.updateHighlights()
 	if height == projectedPageHeightFraction && !r.projectorHintShown && !r.isTinyWindow { // on tiny screens only the panel shows the hint
@@ -41,10 +44,10 @@ func (r *Page) projectorViewport() (top, height float64) {
 	return min(max(r.presenterScrollFraction, from), to-projectedPageHeightFraction), projectedPageHeightFraction
 }
 
-// handleTapAt handles taps on links, and moves the projected region when the presenter taps outside it. It returns
+// handleTapAt handles taps on notes and links, and moves the projected region when the presenter taps outside it. It returns
 // false for other taps.
 func (r *Page) handleTapAt(x, y float32) bool {
-	if r.textLayer.handleTap(x, y) {
+	if r.annotator.handleTap(float64(x), float64(y)) || r.textLayer.handleTap(x, y) {
 		return true
 	}
 	if !r.controlsProjector() {
@@ -61,10 +64,10 @@ func (r *Page) handleTapAt(x, y float32) bool {
 	return true
 }
 
-// projectedAreaHighlight returns the margin marker that shows the presenter the projected region. It is hidden in
-// annotation mode, where a tap draws.
+// projectedAreaHighlight returns the margin marker that shows the presenter the projected region. It is hidden
+// while a finger writes.
 func (r *Page) projectedAreaHighlight(page int) []pageview.Highlight {
-	if !r.controlsProjector() || page != r.readerView.Page || r.annotator.view.IsDrawingEnabled() {
+	if !r.controlsProjector() || page != r.readerView.Page || r.annotator.view.FingerWrites() {
 		return nil
 	}
 	_, h := r.doc.PageSize(page)

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/display"
@@ -32,7 +33,7 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
-	if r, ok := a.Shell.TopView().(*Page); ok && r.IsConsole() && r.meetingID == meetingID {
+	if r, ok := a.Shell.TopView().(*Page); ok && r.meetingID == meetingID {
 		r.togglePanel(noPanel)
 	} else {
 		a.Open(meetingID)
@@ -65,7 +66,7 @@ const (
 // shortWindowHeight is the height at 100 % scale below which the bars omit optional content.
 const shortWindowHeight = 480
 
-// Page is the document reader. A tap on the page hides or shows the toolbars.
+// Page is the document reader. docs/dev/reader.md describes its design.
 type Page struct {
 	*Area
 	shell.FullWindowView
@@ -75,7 +76,6 @@ type Page struct {
 	annotator  *annotator
 	reflow     *reflowView
 	textLayer  *textLayer
-	tabs       *tabStrip
 	console    Console // nil unless the user runs the meeting
 
 	doc                display.Document
@@ -87,7 +87,8 @@ type Page struct {
 	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
 	meetingChanges     meetingChangeTracker
 
-	barsHidden      bool
+	shownLayer      meeting.LayerID // the document in pageView
+	areaToShow      pageArea
 	isShortWindow   bool // the window is short, so the bars are compact
 	isTinyWindow    bool // the window is very narrow, as on a phone at 200 % scale
 	openSidePanel   sidePanelKind
@@ -114,16 +115,11 @@ func newPage(a *Area, meetingID string) *Page {
 	r.documentFinder.OpenItem = a.OpenItem
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
-	r.tabs = newTabStrip(r)
 	r.pageView.OnTappedAt = r.handleTapAt
 	r.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	r.initAdjacentPages()
 	r.pageView.OnPageTurn = func(page int) { a.Shell.ShowCommandResult(a.Reader.ShowPage(meetingID, page)) }
-	r.pageView.OnTapped = func() {
-		a.Shell.Window.Canvas().Unfocus()
-		r.barsHidden = !r.barsHidden
-		a.Shell.Refresh()
-	}
+	r.pageView.OnTapped = a.Shell.Window.Canvas().Unfocus
 	r.pageView.OnViewportMoved = func(pageview.PageRect) { r.onUserScrolledOrZoomed() }
 	return r
 }
@@ -131,10 +127,9 @@ func newPage(a *Area, meetingID string) *Page {
 // readerModel is the visible state of the reader.
 type readerModel struct {
 	View                           reader.View
-	DocumentCount                  int
+	NextDocumentTitle              string
 	FailureCode                    string
 	Hash                           string
-	BarsHidden                     bool
 	Panel                          sidePanelKind
 	FitMode                        pageview.FitMode
 	ShowsJumpToPresenterButton     bool
@@ -145,7 +140,7 @@ type readerModel struct {
 	Annotator                      annotatorState
 	Reflow                         reflowview.State
 	TextLayer                      textLayerState
-	Tabs                           []tabState
+	SpeakerName                    string
 	SpeakerControlsState           any
 	Announcements                  []requests.Announcement
 	ShowsSignature                 bool // the signers are shown
@@ -166,13 +161,20 @@ func (r *Page) Model() any {
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
 	m.ItemRow.UsedTime, m.ItemRow.ExceedsPlannedTime = 0, false
 	m.Viewport, m.Waiting = nil, agenda.WaitingForChair{}
-	if r.openSidePanel != pagesPanel {
-		m.ItemRow.Documents = nil
-	}
-	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
+	m.ItemRow.Documents = nil
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.openSidePanel, r.pageView.FitMode(), r.showsJumpToPresenterButton, r.bookmarks(), r.Shell.Window.Canvas().Size(), r.documentFinder.Model(), r.documentFinder.CurrentHitIndex, r.documentFinder.MaxListedHits, r.annotator.model(), r.reflow.Load(), r.textLayer.snapshot(), r.tabs.snapshot(), r.speakerControls.Model(), r.Requests.Announcements(r.meetingID), r.showsSignatureLine(), nil, r.IsConsole()}
+	announcements := r.lastModel.Announcements
+	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.loadErr),
+		Hash: r.documentHash, Panel: r.openSidePanel, FitMode: r.pageView.FitMode(), Bookmarks: r.bookmarks(),
+		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton, WindowSize: r.Shell.Window.Canvas().Size(),
+		Search: r.documentFinder.Model(), CurrentHitIndex: r.documentFinder.CurrentHitIndex, MaxListedHits: r.documentFinder.MaxListedHits,
+		Annotator: r.annotator.model(), Reflow: r.reflow.Load(), TextLayer: r.textLayer.snapshot(),
+		SpeakerControlsState: r.speakerControls.Model(), SpeakerName: r.speakerControls.SpeakerName(),
+		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole()}
+	if r.lastModel.Announcements = announcements; !r.annotator.isHolding { // a new one must not appear under the pen
+		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)
+	}
 	if r.doc != nil {
 		r.lastModel.Signatures = r.doc.Signatures()
 	}
@@ -221,7 +223,7 @@ func (r *Page) Close() {
 	r.closeConsole()
 	r.pages.close()
 	r.documentFinder.Close()
-	r.tabs.saveViewState()
+	r.saveViewport()
 	r.reflow.Close()
 	r.textLayer.close()
 	r.annotator.close()
@@ -254,7 +256,11 @@ func (r *Page) TypedRune(k rune) {
 	case '/':
 		r.StartSearch()
 	case 'p':
-		r.annotator.toggleDrawing()
+		if r.annotator.view.FingerWrites() {
+			r.annotator.stopFingerWriting()
+		} else {
+			r.annotator.selectTool(annotations.ToolPen)
+		}
 	case 't':
 		r.reflow.toggle()
 	case 'b':
@@ -272,19 +278,16 @@ func (r *Page) TypedRune(k rune) {
 	}
 }
 
-// Back performs the first of these steps that applies: clear the text selection, close the panel, show the hidden bars,
-// leave annotation mode, leave the reflowed text view. It returns false if no step applies.
+// Back performs the first of these steps that applies: clear the text selection, close the panel,
+// stop writing with a finger, leave the reflowed text view. It returns false if no step applies.
 func (r *Page) Back() bool {
 	switch _, _, chosen := r.pageView.Selection(); {
 	case chosen:
 		r.pageView.ClearSelection()
 	case r.openSidePanel != noPanel:
 		r.togglePanel(noPanel)
-	case r.barsHidden:
-		r.barsHidden = false
-		r.Shell.Refresh()
-	case r.annotator.view.IsDrawingEnabled():
-		r.annotator.setEnabled(false)
+	case r.annotator.view.FingerWrites():
+		r.annotator.stopFingerWriting()
 	case r.reflow.Enabled:
 		r.reflow.exitReflowMode()
 	default:
@@ -328,7 +331,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 	case r.reflow.Enabled:
 		middle = r.reflow.Draw(middle)
 	}
-	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView) && r.openSidePanel == noPanel && (!r.barsHidden || r.IsConsole())
+	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView) && r.openSidePanel == noPanel
 	if indicators := r.cornerIndicators(); len(indicators) > 0 {
 		middle = pane.WithCornerObjects(middle, indicators...)
 	}
@@ -344,6 +347,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 // showPage updates the page view to the current document and page.
 func (r *Page) showPage() {
 	if r.doc == nil {
+		r.saveViewport()
 		r.pageView.SetSource(nil, 1)
 		r.pages.shownDoc = nil
 		return
@@ -351,11 +355,13 @@ func (r *Page) showPage() {
 	r.applyLayout()
 	switch {
 	case r.pages.shownDoc != r.doc:
-		r.tabs.saveViewState()
+		r.saveViewport()
 		r.pages.shownDoc = r.doc
 		r.chooseInitialFitMode()
 		r.pageView.SetSource(r.doc, r.readerView.Page)
-		r.tabs.restoreViewState()
+		r.shownLayer = agenda.LayerAt(r.readerView.Position)
+		saved, _ := r.savedViewport(r.shownLayer)
+		r.pageView.RestoreViewport(saved)
 		if hits := r.documentFinder.View.Hits(); r.documentFinder.CurrentHitIndex >= 0 && r.documentFinder.CurrentHitIndex < len(hits) {
 			r.scrollToHit(hits[r.documentFinder.CurrentHitIndex])
 		}
@@ -363,6 +369,7 @@ func (r *Page) showPage() {
 		r.pageView.SetPage(r.readerView.Page)
 		r.scrolledByUser, r.showsJumpToPresenterButton, r.presenterScrollFraction = false, false, 0
 	}
+	r.scrollToArea()
 	r.sendViewportIfMoved()
 	r.updateHighlights()
 	r.textLayer.show()
@@ -396,21 +403,14 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
-// cornerIndicators returns the state of the connection, which would move the buttons of a bar, and what stays
-// visible while the bars are hidden.
+// cornerIndicators returns the state of the connection, which would move the buttons of a bar, and the bookmark.
 func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if !r.barsHidden || r.IsConsole() {
-		return out
-	}
-	if r.readerView.CanTurnPageForAll {
-		out = append(out, r.presentingChip())
-	}
-	if r.meetingChanges.hasMeetingEnded(r.readerView.Phase) {
-		out = append(out, widget.NewChip(meetingEndedLabel(r.readerView.Phase), widget.ChipNeutral))
+	if r.readerView.Bookmarked && !r.reflow.Enabled {
+		out = append(out, widget.NewChip(i18n.T("reader.bookmarked"), widget.ChipAccent).WithIcon(icons.Bookmark))
 	}
 	return out
 }

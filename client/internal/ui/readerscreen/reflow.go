@@ -32,14 +32,11 @@ func (v *reflowView) isShowing() bool {
 	return v.Enabled && v.reader.doc != nil && v.reader.loadErr == nil && v.HasText()
 }
 
-// toggle switches between the page and its reflowed text. Reflow mode ends annotation mode.
+// toggle switches between the page and its reflowed text.
 func (v *reflowView) toggle() {
 	r := v.reader
 	v.Enabled = !v.Enabled
-	r.barsHidden = false
-	if v.Enabled && r.annotator.view.IsDrawingEnabled() {
-		r.annotator.setEnabled(false)
-	}
+	r.annotator.view.SetFingerWrites(false)
 	if r.openSidePanel != noPanel {
 		r.togglePanel(noPanel)
 		return
@@ -67,7 +64,7 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 // topBarButton returns the top bar button that switches to reflowed text, or nil. Only narrow screens get this button,
 // because the original page is hardest to read on them.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
-	if v.Enabled || v.reader.doc == nil || v.reader.openSidePanel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.IsDrawingEnabled() {
+	if v.Enabled || v.reader.doc == nil || v.reader.openSidePanel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.FingerWrites() {
 		return nil
 	}
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()

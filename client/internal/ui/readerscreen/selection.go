@@ -31,7 +31,7 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 		}
 		buttons = append(buttons, b)
 	}
-	add(icons.Highlighter, "reader.highlighter", w.highlightSelection)
+	add(icons.Highlighter, "reader.highlighter", func() { w.highlightSelection() })
 	add(icons.Type, "reader.add_note", w.addNoteToSelection)
 	add(icons.Search, "reader.find", w.searchSelection)
 	if r.doc.AllowsCopyingText() {
@@ -104,12 +104,12 @@ func (w *textLayer) selectedLines() (lines []ink.Box) {
 	return lines
 }
 
-// highlightSelection highlights the selected words in the private layer, which is the target while the user reads.
-func (w *textLayer) highlightSelection() {
+// highlightSelection highlights the selected words in the private layer, and returns the last stroke that it made.
+func (w *textLayer) highlightSelection() (s ink.Stroke) {
 	r, state := w.reader, w.reader.annotator.inkState
+	state.Target.IsShared = false
 	var err error
 	for lines := range slices.Chunk(w.selectedLines(), ink.MaxHighlightLines) {
-		var s ink.Stroke
 		if s, err = inkview.NewTextHighlight(state.Pen, state.Target, lines); err == nil {
 			err = r.Ink.AddStroke(r.meetingID, state.Target, s)
 		}
@@ -119,27 +119,12 @@ func (w *textLayer) highlightSelection() {
 	}
 	r.pageView.ClearSelection()
 	r.Shell.ShowCommandResult(err)
+	return s
 }
 
-// minNoteWidth is the narrowest margin that can hold a note, in points.
-const minNoteWidth = 60
-
-// addNoteToSelection highlights the selected words and opens the editor for a private note. The note goes in the left
-// margin, where it covers no text, or below the words if the margin is too narrow.
+// addNoteToSelection highlights the selected words and opens the editor for a note on them.
 func (w *textLayer) addNoteToSelection() {
-	r, lines := w.reader, w.selectedLines()
-	if len(lines) == 0 {
-		return
+	if s := w.highlightSelection(); s.ID != "" {
+		w.reader.annotator.editNoteOf(s)
 	}
-	w.highlightSelection()
-	margin := lines[0].MinX
-	for _, word := range w.words {
-		margin = min(margin, float64(word.Rect.X))
-	}
-	const inset = 2 * ink.NotePadding
-	note := noteDraft{To: r.annotator.inkState.Target, X: inset, Y: lines[0].MinY, MaxWidth: margin - 2*inset}
-	if note.MaxWidth < minNoteWidth {
-		note.X, note.Y, note.MaxWidth = margin, lines[len(lines)-1].MaxY+inset, 0
-	}
-	r.annotator.editNote(note)
 }

@@ -40,7 +40,13 @@ type textLayer struct {
 
 func newTextLayer(r *Page) *textLayer {
 	w := &textLayer{reader: r, cancelFetch: func() {}}
-	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt, r.pageView.PageText = r.Shell.Refresh, w.handleTap, w.describe
+	r.pageView.PageText = w.describe
+	r.pageView.OnSelectionChanged = func() {
+		if _, _, isSelected := r.pageView.Selection(); isSelected {
+			r.annotator.pauseFollowing()
+		}
+		r.Shell.Refresh()
+	}
 	return w
 }
 
@@ -126,7 +132,7 @@ func (w *textLayer) describe() []a11y.Description {
 	return w.description
 }
 
-// show passes the words and links to the page view. Selection is disabled in annotation mode.
+// show passes the words and links to the page view. Selection is disabled while a finger writes.
 func (w *textLayer) show() {
 	r := w.reader
 	var links []pageview.PageRect
@@ -136,7 +142,7 @@ func (w *textLayer) show() {
 		}
 	}
 	r.pageView.SetLinks(r.pageView.Page(), links)
-	if r.annotator.view.IsDrawingEnabled() || w.loadedPage.page != r.pageView.Page() {
+	if r.annotator.view.FingerWrites() || w.loadedPage.page != r.pageView.Page() {
 		r.pageView.SetWords(r.pageView.Page(), nil)
 		return
 	}
@@ -224,7 +230,7 @@ func (w *textLayer) withActionBar(page fyne.CanvasObject) fyne.CanvasObject {
 // handleTap handles a tap on a link and reports whether there was one.
 func (w *textLayer) handleTap(x, y float32) bool {
 	r := w.reader
-	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.IsDrawingEnabled() {
+	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.FingerWrites() {
 		return false
 	}
 	const around = 3 // tolerance in points

@@ -5,8 +5,9 @@ import (
 	"encoding/json"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/feature/annotations"
-	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -15,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/notetext"
 )
 
 // noteFieldLineCount is the height of the text note field in lines.
@@ -22,11 +24,11 @@ const noteFieldLineCount = 4
 
 // noteDraft is an unfinished text note as stored on the device.
 type noteDraft struct {
-	To   annotations.StrokeDestination
-	X, Y float64
-	Text string
-	// MaxWidth is the width at which the text wraps, in points. 0 means at the edge of the page.
-	MaxWidth float64 `json:",omitempty"`
+	To annotations.StrokeDestination
+	// Note has the text and the style. Its ID is that of the note that is being edited, or "".
+	Note        ink.Stroke
+	X, Y, Width float64
+	Sheet       ink.Box
 }
 
 // noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
@@ -35,7 +37,7 @@ func (p *annotator) noteDraftKey() string { return "note/" + p.reader.meetingID 
 // saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
 func (p *annotator) saveNoteDraft(n noteDraft) {
 	text := ""
-	if strings.TrimSpace(n.Text) != "" {
+	if strings.TrimSpace(n.Note.Text) != "" {
 		data, _ := json.Marshal(n) // cannot fail for numbers and strings
 		text = string(data)
 	}
@@ -51,7 +53,7 @@ func (p *annotator) restoreNoteDraft() {
 	}
 	p.lastDocumentHashCheckedForDraft = r.documentHash
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.inkState.Target.Layer || n.To.Version != p.inkState.Target.Version {
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.inkState.Target.Layer {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
@@ -61,62 +63,132 @@ func (p *annotator) restoreNoteDraft() {
 	})
 }
 
-// startNote opens the editor for a new text note at the given position.
-func (p *annotator) startNote(target annotations.StrokeDestination, x, y float64) {
-	p.editNote(noteDraft{To: target, X: x, Y: y})
+func (p *annotator) isTyping() bool { return p.editor != nil && p.editor.IsShown() }
+
+// handleTap opens the editor for a tap on a typed note, or anywhere while the text tool is selected.
+func (p *annotator) handleTap(x, y float64) bool {
+	_, isOnNote := p.view.StrokeAt(ink.Note, x, y)
+	if !isOnNote && !(p.isToolActive() && p.inkState.Pen.Tool == annotations.ToolNote) || !p.view.Paper().Bounds().Contains(x, y) {
+		return false
+	}
+	p.startNote(x, y)
+	return true
+}
+
+// startNote opens the editor for the note or the highlight at a page position, or else for a new note there.
+func (p *annotator) startNote(x, y float64) {
+	to := p.view.TargetAt(x, y)
+	note, isOnNote := p.view.StrokeAt(ink.Note, x, y)
+	if highlight, ok := p.view.StrokeAt(ink.TextHighlight, x, y); ok && !isOnNote && !to.IsShared {
+		p.editNoteOf(highlight)
+		return
+	}
+	p.editNote(p.newDraft(to, note, x, y))
+}
+
+// editNoteOf opens the editor for the note that is attached to a private highlight. A new one goes in the margin.
+func (p *annotator) editNoteOf(highlight ink.Stroke) {
+	note, x, y := ink.Stroke{AttachedTo: highlight.ID}, p.view.Paper().Width+2*marginInset, highlight.Bounds().MinY-ink.NotePadding
+	for _, s := range p.inkState.Private.StrokesOnPage(highlight.Page) {
+		if s.AttachedTo == highlight.ID {
+			note = s
+		} else if s.Tool == ink.Note && s.Bounds().Contains(x, y) {
+			y = s.Bounds().MaxY + 2
+		}
+	}
+	p.editNote(p.newDraft(p.privateTarget(), note, x, y))
+}
+
+// marginInset is the space on each side of a new note in the margin, in points.
+const marginInset = 8
+
+// newDraft returns the draft for an existing note or, if it has no ID, for a new one at (x, y).
+func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, x, y float64) noteDraft {
+	paper := p.view.PaperOf(to)
+	n := noteDraft{To: to, Note: note, X: x, Y: y, Width: paper.Width*ink.MarginRatio - 2*marginInset}
+	if b := note.Bounds(); note.ID != "" {
+		n.X, n.Y, n.Width = b.MinX, b.MinY, b.MaxX-b.MinX
+		paper.HasMargin = paper.HasMargin || b.MaxX > paper.Width+1
+	} else if n.Note.Tool, n.Note.Colour, n.Note.Width = ink.Note, p.inkState.Pen.Colour, p.inkState.Pen.Width; x > paper.Width {
+		n.X, paper.HasMargin = paper.Width+marginInset, true
+	}
+	n.Sheet = paper.Sheet(paper.SheetAt(n.Y + ink.NotePadding))
+	return n
+}
+
+// saveNote adds, replaces or, if its text is blank, erases a note. It returns the message for a failure, or "".
+func (p *annotator) saveNote(n noteDraft) string {
+	r, s := p.reader, n.Note
+	var saved []ink.Stroke
+	var err error
+	if s.ID, s.Page, s.Version = annotations.NewStrokeID(), n.To.Page, n.To.Version; strings.TrimSpace(s.Text) != "" {
+		s.Ink, _ = n.Sheet.Pack() // Normalize needs a box, and Fit needs the normalized text
+		if s, err = s.Normalize(); err == nil {
+			s, err = notetext.Fit(s, n.X, n.Y, n.Width, n.Sheet)
+		}
+		if saved = append(saved, s); err != nil {
+			return i18n.T("ink.note_long")
+		}
+	}
+	private, _ := p.inkState.Private.Stroke(n.Note.ID)
+	shared, _ := p.inkState.Shared.Stroke(n.Note.ID)
+	switch old := cmp.Or(private, shared); {
+	case old.Text == strings.TrimSpace(s.Text):
+	case old.ID == "":
+		err = r.Ink.AddStroke(r.meetingID, n.To, s)
+	default:
+		err = r.Ink.EraseStrokes(r.meetingID, n.To, []annotations.EraseResult{{Stroke: old, RemainingPieces: saved}})
+	}
+	if err != nil {
+		return i18n.ErrorMessage(err)
+	}
+	return ""
+}
+
+func (p *annotator) closeEditor() {
+	p.saveNoteDraft(noteDraft{})
+	if p.editor != nil {
+		p.editor.Hide()
+	}
+	p.showCommandResult(nil)
 }
 
 // editNote opens the dialog for writing or continuing a text note.
 func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
-	var popup *widget.Dialog
+	p.hold()
 	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
-	field.OnEdited(func() {
-		n.Text = field.Text()
-		p.saveNoteDraft(n)
-	})
-	drop := func() {
-		p.saveNoteDraft(noteDraft{})
-		popup.Hide()
+	saveAs := func(text string) {
+		n.Note.Text = text
+		if problem := p.saveNote(n); problem != "" {
+			field.SetError(problem)
+			return
+		}
+		p.closeEditor()
 	}
-	done := func() {
-		text := strings.TrimSpace(field.Text())
-		if text == "" {
-			drop()
-			return
-		}
-		w := float32(ink.AllowedPointsBeyondPageEdge)
-		if r.doc != nil {
-			w, _ = r.doc.PageSize(n.To.Page)
-		}
-		s, ok := inkview.NewTextNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, cmp.Or(n.MaxWidth, float64(w)-n.X))))
-		if !ok {
-			field.SetError(i18n.T("ink.note_long"))
-			return
-		}
-		if err := r.Ink.AddStroke(r.meetingID, n.To, s); err != nil {
-			field.SetError(i18n.ErrorMessage(err))
-			return
-		}
-		drop()
-		p.showCommandResult(nil)
-	}
-	field.OnSubmitted = func(string) { done() }
+	done := func() { saveAs(field.Text()) }
+	field.OnSubmitted = saveAs
 	field.OnCancelled = func() {
-		if strings.TrimSpace(field.Text()) == "" {
-			drop()
+		if old, _ := p.inkState.Private.Stroke(n.Note.ID); strings.TrimSpace(field.Text()) == old.Text {
+			p.closeEditor()
 			return
 		}
 		r.Shell.Confirm(widget.Confirmation{
 			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
-		}, drop)
+		}, p.closeEditor)
 	}
-	no := widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, drop)
-	yes := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done)
-	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(no, yes)), 520)
-	popup.OnTappedOutside = done // a tap outside the dialog saves the note
-	popup.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
-	if n.Text != "" {
-		field.SetTextAndMoveToEnd(n.Text) // leaves the cursor at the end
+	var buttons []fyne.CanvasObject
+	if n.Note.ID != "" {
+		buttons = append(buttons, widget.NewButton(i18n.T("ink.note_delete"), widget.ButtonPlain, func() { saveAs("") }))
 	}
+	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.closeEditor),
+		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done))
+	p.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)
+	p.editor.OnTappedOutside = done // a tap outside the dialog saves the note
+	p.editor.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
+	field.SetTextAndMoveToEnd(n.Note.Text)
+	field.OnEdited(func() {
+		n.Note.Text = field.Text()
+		p.saveNoteDraft(n)
+	})
 }

@@ -35,27 +35,7 @@ func (r *Page) compareVersionsButton() fyne.CanvasObject {
 // showsSignatureLine reports whether the bars show the signers. They appear only on the first page, to save
 // space on the others.
 func (r *Page) showsSignatureLine() bool {
-	return r.doc != nil && r.readerView.Page == 1 && r.openSidePanel != signaturesPanel && !r.annotator.view.IsDrawingEnabled() && len(r.doc.Signatures()) > 0
-}
-
-// showsSignersBelowPage reports whether the signers get a line of their own instead of a place in the top bar. They do
-// in a tall window, and always if the signature check has failed. There must be a document.
-func (r *Page) showsSignersBelowPage() bool {
-	return r.hasHeightForFooterLine() && !r.readerView.IsAwayFromPresentedPage || pane.SignatureIcon(r.doc.Signatures()) == icons.TriangleAlert
-}
-
-// signatureBarItem returns the top bar button that opens the signature details. It names the signers if there is space.
-func (r *Page) signatureBarItem() bar.Item {
-	short := widget.NewIconButton(pane.SignatureIcon(r.doc.Signatures()), i18n.T("signed.title"), func() { r.togglePanel(signaturesPanel) })
-	return bar.NewItem(r.signatureButton(), short.WithLabelBeside())
-}
-
-// signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
-func (r *Page) signatureFooter(noSpace bool) fyne.CanvasObject {
-	if !r.lastModel.ShowsSignature || !r.showsSignersBelowPage() || r.barsHidden || noSpace {
-		return nil
-	}
-	return widget.NewTightPanel(r.signatureButton())
+	return r.doc != nil && r.readerView.Page == 1 && r.openSidePanel != signaturesPanel && len(r.doc.Signatures()) > 0
 }
 
 // signatureButton returns a button that names the signers and opens the details, or nil for an unsigned document.
@@ -100,7 +80,13 @@ func menuItems(buttons ...fyne.CanvasObject) (items []widget.MenuItem) {
 	return items
 }
 
-func (r *Page) showToolsMenu() { widget.ShowMenu(r.Shell.Window.Canvas(), r.toolsMenu()...) }
+func (r *Page) showToolsMenu() {
+	pen := r.annotator
+	inToolbar := pen.toolbarTools(r.toolbarLayout().toolCount)
+	others := slices.DeleteFunc(slices.Clone(penTools), func(t penTool) bool { return slices.Contains(inToolbar, t) })
+	top := []fyne.CanvasObject{bar.NewGrid(penToolWidth, pen.toolButtons(others...)...), widget.Divider()}
+	pen.sheet = widget.ShowMenuBelow(r.Shell.Window.Canvas(), top, r.toolsMenu()...)
+}
 
 // toolsMenu returns the less frequently used tools, plus those that do not fit in the toolbar.
 func (r *Page) toolsMenu() (items []widget.MenuItem) {
@@ -110,20 +96,18 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 		}
 	}
 	open := func(p sidePanelKind) func() { return func() { r.togglePanel(p) } }
-	v, isShort := r.readerView, r.hasToolsThatDoNotFit()
-	add(r.isTinyWindow, icons.Pencil, "ink.write", r.annotator.toggleDrawing)
-	if isShort {
-		items = append(items, menuItems(r.speakerControls.Button())...)
-	}
+	v, pen, isShort := r.readerView, r.annotator, !r.toolbarLayout().hasSearch
+	items = append(pen.undoMenu(), r.pageActions()...)
 	items = append(items, menuItems(r.reflow.toggleButton(), r.bookmarkButton())...)
+	items = append(items, pen.paperMenu()...)
 	add(true, icons.NotebookPen, "ink.my_notes", open(notesPanel))
 	add(!v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)
-	add(len(r.tabs.shownTabs) > 1, icons.Files, "reader.open_documents", open(morePanel))
-	add(isShort, icons.LayoutGrid, "reader.pages", open(pagesPanel))
-	add(isShort, icons.Search, "reader.search", r.StartSearch)
-	add(isShort, icons.Presentation, "reader.presenting", open(presentPanel))
+	add(isShort, icons.List, "reader.contents", open(pagesPanel))
+	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
+	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
+	add(pen.inkState.CanWriteSharedLayer || pen.inkState.CanHide || len(pen.inkState.Authors) > 0, icons.Users, "ink.shared_title", open(inkPanel))
 	add(r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance, icons.Bell, "service.title",
 		func() { r.OpenServiceCalls(r.meetingID) })
 	add(v.CanGoBack, icons.Undo2, "reader.go_back", r.goBack)
@@ -133,10 +117,10 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	return items
 }
 
-// displayPanelContent returns the open documents and the choices of how pages are shown.
+// displayPanelContent returns the choices of how pages are shown.
 func (r *Page) displayPanelContent() []fyne.CanvasObject {
-	return append(r.tabs.buildTabList(), r.fitModeButton(), r.layoutSelector(), r.rotateButton(),
-		pane.WithLabelAbove("reader.paper", r.colourModeSelector()))
+	return []fyne.CanvasObject{r.fitModeButton(), r.layoutSelector(), r.rotateButton(),
+		pane.WithLabelAbove("reader.paper", r.colourModeSelector())}
 }
 
 func (r *Page) fitModeButton() fyne.CanvasObject {

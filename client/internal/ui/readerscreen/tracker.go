@@ -33,7 +33,7 @@ func (c *meetingChangeTracker) observe(r *Page) {
 
 // canShowLockBanner reports whether the toolbars have space for the lock banner. This banner says that all participants
 // must stay on the presenter's page.
-func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.isShortWindow || r.isTinyWindow) }
+func (r *Page) canShowLockBanner() bool { return !(r.isShortWindow || r.isTinyWindow) }
 
 // hasMeetingEnded reports whether the meeting ended while the reader was open.
 func (c *meetingChangeTracker) hasMeetingEnded(phase meeting.Phase) bool {

@@ -324,9 +324,17 @@ func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
 
 func (f *Fake) SetPenSettings(settings annotations.PenSettings) { f.InkView.Pen = settings }
 
-func (f *Fake) UndoInk(string) error { return f.recordCommand("undo") }
+func (f *Fake) UndoInk(string) (annotations.InkChange, error) {
+	return annotations.InkChange{}, f.recordCommand("undo")
+}
 
-func (f *Fake) RedoInk(string) error { return f.recordCommand("redo") }
+func (f *Fake) HoldPosition(string, agenda.Position) {}
+
+func (f *Fake) ReleasePosition(string) {}
+
+func (f *Fake) RedoInk(string) (annotations.InkChange, error) {
+	return annotations.InkChange{}, f.recordCommand("redo")
+}
 
 func (f *Fake) SetInkOpenToAll(_ string, enabled bool) error {
 	return f.recordCommand("common %t", enabled)
@@ -338,7 +346,7 @@ func (f *Fake) HideInk(_ string, enabled bool) error { return f.recordCommand("h
 
 func (f *Fake) ClearInk(string) error { return f.recordCommand("clear") }
 
-func (f *Fake) CopyInk(_ string, toShared bool) error {
+func (f *Fake) CopyInk(_ string, toShared bool, _ ink.Paper) error {
 	return f.recordCommand("copy %t", toShared)
 }
 

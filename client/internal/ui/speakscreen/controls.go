@@ -117,18 +117,12 @@ func (s *floorControls) Action() widget.MenuItem {
 	return action
 }
 
-// ToolbarButton is the toolbar variant of Button.
-func (s *floorControls) ToolbarButton() *widget.IconButton {
-	if !s.hasRequestToSpeakButton() {
-		return nil
+// SpeakerName implements display.RequestToSpeakControls.
+func (s *floorControls) SpeakerName() string {
+	if s.floorView.IsSpeaking {
+		return ""
 	}
-	word := i18n.T("floor.ask_short")
-	if s.floorView.QueuePosition > 0 {
-		word = i18n.T("floor.turn_short", s.floorView.QueuePosition)
-	}
-	b := widget.NewIconButton(icons.Hand, word, s.onTapped)
-	b.SetSelected(s.floorView.QueuePosition > 0)
-	return b
+	return s.floorView.Speaker.Name
 }
 
 // onTapped sends an ordinary request to speak. If the user cannot make such a request now, onTapped shows the dialog

@@ -1,5 +1,5 @@
 // Package bar provides bars that are always one row high, for screens on which the content needs the height: Header
-// with a Title or Tabs, and Toolbar. It also provides Grid for tool palettes. Use it only on Fyne's main goroutine.
+// with a Title, and Toolbar. It also provides Grid for tool palettes. Use it only on Fyne's main goroutine.
 package bar
 
 import (

@@ -16,15 +16,13 @@ const (
 	titlePadding     = 8
 )
 
-// Title is a pressable title in a Header, or one of its Tabs. A text that does not fit on one line is set smaller and
+// Title is a pressable title in a Header. A text that does not fit on one line is set smaller and
 // clamped to two lines.
 type Title struct {
 	widget.Pressable
-	text     string
-	icon     icons.Name
-	isTab    bool
-	selected bool
-	parts    []fyne.CanvasObject
+	text  string
+	icon  icons.Name
+	parts []fyne.CanvasObject
 }
 
 // NewTitle creates a title that shows wholeText in a dialog when it is tapped.
@@ -35,7 +33,7 @@ func NewTitle(text, wholeText string) *Title {
 	return t
 }
 
-// WithIcon adds a leading icon and returns the title.
+// WithIcon adds an icon after the text, and returns the title.
 func (t *Title) WithIcon(name icons.Name) *Title {
 	t.icon = name
 	return t
@@ -44,54 +42,38 @@ func (t *Title) WithIcon(name icons.Name) *Title {
 // Parts returns the text, so that a message may take its place.
 func (t *Title) Parts() []fyne.CanvasObject { return t.parts }
 
-// Selected reports whether the title is the current tab.
-func (t *Title) Selected() bool { return t.selected }
-
 // UsefulWidth implements Middle.
 func (t *Title) UsefulWidth(headerWidth float32) float32 {
 	return min(widget.StyleCardTitle.Measure(t.text).Width+theme.Scaled(2*titlePadding+gap), theme.Scaled(usefulTitleWidth), headerWidth*0.3)
 }
 
 func (t *Title) style(width float32) widget.Style {
-	if !t.isTab && widget.StyleCardTitle.Measure(t.text).Width <= width {
+	if widget.StyleCardTitle.Measure(t.text).Width <= width {
 		return widget.StyleCardTitle
 	}
-	s := widget.Style{Size: theme.SecondaryTextSize, Bold: t.selected || !t.isTab, MaxLines: 2}
-	if t.selected {
-		s.Color = theme.AccentColor
-	}
-	return s
+	return widget.Style{Size: theme.SecondaryTextSize, Bold: true, MaxLines: 2}
 }
 
 // CreateRenderer implements fyne.Widget.
 func (t *Title) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon, text := render.NewRect(), render.NewRect(), render.NewIconRaster(), widget.NewText(t.text, widget.StyleBody)
+	ring, icon, text := render.NewRect(), render.NewIconRaster(), widget.NewText(t.text, widget.StyleBody)
 	t.parts = []fyne.CanvasObject{text}
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
 		pad, side := theme.Scaled(titlePadding), theme.Scaled(20)
-		x := pad
+		x, w := pad, max(size.Width-2*pad, 1)
 		if t.icon != "" {
-			render.Place(icon, x, (size.Height-side)/2, side, side)
-			x += side + pad
+			w = max(w-side, 1)
+			render.Place(icon, x+min(t.style(w).Measure(t.text).Width+pad, w), (size.Height-side)/2, side, side)
 		}
-		w := max(size.Width-x-pad, 1)
 		text.SetStyle(t.style(w))
 		h := text.HeightFor(w)
 		render.Place(text, x, (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
-		var fill, border fyne.ThemeColorName
-		if t.selected {
-			fill = theme.AccentBackground
-		} else if t.isTab {
-			border = theme.SeparatorColor
-		}
-		render.StyleRect(background, fill, border, 1, theme.SmallCornerRadius)
 		t.PaintFocusRing(ring, theme.SmallCornerRadius+3)
-		icon.Set(t.icon, theme.AccentColor)
+		icon.Set(t.icon, theme.Foreground)
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(minTitleWidth), theme.Scaled(CompactHeight)) }
-	return render.NewRenderer(t, layout, minSize, refresh, ring, background, icon.Raster, text)
+	return render.NewRenderer(t, layout, minSize, refresh, ring, icon.Raster, text)
 }

@@ -42,7 +42,7 @@ func (t *Toolbar) VariantFor(width float32) int {
 
 // CreateRenderer implements fyne.Widget.
 func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
-	line := canvas.NewLine(nil)
+	background, line := render.NewRect(), canvas.NewLine(nil)
 	d := &render.Renderer{Size: t.Size}
 	d.OnLayout = func(size fyne.Size) {
 		if size.Width <= 0 {
@@ -51,9 +51,13 @@ func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
 		line.Position1, line.Position2 = fyne.NewPos(0, 0.5), fyne.NewPos(size.Width, 0.5)
 		index := t.VariantFor(size.Width)
 		t.variants[index].Resize(size)
-		d.Children = []fyne.CanvasObject{t.variants[index], line}
+		background.Resize(size)
+		d.Children = []fyne.CanvasObject{background, t.variants[index], line}
 	}
-	d.OnRefresh = func() { line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1 }
+	d.OnRefresh = func() {
+		render.StyleRect(background, theme.CardBackground, "", 0, 0)
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.SeparatorColor), 1
+	}
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.Scaled(NormalHeight)) }
 	return d.Init()
 }

@@ -27,3 +27,6 @@ func (v *PageView) toViewCoords(e pointer.Event) pointer.Event {
 	e.X, e.Y = e.X-at.X, e.Y-at.Y
 	return e
 }
+
+// WasPenUsedLast reports whether the last tap anywhere in the window was made with a pen.
+func WasPenUsedLast() bool { return widget.BrowserPointers().IsPen() }

@@ -60,14 +60,14 @@ func (v *PageView) updateBackgroundColor() {
 	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
 
-// apply converts img to this colour mode. In normal mode it returns img unchanged, and in the other modes it returns a
+// Apply converts img to this colour mode. In normal mode it returns img unchanged, and in the other modes it returns a
 // converted copy. Night mode inverts the lightness but keeps the hue, so a red stamp stays red.
-func (p ColorMode) apply(img *image.RGBA) *image.RGBA {
+func (p ColorMode) Apply(img *image.RGBA) *image.RGBA {
 	out, _ := p.applyCancellable(img, func() bool { return true })
 	return out
 }
 
-// applyCancellable is like apply, but calls shouldContinue after each line and returns false if cancelled.
+// applyCancellable is like Apply, but calls shouldContinue after each line and returns false if cancelled.
 func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool) (*image.RGBA, bool) {
 	if p == ColorModeNormal || img == nil {
 		return img, true

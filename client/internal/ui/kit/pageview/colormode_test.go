@@ -16,10 +16,10 @@ func TestColorModes(t *testing.T) {
 	for i, c := range all {
 		img.SetRGBA(5+i, 5, c)
 	}
-	if ColorModeNormal.apply(img) != img {
+	if ColorModeNormal.Apply(img) != img {
 		t.Error("white paper makes a picture anew")
 	}
-	dark, warm := ColorModeNight.apply(img), ColorModeSepia.apply(img)
+	dark, warm := ColorModeNight.Apply(img), ColorModeSepia.apply(img)
 	if dark.Bounds() != img.Bounds() || warm.Bounds() != img.Bounds() {
 		t.Fatalf("bounds %v %v", dark.Bounds(), warm.Bounds())
 	}

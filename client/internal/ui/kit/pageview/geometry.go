@@ -11,11 +11,12 @@ const maxZoom = 6 * 96.0 / 72.0
 // pageGeometry is the position and zoom of a page in the view. Lengths are canvas units, except page sizes, which are
 // points. It is a value type and safe to copy.
 type pageGeometry struct {
-	viewWidth, viewHeight float32
-	pageWidth, pageHeight float32
-	margin                float32 // free space around the page
-	coveredHeight         float32 // see PageView.SetCoveredHeight
-	// These fields say how far the adjacent pages extend on each side of the current page, in the current page's
+	viewWidth, viewHeight       float32
+	pageWidth, pageHeight       float32
+	margin                      float32 // free space around the page
+	noteMarginRatio, blankPages float32 // see PageView.SetWritingSpace
+	coveredHeight               float32 // see PageView.SetCoveredHeight
+	// These fields say how far the adjacent pages and the writing space extend on each side of the current page, in the current page's
 	// points.
 	adjacentPagesWidthLeft, adjacentPagesWidthRight, adjacentPagesHeightAbove, adjacentPagesHeightBelow float32
 	continuous                                                                                          bool            // pages are stacked vertically
@@ -34,7 +35,7 @@ func (g pageGeometry) height() float32 { return g.pageHeight * g.zoom }
 
 func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	w, h := g.adjacentPagesWidthLeft+g.pageWidth+g.adjacentPagesWidthRight, g.pageHeight+g.adjacentPagesHeightBelow
-	if g.continuous {
+	if g.continuous || g.blankPages > 0 {
 		h = g.pageHeight
 	}
 	byWidth := (g.viewWidth - 2*g.marginFor(g.viewWidth)) / w

@@ -1,6 +1,8 @@
 package pageview
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/platform/pointer"
@@ -28,11 +30,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 	case pointer.DoubleTap:
 		v.onDoubleTap(g.X, g.Y)
 	case pointer.Pan:
-		x, y := v.geometry.pan(g.DX, g.DY)
-		v.trackOverscroll(g.DY, y)
-		if x != 0 || y != 0 {
-			v.onUserPannedOrZoomed()
-		}
+		v.continuePan(g)
 	case pointer.PanEnd:
 		v.endPan(g)
 	case pointer.Pinch:
@@ -40,6 +38,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 		v.geometry.pan(g.DX, g.DY)
 		v.onUserPannedOrZoomed()
 	case pointer.PinchEnd:
+		v.drag.hasScrolled = true // the remaining finger continues as a drag
 		v.geometryChanged(true)
 	}
 }
@@ -68,38 +67,45 @@ func (v *PageView) onDoubleTap(x, y float32) {
 // overscrollDistanceForPageTurn is how far the user must drag past the top or bottom edge to turn the page.
 const overscrollDistanceForPageTurn = 48
 
-// trackOverscroll accumulates the distance dragged past the page's edge.
-func (v *PageView) trackOverscroll(dragged, moved float32) {
-	if moved != 0 || v.dragOverscroll*dragged < 0 {
-		v.dragOverscroll = 0
+// dragState is the progress of a one-finger drag. A drag either scrolls or turns the page, never both.
+type dragState struct {
+	dx, dy      float32
+	hasScrolled bool
+}
+
+func (v *PageView) fitsHorizontally() bool {
+	return v.geometry.facingPagesWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1
+}
+
+func (v *PageView) continuePan(g pointer.Gesture) {
+	d := &v.drag
+	d.dx, d.dy = d.dx+g.DX, d.dy+g.DY
+	if !d.hasScrolled && v.fitsHorizontally() && d.dx*d.dx > d.dy*d.dy {
+		return // a swipe, which is never exactly level
 	}
-	if moved == 0 {
-		v.dragOverscroll += dragged
+	if x, y := v.geometry.pan(g.DX, g.DY); x*x+y*y > 0.01 {
+		d.hasScrolled = true
+		v.onUserPannedOrZoomed()
 	}
 }
 
-// endPan handles the end of a drag. It turns the page if the user swiped a page that cannot move horizontally, or
-// dragged far past the top or bottom edge. Otherwise it starts inertial scrolling.
+// endPan turns the page after a swipe, or a drag past the top or bottom edge, that has not scrolled. Otherwise it starts
+// inertial scrolling.
 func (v *PageView) endPan(g pointer.Gesture) {
-	pulled := v.dragOverscroll
-	v.dragOverscroll = 0
-	if g.SwipeDirection != pointer.NoSwipe && v.geometry.facingPagesWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
-		step := 1
-		if g.SwipeDirection == pointer.Right {
-			step = -1
-		}
-		v.requestPage(v.pageNumberAfterStep(step))
+	d, distance := v.drag, float32(0)
+	v.drag = dragState{}
+	switch {
+	case d.hasScrolled || !g.IsLifted:
+	case g.SwipeDirection != pointer.NoSwipe && v.fitsHorizontally():
+		distance = d.dx
+	case v.layout != Continuous && max(d.dy, -d.dy) > max(theme.Scaled(overscrollDistanceForPageTurn), d.dx, -d.dx):
+		distance = d.dy
+	}
+	if distance == 0 {
+		v.input.startInertialScroll(g.VX, g.VY)
 		return
 	}
-	if far := theme.Scaled(overscrollDistanceForPageTurn); v.layout != Continuous && (pulled < -far || pulled > far) {
-		step := 1
-		if pulled > 0 {
-			step = -1
-		}
-		v.requestPage(v.pageNumberAfterStep(step))
-		return
-	}
-	v.input.startInertialScroll(g.VX, g.VY)
+	v.requestPage(v.pageNumberAfterStep(cmp.Compare(0, distance)))
 }
 
 // requestPage calls OnPageTurn if the page exists and is not the current one.

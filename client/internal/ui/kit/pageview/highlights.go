@@ -44,7 +44,7 @@ func (v *PageView) ScrollIntoView(area PageRect) {
 		return
 	}
 	area = v.rotateRect(area)
-	seen := g.visiblePageRect()
+	seen := PageRect{g.offsetX / g.zoom, g.offsetY / g.zoom, g.viewWidth / g.zoom, g.viewHeight / g.zoom}
 	if area.X < seen.X || area.X+area.W > seen.X+seen.W {
 		g.offsetX = (area.X+area.W/2)*g.zoom - g.viewWidth/2
 	}

@@ -22,11 +22,10 @@ type pageInput struct {
 	timer                    *time.Timer
 	lateTimerGracePeriodUsed bool // the grace period after a stall has been granted
 	inertiaAnimation         *fyne.Animation
-	pointersOnOtherPage      map[pointerKey]bool // pointers that went down on another page, and those that joined them
 }
 
 func (in *pageInput) init(v *PageView) {
-	in.view, in.startTime, in.pointersOnOtherPage = v, time.Now(), map[pointerKey]bool{}
+	in.view, in.startTime = v, time.Now()
 	in.recognizer.DetectDoubleTap = true
 }
 
@@ -46,7 +45,7 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 			render.NoteInput()
 			in.stopInertialScroll()
 		}
-		if in.turnPageIfStrokeStartsOnAdjacentPage(e) {
+		if e.Phase == pointer.Down && !in.turnToPageOfStroke(e) {
 			continue
 		}
 		left := []pointer.Event{e}
@@ -64,42 +63,17 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 // drawingOverlay is an overlay that accepts drawing. Its method reports whether a pointer-down event starts a stroke.
 type drawingOverlay interface{ StartsStroke(e pointer.Event) bool }
 
-// pointerKey identifies a pointer between its Down and Up events.
-type pointerKey struct {
-	kind pointer.Kind
-	id   int
-}
-
-// turnPageIfStrokeStartsOnAdjacentPage handles a pointer that would start a stroke on an adjacent page. It consumes
-// the pointer's events and requests a turn to that page. Until the pointer lifts, it also consumes the events of new
-// pointers, so that a second finger does not draw.
-func (in *pageInput) turnPageIfStrokeStartsOnAdjacentPage(e pointer.Event) bool {
-	by := pointerKey{e.Kind, e.ID}
-	was := in.pointersOnOtherPage[by]
-	switch e.Phase {
-	case pointer.Down:
-		delete(in.pointersOnOtherPage, by) // its Up event was missed
-		page := in.adjacentPageUnderPointer(e)
-		if page > 0 {
-			in.view.lastScrolledToPage = page
-			in.view.requestPage(page)
-		}
-		if page > 0 || len(in.pointersOnOtherPage) > 0 {
-			in.pointersOnOtherPage[by] = true
-		}
-		return in.pointersOnOtherPage[by]
-	case pointer.Up, pointer.Cancel:
-		delete(in.pointersOnOtherPage, by)
+// turnToPageOfStroke makes an adjacent page the current one, without moving it, if the pointer starts a stroke on it. It
+// returns false if the view's owner has refused.
+func (in *pageInput) turnToPageOfStroke(e pointer.Event) bool {
+	v := in.view
+	page := v.adjacentPageNumberAt(fyne.NewPos(e.X, e.Y))
+	if w, ok := v.overlay.(drawingOverlay); !ok || page == 0 || !w.StartsStroke(e) {
+		return true
 	}
-	return was
-}
-
-// adjacentPageUnderPointer returns the adjacent page on which the pointer would start drawing, or 0.
-func (in *pageInput) adjacentPageUnderPointer(e pointer.Event) int {
-	if w, ok := in.view.overlay.(drawingOverlay); !ok || len(in.pointersOnOtherPage) > 0 || !w.StartsStroke(e) {
-		return 0
-	}
-	return in.view.adjacentPageNumberAt(fyne.NewPos(e.X, e.Y))
+	v.lastScrolledToPage = page
+	v.requestPage(page)
+	return v.page == page
 }
 
 func (in *pageInput) dispatch(gestures []pointer.Gesture) {

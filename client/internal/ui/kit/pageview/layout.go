@@ -149,6 +149,7 @@ func (v *PageView) geometryFor(page int) pageGeometry {
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageWidth, g.pageHeight = v.pageSize(page)
 	g.adjacentPagesWidthLeft, g.adjacentPagesWidthRight, g.adjacentPagesHeightAbove, g.adjacentPagesHeightBelow = 0, 0, 0, 0
+	g.noteMarginRatio, g.blankPages = v.space.MarginRatio, float32(v.space.BlankPages[page])
 	g.textHorizontalRange = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
 	switch {
 	case v.layout == Continuous:
@@ -161,15 +162,15 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 			break
 		}
 		w, h := v.pageSize(other)
-		gap := pageGap * g.pageWidth
 		if other > page {
-			g.adjacentPagesWidthRight = gap + w
+			g.adjacentPagesWidthRight = pageGap*g.pageWidth + w*(1+g.noteMarginRatio)
 		} else {
-			gap = pageGap * w
-			g.adjacentPagesWidthLeft = gap + w
+			g.adjacentPagesWidthLeft = w * (1 + pageGap + g.noteMarginRatio)
 		}
-		g.adjacentPagesHeightBelow = max(h-g.pageHeight, 0)
+		g.adjacentPagesHeightBelow = max(h*float32(1+v.space.BlankPages[other])-g.pageHeight*(1+g.blankPages), 0)
 	}
+	g.adjacentPagesWidthRight += g.pageWidth * g.noteMarginRatio
+	g.adjacentPagesHeightBelow += g.pageHeight * g.blankPages
 	return g
 }
 
@@ -182,7 +183,7 @@ func (v *PageView) pageOffsets() []float64 {
 	v.cachedPageOffsets = make([]float64, v.source.Pages()+1)
 	for n := 1; n < len(v.cachedPageOffsets); n++ {
 		w, h := v.pageSize(n)
-		v.cachedPageOffsets[n] = v.cachedPageOffsets[n-1] + float64(h/w) + pageGap
+		v.cachedPageOffsets[n] = v.cachedPageOffsets[n-1] + float64(h/w)*float64(1+v.space.BlankPages[n]) + pageGap
 	}
 	return v.cachedPageOffsets
 }
@@ -210,7 +211,7 @@ func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 	case v.facingPage(v.page) == page && page > 0:
 		g = v.withPageSize(v.geometry, page)
 		if page > v.page {
-			g.offsetX -= (v.geometry.pageWidth * (1 + pageGap)) * g.zoom
+			g.offsetX -= (v.geometry.pageWidth * (1 + pageGap + g.noteMarginRatio)) * g.zoom
 		} else {
 			g.offsetX += v.geometry.adjacentPagesWidthLeft * g.zoom
 		}
@@ -401,7 +402,8 @@ func (v *PageView) updateCurrentPageAfterScroll() {
 // is none.
 func (v *PageView) adjacentPageNumberAt(pos fyne.Position) int {
 	within := func(g pageGeometry) bool {
-		return pos.X >= -g.offsetX && pos.Y >= -g.offsetY && pos.X < -g.offsetX+g.width() && pos.Y < -g.offsetY+g.height()
+		return pos.X >= -g.offsetX && pos.Y >= -g.offsetY &&
+			pos.X < -g.offsetX+g.width()*(1+g.noteMarginRatio) && pos.Y < -g.offsetY+g.height()*(1+g.blankPages)
 	}
 	if v.source == nil || within(v.geometry) {
 		return 0

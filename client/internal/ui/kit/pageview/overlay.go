@@ -19,6 +19,9 @@ type Placement struct {
 	// for it.
 	W, H     float32
 	Rotation int
+	// HasMargin and BlankPages describe the page's WritingSpace.
+	HasMargin  bool
+	BlankPages int
 	// ViewSize is the view's size in canvas units. PixelsPerUnit is pixels per canvas unit.
 	ViewSize      fyne.Size
 	PixelsPerUnit float32
@@ -60,6 +63,7 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	}
 	w, h := v.unrotatedSize()
 	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
+	p.HasMargin, p.BlankPages = v.geometry.noteMarginRatio > 0, int(v.geometry.blankPages)
 	switch r := v.fullResolutionRender; {
 	case v.objects.fullResolutionImage.Hidden:
 	case r.unrotated != nil:

@@ -30,7 +30,7 @@ type PageView struct {
 	fynewidget.BaseWidget
 	// OnPageTurn is called to request a turn to the given page. That page always exists and is never the current page.
 	OnPageTurn func(page int)
-	// OnTapped is called on a single tap, typically to toggle the controls over the page.
+	// OnTapped is called on a single tap.
 	OnTapped func()
 	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
 	OnTappedAt func(x, y float32) bool
@@ -59,6 +59,7 @@ type PageView struct {
 	textRanges              textRangesByPageSize
 	loadErr                 error
 
+	space                WritingSpace
 	colorMode            ColorMode
 	rotation             rotation
 	highlightPage        int
@@ -72,7 +73,7 @@ type PageView struct {
 	renderTimer         *time.Timer // delays re-rendering after a zoom
 	lastWheelPageTurnAt time.Time   // when the wheel last turned the page
 	wheelOverscroll     float32     // wheel distance past the page's edge
-	dragOverscroll      float32     // drag distance past the page's edge
+	drag                dragState
 
 	overlay Overlay
 	objects pageObjects
@@ -100,6 +101,7 @@ type pageObjects struct {
 	loadingText         *widget.Text
 	preview             *canvas.Image
 	fullResolutionImage *canvas.Image
+	writingSpace        *fyne.Container
 	highlights          *fyne.Container
 	selection           *fyne.Container
 	links               *fyne.Container
@@ -433,6 +435,7 @@ func (v *PageView) placePage() {
 	v.placeFullResolutionImage(fits, x, y, scale)
 	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
 	v.placeBackground(shown && v.loadErr == nil, x, y, w, h)
+	v.placeWritingSpace(shown && v.loadErr == nil, x, y, w, h)
 	v.placeHighlights(shown && v.loadErr == nil)
 	v.placeSelection(shown && v.loadErr == nil)
 	v.placeLinks(shown && v.loadErr == nil)

@@ -16,8 +16,11 @@ type MenuItem struct {
 }
 
 // ShowMenu shows actions as a list in a sheet.
-func ShowMenu(c fyne.Canvas, items ...MenuItem) {
-	rows := Column(0)
+func ShowMenu(c fyne.Canvas, items ...MenuItem) { ShowMenuBelow(c, nil, items...) }
+
+// ShowMenuBelow is like ShowMenu, with other controls above the list. It returns the sheet.
+func ShowMenuBelow(c fyne.Canvas, top []fyne.CanvasObject, items ...MenuItem) *Dialog {
+	rows := Column(0, top...)
 	sheet := NewSheet(rows)
 	for _, item := range items {
 		rows.Add(NewCard(CardData{Badge: Badge{Icon: item.Icon}, Title: item.Label, Compact: true}, func() {
@@ -28,6 +31,7 @@ func ShowMenu(c fyne.Canvas, items ...MenuItem) {
 	}
 	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide).IgnoringSecondTap())
 	sheet.ShowOn(c)
+	return sheet
 }
 
 // NewSheet returns a dialog that is at the bottom edge of a phone and in the middle of a wider canvas. Its content scrolls.

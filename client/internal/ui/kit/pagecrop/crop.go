@@ -1,8 +1,12 @@
-package pageview
+// Package pagecrop shows one region of a document page.
+package pagecrop
 
 import (
 	"image"
 	pixels "image/draw"
+	"math"
+
+	"phonghop/client/internal/ui/kit/pageview"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -21,7 +25,7 @@ type CroppedImage struct {
 
 // NewCroppedImage crops a region from a page image; pageWidth and pageHeight are the page size in points. It returns
 // nil for an empty region and may be called from any goroutine.
-func NewCroppedImage(page *image.RGBA, region PageRect, pageWidth, pageHeight float32, colorMode ColorMode) *CroppedImage {
+func NewCroppedImage(page *image.RGBA, region pageview.PageRect, pageWidth, pageHeight float32, colorMode pageview.ColorMode) *CroppedImage {
 	if page == nil || pageWidth <= 0 || pageHeight <= 0 {
 		return nil
 	}
@@ -33,7 +37,7 @@ func NewCroppedImage(page *image.RGBA, region PageRect, pageWidth, pageHeight fl
 	}
 	out := image.NewRGBA(image.Rect(0, 0, area.Dx(), area.Dy()))
 	pixels.Draw(out, out.Rect, page, area.Min, pixels.Src)
-	return &CroppedImage{img: colorMode.apply(out), W: float32(area.Dx()) / sx, H: float32(area.Dy()) / sy}
+	return &CroppedImage{img: colorMode.Apply(out), W: float32(area.Dx()) / sx, H: float32(area.Dy()) / sy}
 }
 
 // CropView shows an image of a page region inside reflowed text, large enough to read. If the image is too wide, the
@@ -167,3 +171,6 @@ func (c *CropView) showVisiblePart(w, width float32) {
 	c.objects.firstVisiblePixelColumn, c.objects.image.Image = from, out
 	c.objects.image.Refresh()
 }
+
+func floor(v float32) int { return int(math.Floor(float64(v))) }
+func ceil(v float32) int  { return int(math.Ceil(float64(v))) }

@@ -1,8 +1,10 @@
-package pageview
+package pagecrop
 
 import (
 	"image"
 	"testing"
+
+	"phonghop/client/internal/ui/kit/pageview"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -13,7 +15,7 @@ import (
 func TestCropViewPansHorizontallyOnly(t *testing.T) {
 	test.NewTempApp(t)
 	page := image.NewRGBA(image.Rect(0, 0, 1190, 1684))
-	p := NewCroppedImage(page, PageRect{X: 50, Y: 100, W: 500, H: 60}, 595, 842, ColorModeNormal)
+	p := NewCroppedImage(page, pageview.PageRect{X: 50, Y: 100, W: 500, H: 60}, 595, 842, pageview.ColorModeNormal)
 	column := widget.NewScroll(widget.Column(0, widget.NewText("x", widget.StyleBody)))
 	column.Resize(fyne.NewSize(300, 100))
 	c := NewCropView(p, 1.2, column, nil)
@@ -43,12 +45,12 @@ func TestCropViewPansHorizontallyOnly(t *testing.T) {
 
 func TestCroppedImageOfEmptyRegion(t *testing.T) {
 	page := image.NewRGBA(image.Rect(0, 0, 100, 100))
-	for _, part := range []PageRect{{}, {X: 900, Y: 10, W: 5, H: 5}, {X: 10, Y: 10, W: -5, H: 5}} {
-		if p := NewCroppedImage(page, part, 595, 842, ColorModeNormal); p != nil && (part.W == 0 || part.X > 595 || part.W < 0) {
+	for _, part := range []pageview.PageRect{{}, {X: 900, Y: 10, W: 5, H: 5}, {X: 10, Y: 10, W: -5, H: 5}} {
+		if p := NewCroppedImage(page, part, 595, 842, pageview.ColorModeNormal); p != nil && (part.W == 0 || part.X > 595 || part.W < 0) {
 			t.Errorf("%v gives %v", part, p)
 		}
 	}
-	if NewCroppedImage(nil, PageRect{W: 5, H: 5}, 595, 842, ColorModeNormal) != nil || NewCroppedImage(page, PageRect{W: 5, H: 5}, 0, 842, ColorModeNormal) != nil {
+	if NewCroppedImage(nil, pageview.PageRect{W: 5, H: 5}, 595, 842, pageview.ColorModeNormal) != nil || NewCroppedImage(page, pageview.PageRect{W: 5, H: 5}, 0, 842, pageview.ColorModeNormal) != nil {
 		t.Error("a picture of no page")
 	}
 }
