@@ -217,7 +217,7 @@ func TestMeetingWithScreenReaderAndKeyboard(t *testing.T) {
 	b.askToSpeakByKeyboard(h, delegate)
 	b.castSecretBallotByKeyboard(h, delegate)
 
-	b.pressButton(label("reader.tools"))
+	b.pressButton(label("common.more"))
 	b.waitForRole("button", label("reader.text"))
 	b.checkWithAxe("reader's tools")
 	b.assertNoConsoleErrors()

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// privateStrokes returns a user's private strokes on the first page, as stored by the server.
+// privateStrokes returns a user's private strokes, as stored by the server.
 func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	srv.t.Helper()
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}
@@ -44,7 +44,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 			srv.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
 		}
 		for _, id := range s.LayerIDs() {
-			strokes = append(strokes, s.Layer(id).StrokesOnPage(1)...)
+			strokes = append(strokes, s.Layer(id).StrokesOnPage(0)...)
 		}
 		return strokes
 	}
@@ -122,7 +122,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.signIn(writer)
 	b.followPresenter(all, 1)
 	b.waitUntilScreenIsStable()
-	b.tapAndExpect(button("ink.write"), button("ink.read"))
+	b.tapAndExpect(button("reader.pen"), button("ink.read"))
 	token := h.signInOverAPI(writer)
 	left, right := float64(b.width)*0.15, float64(b.width)*0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
@@ -163,11 +163,6 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	if n := h.meetingState().Contents[h.item].Shown.Page; n != 1 {
 		t.Errorf("the presented page changed to %d", n)
 	}
-	for _, s := range h.privateStrokes(token) {
-		if ink.HasPressure(s.Ink) {
-			t.Error("a stroke has pressure although the setting is off")
-		}
-	}
 
 	b.writeNote(point{left, 600}, "Số liệu?")
 	has("a tap outside saves the note", 5)
@@ -175,7 +170,6 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 		t.Errorf("note text: got %q", got)
 	}
 
-	b.enablePenPressure()
 	b.drawLine(line(560)[0], line(560)[1], nil)
 	has("a stroke with pressure is saved", 6)
 	b.waitUntilScreenIsStable()
@@ -225,15 +219,4 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchCancel)
 		}
 	})
-}
-
-// enablePenPressure taps the pen setting that enables pressure.
-func (b *browserTab) enablePenPressure() {
-	b.t.Helper()
-	enable := button("ink.pressure_on")
-	b.tapAndExpect(button("common.more"), enable)
-	eval[int](b, `(`+enable.element()+`.focus(), 0)`) // scrolls it into view
-	b.waitFor("the setting is visible", func() bool { at, _ := b.findControl(enable); return at.y+at.h < float64(b.height)-64 })
-	b.tapAndWait(enable, func() bool { return !b.hasControl(enable) }) // closes the panel
-	b.saveScreenshot("ink-panel")
 }

@@ -52,7 +52,7 @@ func (b *browserTab) playTour(h *testServer) {
 func (b *browserTab) writeStrokeAndNote(h *testServer, token string) {
 	b.t.Helper()
 	const note = "Số liệu?"
-	b.tapAndExpect(button("ink.write"), button("ink.read"))
+	b.tapAndExpect(button("reader.pen"), button("ink.read"))
 	page := b.waitForControl(pageRegion(1))
 	at := func(x, y float64) point { return point{page.x + page.w*x, page.y + page.h*y} }
 	b.drag(10, [2]point{at(0.3, 0.3), at(0.6, 0.35)})
@@ -68,7 +68,7 @@ func (b *browserTab) writeStrokeAndNote(h *testServer, token string) {
 		b.t.Errorf("note text: got %q, want %q", got, note)
 	}
 	b.saveScreenshot("tour-ink")
-	b.tapAndExpect(button("ink.read"), button("ink.write"))
+	b.tapAndExpect(button("ink.read"), button("reader.find"))
 }
 
 // voteAndCloseResult votes in favour. Then the chair announces the result, and the delegate closes it.
@@ -83,5 +83,5 @@ func (b *browserTab) voteAndCloseResult(h *testServer, vote meeting.VoteID) {
 		b.t.Errorf("the result of the vote %q is %+v", vote, result)
 	}
 	b.waitFor("the result is announced", func() bool { return strings.HasPrefix(b.text("#announcements"), label("vote.result")) })
-	b.tapAndExpect(button("vote.dismiss"), button("ink.write"))
+	b.tapAndExpect(button("vote.dismiss"), button("reader.pen"))
 }

@@ -55,14 +55,13 @@ func (c *scenario) followPresenter() error {
 	back := c.label("reader.back_to_presenter", "3")
 	return runAll(
 		c.tap(d, c.label("reader.back_to_presenter", "1")),
-		c.waitForText(d, c.label("state.following_short")),
+		c.waitUntilTextGone(d, c.label("reader.back_to_presenter", "1")),
 		c.tap(w, c.label("reader.next")),
 		c.waitForText(d, "2/14"),
 		c.tap(w, c.label("reader.next")),
 		c.waitForText(d, "3/14"),
 		c.pressKeys(d, "Right", "Right"),
 		c.waitForText(d, "5/14"),
-		c.waitForText(d, c.label("state.reading_alone")),
 		c.tap(d, back),
 		c.waitForText(d, "3/14"),
 		c.waitUntilTextGone(d, back),
@@ -105,8 +104,8 @@ func (c *scenario) waitForLine(w *harness.Window, linePoints []image.Point) func
 func (c *scenario) annotate() error {
 	d := c.delegate
 	return runAll(
-		c.tap(d, c.label("ink.write")),
-		c.waitForText(d, c.label("ink.private_note")),
+		c.tap(d, c.label("reader.pen")),
+		c.waitForText(d, c.label("ink.read")),
 		func() (err error) {
 			if d.LastScreenshot, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.LastScreenshot, firstDrawnLine) > 50 {
 				err = errors.New("the page has ink before the first stroke")
@@ -172,7 +171,7 @@ func (c *scenario) killServerWhileDrawing() error {
 		func() error { return c.press(other, c.label("attendance.i_am_here"))() },
 		func() error { return c.waitUntilTextGone(other, c.label("attendance.i_am_here"))() },
 		func() error { return other.PressButton(c.ctx, c.label("agenda.enter_presented")) },
-		func() error { return c.tap(other, c.label("ink.write"))() },
+		func() error { return c.tap(other, c.label("reader.pen"))() },
 		func() error { return c.waitForLine(other, firstDrawnLine)() },
 		func() error { return c.waitForLine(other, secondDrawnLine)() },
 	)

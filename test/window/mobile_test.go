@@ -101,7 +101,7 @@ func (s *tabletScenario) waitForKeyboard(want bool) func() error {
 
 func (s *tabletScenario) goBack() error {
 	d := s.delegate
-	return runAll(s.waitForKeyboard(false), s.send("back"), s.waitUntilTextGone(d, s.label("ink.write")), s.tap(d, s.documentTitle), s.waitForText(d, "1/14"))
+	return runAll(s.waitForKeyboard(false), s.send("back"), s.waitUntilTextGone(d, s.label("reader.pen")), s.tap(d, s.documentTitle), s.waitForText(d, "1/14"))
 }
 
 // typeOnSoftKeyboard types as a Telex keyboard does, which deletes letters and sends them again with accents.
@@ -199,11 +199,11 @@ func (s *tabletScenario) killInBackground() error {
 		s.press(d, s.label("vote.send")),
 		s.waitForText(d, s.label("vote.waiting")),
 		s.tap(d, s.label("vote.dismiss")),
-		s.tap(d, s.label("ink.write")),
-		s.waitForText(d, s.label("ink.undo")),
+		s.tap(d, s.label("reader.pen")),
+		s.waitForText(d, s.label("ink.read")),
 		func() error { return d.Drag(s.ctx, firstDrawnLine...) },
 		s.waitForLine(d, firstDrawnLine),
-		s.tap(d, s.label("ink.read")), s.waitUntilTextGone(d, s.label("ink.undo")), // shows that the client has handled the end of the stroke
+		s.tap(d, s.label("ink.read")), s.waitUntilTextGone(d, s.label("ink.read")), // shows that the client has handled the end of the stroke
 		s.send("suspend"),
 		func() error { d.Client.Kill(); return nil },
 	)

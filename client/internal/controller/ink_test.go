@@ -312,16 +312,16 @@ func TestUndoRedoAndErase(t *testing.T) {
 		}
 	}
 	has(piece)
-	d.mustSucceed(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id))
 	has(one, two)
-	d.mustSucceed(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id))
 	has(one)
-	d.mustSucceed(d.Annotations.RedoInk(id))
+	d.mustRevert(d.Annotations.RedoInk(id))
 	has(one, two)
-	d.mustSucceed(d.Annotations.RedoInk(id))
+	d.mustRevert(d.Annotations.RedoInk(id))
 	has(piece)
 	for range 3 {
-		d.mustSucceed(d.Annotations.UndoInk(id))
+		d.mustRevert(d.Annotations.UndoInk(id))
 	}
 	has()
 	if v := d.Annotations.Ink(id); v.CanUndo || !v.CanRedo {
@@ -330,8 +330,8 @@ func TestUndoRedoAndErase(t *testing.T) {
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	has()
 	b.presentPage(t, 2)
-	if v := d.Annotations.Ink(id); v.CanUndo || v.CanRedo {
-		t.Error("undo would change a page that is not seen")
+	if change, err := d.Annotations.RedoInk(id); err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
+		t.Errorf("redo from another page: %+v, %v", change, err)
 	}
 }
 
@@ -382,15 +382,15 @@ func TestCopyInkBetweenLayers(t *testing.T) {
 	b := newInkFixture(t)
 	d := b.secretary
 	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
-	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, true))
+	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, true, ink.Paper{Width: 595, Height: 842}))
 	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 1 || v.SharedStrokeCount() != 1 {
 		t.Errorf("%d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
 	}
-	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, false))
+	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, false, ink.Paper{Width: 595, Height: 842}))
 	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 2 || v.SharedStrokeCount() != 1 {
 		t.Errorf("and back: %d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
 	}
-	if err := b.reader.Annotations.CopyInk(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
+	if err := b.reader.Annotations.CopyInk(b.meeting.id, true, ink.Paper{Width: 595, Height: 842}); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate copied: %q", err)
 	}
 }
@@ -473,3 +473,5 @@ func (p *memFile) Close() error {
 	p.closed = true
 	return nil
 }
+
+func (d *testDevice) mustRevert(_ annotations.InkChange, err error) { d.mustSucceed(err) }

@@ -96,7 +96,7 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateStrokeCount(), d.Reader.View(id).Bookmarked)
 	}
-	d.mustSucceed(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id))
 	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}

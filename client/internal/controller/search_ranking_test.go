@@ -78,7 +78,7 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	doc := d.Agenda.Meeting(m.id).Items[0].Documents[0]
-	at, _ := ink.Pack([]ink.Point{{X: 50, Y: 50}}, false)
+	at, _ := ink.Box{MinX: 50, MinY: 50, MaxX: 200, MaxY: 80}.Pack()
 	d.mustSucceed(d.Annotations.AddStroke(m.id, annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: doc.ID}, Page: 2, Version: 1},
 		ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.Note, Ink: at, Text: "Hỏi lại ngân sách"}))
 	want := []protocol.MeetingHit{{In: protocol.HitInNote, Item: string(m.item), Number: "1", Title: doc.Title, Document: string(doc.ID), Version: 1, Page: 2, Before: "Hỏi lại", Match: "ngân sách", Near: true}}

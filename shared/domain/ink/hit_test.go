@@ -80,7 +80,7 @@ func randomStrokes(n int, seed uint64) []ink.Stroke {
 
 func TestHitDetectionForHighlightsNotesAndInvalidInput(t *testing.T) {
 	mark := newStroke("mark", ink.TextHighlight, pt(100, 100), pt(300, 115), pt(100, 120), pt(200, 135))
-	note := newStroke("note", ink.Note, pt(100, 300))
+	note := newStroke("note", ink.Note, pt(100, 300), pt(200, 330))
 	x := ink.NewStrokeGridIndex([]ink.Stroke{mark, note})
 	for _, c := range []struct {
 		x, y float64

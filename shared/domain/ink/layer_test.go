@@ -274,7 +274,7 @@ func TestPageBounds(t *testing.T) {
 
 func TestLayerLimits(t *testing.T) {
 	var l ink.Layer
-	note := newStroke("", ink.Note, pt(1, 1))
+	note := newStroke("", ink.Note, pt(1, 1), pt(99, 30))
 	n := 0
 	add := func(page int, by string) error {
 		s := note

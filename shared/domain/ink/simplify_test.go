@@ -197,7 +197,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 		"a line of one":   func(s *ink.Stroke) { *s = newStroke("id", ink.Line, pt(1, 1)) },
 		"a rect of three": func(s *ink.Stroke) { *s = newStroke("id", ink.Rect, pt(1, 1), pt(2, 2), pt(3, 3)) },
 		"an odd mark":     func(s *ink.Stroke) { *s = newStroke("id", ink.TextHighlight, pt(1, 1), pt(2, 2), pt(3, 3)) },
-		"an empty note":   func(s *ink.Stroke) { *s = newStroke("id", ink.Note, pt(1, 1)); s.Text = " \n" },
+		"an empty note":   func(s *ink.Stroke) { *s = newStroke("id", ink.Note, pt(1, 1), pt(99, 30)); s.Text = " \n" },
 	} {
 		s := good
 		change(&s)
@@ -210,7 +210,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 	if got, err := s.Normalize(); err != nil || got.Author != "" || got.At != 0 {
 		t.Errorf("what only the server says was kept: %v, %v", got, err)
 	}
-	note := newStroke("n", ink.Note, pt(1, 1))
+	note := newStroke("n", ink.Note, pt(1, 1), pt(99, 30))
 	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // NFD, with extra spaces
 	if got, err := note.Normalize(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
 		t.Errorf("note: %q, %v", got.Text, err)

@@ -47,10 +47,10 @@ func TestUndoAndRedo(t *testing.T) {
 	}{
 		{"one", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
 		{"two", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
-		{"undo", func() error { return c.UndoInk("m") }, []string{erase}},
-		{"undo again", func() error { return c.UndoInk("m") }, []string{erase}},
-		{"nothing left", func() error { return c.UndoInk("m") }, nil},
-		{"redo", func() error { return c.RedoInk("m") }, []string{add}},
+		{"undo", func() error { _, err := c.UndoInk("m"); return err }, []string{erase}},
+		{"undo again", func() error { _, err := c.UndoInk("m"); return err }, []string{erase}},
+		{"nothing left", func() error { _, err := c.UndoInk("m"); return err }, nil},
+		{"redo", func() error { _, err := c.RedoInk("m"); return err }, []string{add}},
 	} {
 		if err := step.do(); err != nil {
 			t.Errorf("%s: %q", step.name, err)

@@ -18,7 +18,7 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 			s.Fake.VersionRows = screentest.SampleVersions()
 			s.Fake.UseSeparateDocumentPerHash()
 			s.OpenReader("m")
-			s.TapIcon(i18n.T("reader.tools"))
+			s.TapIcon(i18n.T("common.more"))
 			s.Tap(i18n.T("compare.side_by_side"))
 			other := s.Fake.MeetingView.Items[1].Documents[1]
 			s.Tap(other.Title)

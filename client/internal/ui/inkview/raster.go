@@ -191,7 +191,7 @@ func (b *brush) fontFace(size float64) font.Face {
 func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	size, box := s.Thickness(), s.Bounds()
 	face := b.fontFace(size * scale)
-	if face == nil {
+	if face == nil || box == (ink.Box{}) {
 		return
 	}
 	paper := color.RGBA{A: 255}

@@ -50,7 +50,7 @@ func TestTilesMatchFullRendering(t *testing.T) {
 	for range 40 {
 		strokes = append(strokes, handwritingStroke(t, r, 20+400*r.Float64(), 20+400*r.Float64()))
 	}
-	note := newTestStroke(t, ink.Note, 1, 1, newPoint(40, 60))
+	note := newTestStroke(t, ink.Note, 1, 1, newPoint(34, 54), newPoint(300, 98))
 	note.Text = "Đề nghị thẩm định lại số liệu"
 	strokes = append(strokes, newTestStroke(t, ink.Highlighter, 0, 1, newPoint(30, 100), newPoint(300, 104)), note)
 	const scale = 2.3

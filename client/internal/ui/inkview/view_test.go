@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
 )
 
@@ -96,7 +97,7 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 		OnLiveStroke: func(_ annotations.StrokeDestination, s ink.Stroke, from int, points []ink.Point) {
 			d.liveStrokeUpdateLog = append(d.liveStrokeUpdateLog, fmt.Sprintf("%d+%d", from, len(points)))
 		},
-		OnNote:   func(annotations.StrokeDestination, float64, float64) { d.noteCount++ },
+		OnNote:   func(float64, float64) { d.noteCount++ },
 		PageText: func() (protocol.PageText, bool) { return d.pageText, len(d.pageText.Lines) > 0 },
 		OnLaser: func(x, y float64, off bool) {
 			d.laserUpdateLog = append(d.laserUpdateLog, fmt.Sprintf("%.0f %.0f %t", x, y, off))
@@ -106,7 +107,7 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	d.window.SetPadded(false)
 	d.window.Resize(size)
 	d.page.SetSource(fakeLinedPageSource{}, 1)
-	d.SetDrawingEnabled(true)
+	d.SetFingerWrites(true)
 	d.Show(d.model)
 	d.waitUntilIdle()
 	t.Cleanup(func() {
@@ -213,8 +214,9 @@ func (f *fixture) drawWithEveryTool() {
 		{Words: []protocol.TextWord{{Text: "c", Box: [4]float64{80, 340, 260, 348}}, {Text: "d", Box: [4]float64{270, 340, 500, 348}}}},
 	}}
 	f.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
-	s, ok := NewTextNote(f.model.Pen, f.model.Target, 100, 370, "Đề nghị thẩm định lại\nsố liệu quý III")
-	if !ok {
+	s := ink.Stroke{ID: "note", Page: 1, Version: 1, Tool: ink.Note, Width: 1, Text: "Đề nghị thẩm định lại số liệu quý III"}
+	s, err := notetext.Fit(s, 100, 370, 140, f.Paper().Bounds())
+	if err != nil {
 		f.t.Fatal("no note")
 	}
 	f.callbacks.OnStroke(f.model.Target, s)
@@ -302,7 +304,7 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	if len(d.savedStrokes) != 0 {
 		t.Error("something was drawn")
 	}
-	d.SetDrawingEnabled(false)
+	d.SetFingerWrites(false)
 	if left := send(3, pointer.Down, 50, 50); len(left) != 1 {
 		t.Error("while reading the page does not get the finger")
 	}

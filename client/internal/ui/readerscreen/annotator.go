@@ -187,7 +187,7 @@ func (p *annotator) selectTool(tool annotations.Tool) {
 
 func (p *annotator) stopFingerWriting() {
 	p.view.SetFingerWrites(false)
-	p.reader.Shell.Redraw()
+	p.selectSharedLayer(false)
 }
 
 func (p *annotator) applySettings(settings annotations.PenSettings) {

@@ -81,7 +81,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	write := func(s *screentest.Harness) *Page {
 		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
-		r.annotator.setEnabled(true)
+		r.annotator.selectTool(annotations.ToolPen)
 		return r
 	}
 	vi := func(scale float32) shell.Options {
@@ -113,8 +113,8 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"pen-shared-en-dark", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, en(theme.Dark), tablet, func(s *screentest.Harness) { write(s) }},
 		{"pen-vi-200", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(2), tablet, func(s *screentest.Harness) { write(s) }},
 		{"pen-vi-phone", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { write(s) }},
-		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
-		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
+		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).annotator.showStyleMenu() }},
+		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).showToolsMenu() }},
 		{"notes-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
@@ -130,7 +130,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"notes-pages-en-dark", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Dark), phone, pages},
 		{"pen-text-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
 			r := write(s)
-			r.annotator.startNote(s.Fake.InkView.Target, 100, 300)
+			r.annotator.startNote(100, 300)
 		}},
 		{"projector-ink-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
@@ -174,32 +174,18 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	if f.InkView.PrivateStrokeCount() != 2 {
 		t.Fatalf("%d private strokes", f.InkView.PrivateStrokeCount())
 	}
-	r.annotator.selectSharedLayer(true)
+	s.TapIcon(i18n.T("reader.private_layer"))
 	line()
 	if f.InkView.PrivateStrokeCount() != 2 || f.InkView.SharedStrokeCount() != 2 {
 		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateStrokeCount(), f.InkView.SharedStrokeCount())
 	}
-	if !r.Back() || r.annotator.view.IsDrawingEnabled() || f.InkView.Target.IsShared {
+	if !r.Back() || r.annotator.view.FingerWrites() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
 	f.InkView.CanWriteSharedLayer, f.InkView.SharingDeniedTranslationKey = false, "ink.why_locked"
 	s.Update()
-	r.annotator.selectSharedLayer(true)
-	if f.InkView.Target.IsShared {
+	if s.TapIcon(i18n.T("reader.private_layer")) || f.InkView.Target.IsShared {
 		t.Error("the shared layer is selected although the chair has locked it")
-	}
-}
-
-func TestWrapText(t *testing.T) {
-	for text, want := range map[string]string{
-		"Đề nghị thẩm  định lại":               "Đề nghị thẩm\nđịnh lại",
-		"1. Số liệu\n\n2. Thời hạn hoàn thành": "1. Số liệu\n\n2. Thời hạn\nhoàn thành",
-		"a\r\n b\n": "a\nb",
-		"":          "",
-	} {
-		if got := wrapText(text, 12); got != want {
-			t.Errorf("%q: %q", text, got)
-		}
 	}
 }
 
@@ -208,9 +194,9 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.annotator.setEnabled(true)
+	r.annotator.selectTool(annotations.ToolPen)
 	before := f.InkView.PrivateStrokeCount()
-	r.annotator.startNote(f.InkView.Target, 100, 300)
+	r.annotator.startNote(100, 300)
 	field := s.Window.Canvas().Focused()
 	if field == nil {
 		t.Fatal("no field is focused")

@@ -75,29 +75,6 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	}
 }
 
-// Rotating a phone changes how much of the title is shown.
-func TestTitleAdaptsToWidth(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.ReaderView = screentest.ViewFollowingPresenter()
-	f.ReaderView.DocumentHash = ""
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(360, 740))
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	whole := func() bool {
-		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.barTitle()) })
-	}
-	for _, x := range []struct {
-		size  fyne.Size
-		whole bool
-	}{{fyne.NewSize(360, 740), false}, {fyne.NewSize(900, 600), true}, {fyne.NewSize(360, 740), false}} {
-		s.Window.Resize(x.size)
-		s.Update()
-		if got := whole(); got != x.whole {
-			t.Errorf("%v: the whole title is shown: %t", x.size, got)
-		}
-	}
-}
-
 // A page turn keeps the screen's objects, unless the action bar of a selection appears or disappears.
 func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 	uitest.RequireDesktop(t)

@@ -2,12 +2,17 @@ package readerscreen
 
 import (
 	"fmt"
+	"slices"
 	"testing"
+
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/bar"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
@@ -26,7 +31,6 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
-			r.setFit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
 				f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
@@ -36,8 +40,8 @@ func TestToolbarIsNotClipped(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if whole := s.HasIconButton(i18n.T("reader.pages")); !r.isTinyWindow && whole == r.hasToolsThatDoNotFit() {
-						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolsThatDoNotFit())
+					if has := s.HasIconButton(i18n.T("reader.find")); has != r.toolbarLayout().hasSearch {
+						t.Errorf("%s: the search is in both the row and the menu, or in neither", where)
 					}
 				}
 			}
@@ -45,21 +49,29 @@ func TestToolbarIsNotClipped(t *testing.T) {
 	}
 }
 
-func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = 11, 11, 77
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	r.setFit(pageview.FitPage)
-	for _, x := range []struct {
-		width         float32
-		arrows, tools bool
-	}{{1280, true, true}, {800, false, true}, {360, false, false}} {
-		s.Window.Resize(fyne.NewSize(x.width, 1280))
-		s.Update()
-		if arrows, tools := s.HasIconButton(i18n.T("reader.next")), s.HasIconButton(i18n.T("reader.pages")); arrows != x.arrows || tools != x.tools {
-			t.Errorf("%.0f wide: arrow labels %t, all tools %t", x.width, arrows, tools)
+func TestAtMost15ControlsAndAlwaysTheFloor(t *testing.T) {
+	for _, view := range []reader.View{screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()} {
+		f := withOldVersionNotes(fakeWithAnnotations(t))
+		view.Phase, view.HasNewerVersion = meeting.Open, true
+		f.ReaderView = view
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		s.OpenReader("m")
+		for i, size := range slices.Repeat(uitest.ReferenceSizes, 4) {
+			f.InkView.CanWriteSharedLayer = i < 6
+			s.Window.Resize(size)
+			s.TypeText("p")
+			s.HideToast()
+			var names []string
+			for _, b := range screentest.FindAll[*widget.IconButton](s) {
+				names = append(names, b.Name())
+			}
+			for _, b := range screentest.FindAll[*widget.Button](s) {
+				names = append(names, b.Label())
+			}
+			names = slices.DeleteFunc(names, func(name string) bool { return name == i18n.T("common.retry") }) // hidden in the page
+			if len(names)+len(screentest.FindAll[*bar.Title](s)) > 15 || !slices.Contains(names, i18n.T("floor.ask_short")) {
+				t.Errorf("%v: %q", size, names)
+			}
 		}
 	}
 }

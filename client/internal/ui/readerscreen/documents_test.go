@@ -1,7 +1,6 @@
 package readerscreen
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
@@ -9,13 +8,9 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/pageview"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -28,117 +23,46 @@ func secondDocumentView() reader.View {
 	return v
 }
 
-func TestTabsPersistUntilClosed(t *testing.T) {
+func TestRecentDocumentKeepsItsZoomAndItsMenuEntry(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.UseSeparateDocumentPerHash()
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	if r.tabs.buildStrip() != nil {
-		t.Error("a single document has a tab strip")
+	open := func(v reader.View) *Page {
+		s.Fake.ReaderView = v
+		s.OpenReader("m")
+		return s.TopView().(*Page)
 	}
-	s.Fake.ReaderView = secondDocumentView()
-	s.Update()
+	r := open(secondDocumentView())
 	r.pageView.ZoomBy(2)
 	zoom := r.pageView.Zoom()
-	if len(r.tabs.shownTabs) != 2 || !r.tabs.shownTabs[1].IsCurrent || !r.tabs.shownTabs[0].IsBeingPresented || r.tabs.buildStrip() == nil {
-		t.Fatalf("tabs %+v", r.tabs.shownTabs)
-	}
-	r.tabs.selectTab(r.tabs.shownTabs[0])
-	if !s.HasRecordedCommand("back to presenter") {
-		t.Errorf("commands after selecting the presented tab: %v", s.Fake.RecordedCommands)
-	}
-	s.Fake.ReaderView = screentest.ViewFollowingPresenter()
-	s.Update()
 	s.Pop()
-	r = newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	if len(r.tabs.shownTabs) != 2 {
-		t.Fatalf("after leaving the reader: %+v", r.tabs.shownTabs)
-	}
-	r.tabs.selectTab(r.tabs.shownTabs[1])
-	if !s.HasRecordedCommand("document i2 d2 1 3") {
-		t.Errorf("commands: %v", s.Fake.RecordedCommands)
+	r = open(screentest.ViewFollowingPresenter())
+	menu := r.documentsMenu("another item")
+	if len(menu) != 1 {
+		t.Fatalf("recent documents: %+v", menu)
 	}
 	s.Fake.ReaderView = secondDocumentView()
-	s.Update()
-	if got := r.pageView.Zoom(); got < zoom*0.99 || got > zoom*1.01 {
-		t.Errorf("restored zoom = %v, want %v", got, zoom)
-	}
-	s.Fake.RecordedCommands = nil
-	r.tabs.closeTab(r.tabs.shownTabs[1])
-	if !s.HasRecordedCommand("back to presenter") {
-		t.Errorf("commands after closing the current tab: %v", s.Fake.RecordedCommands)
-	}
-	s.Fake.ReaderView = screentest.ViewFollowingPresenter()
-	s.Update()
-	if len(r.tabs.shownTabs) != 0 || r.tabs.openTabs.find(secondDocumentView().Position) >= 0 {
-		t.Errorf("the closed tab remains: %+v", r.tabs.openTabs.tabs)
-	}
-	s.Fake.CurrentSignInStage = device.StageSignIn
-	s.Update()
-	if screensUnderTest(s).tabsByMeeting != nil {
-		t.Error("the tabs survive a sign-out")
-	}
-}
-
-func TestTabCountIsLimited(t *testing.T) {
-	var tabs openTabs
-	at := func(n int) agenda.Position {
-		return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
-	}
-	for n := range maxTabs {
-		tabs.recordVisit(at(n))
-	}
-	tabs.recordVisit(agenda.Position{})
-	tabs.recordVisit(at(0))
-	tabs.recordVisit(at(99))
-	if len(tabs.tabs) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
-		t.Errorf("open tabs: %+v", tabs.tabs)
-	}
-	tabs.keepOnly(func(s agenda.Position) bool { return s != at(99) })
-	if tabs.find(at(99)) >= 0 || len(tabs.tabs) != maxTabs-1 {
-		t.Errorf("a removed document keeps its tab: %+v", tabs.tabs)
-	}
-	tabs.saveViewState(at(0), pageview.ViewportState{})
-	tabs.saveViewState(at(77), pageview.ViewportState{})
-}
-
-func TestTabScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	for _, c := range []struct {
-		name    string
-		options shell.Options
-		size    fyne.Size
-		panel   sidePanelKind
-	}{
-		{"tabs-vi", screentest.VietnameseOptions(1), screentest.TabletSize, noPanel},
-		{"tabs-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, morePanel},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			s := screentest.New(t, screentest.SignedInFake(), c.options, c.size)
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			s.Fake.ReaderView = secondDocumentView()
-			s.Update()
-			if c.panel != noPanel {
-				r.togglePanel(c.panel)
-			}
-			s.AssertScreenshot(c.name)
-		})
-	}
-}
-
-func TestWithdrawnDocumentLosesItsTab(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	s.Fake.ReaderView = secondDocumentView()
-	if s.Update(); len(r.tabs.shownTabs) != 2 {
-		t.Fatalf("tabs %+v", r.tabs.shownTabs)
+	if menu[0].Run(); s.TopView() != r || r.pageView.Zoom() != zoom {
+		t.Errorf("restored zoom = %v, want %v", r.pageView.Zoom(), zoom)
 	}
 	s.Fake.MeetingView.Items[1].Documents[0].IsErased = true
-	if s.Update(); len(r.tabs.shownTabs) != 0 {
-		t.Errorf("tabs after the erasure: %+v", r.tabs.shownTabs)
+	if menu = r.documentsMenu("another item"); len(menu) != 1 {
+		t.Errorf("after the erasure of one of two: %+v", menu)
+	}
+	s.Fake.CurrentSignInStage = device.StageSignIn
+	if s.Update(); screensUnderTest(s).recentByMeeting != nil {
+		t.Error("the list survives a sign-out")
+	}
+}
+
+func TestLastPageLeadsToTheNextDocument(t *testing.T) {
+	for _, v := range []reader.View{screentest.ViewReadingIndependently(), presenterView()} {
+		s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+		v.HasNextPage = false
+		s.Fake.ReaderView = v
+		s.OpenReader("m")
+		if s.TopView().(*Page).turnPages(1); s.HasRecordedCommand("document i2 d2 0 1") == v.CanTurnPageForAll {
+			t.Errorf("presenting %t: commands %q", v.CanTurnPageForAll, s.Fake.RecordedCommands)
+		}
 	}
 }
 

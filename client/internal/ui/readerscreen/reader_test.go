@@ -49,19 +49,15 @@ func TestReaderCommands(t *testing.T) {
 	}
 }
 
-func TestTapTogglesBars(t *testing.T) {
+func TestTapKeepsBars(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewReadingIndependently()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.pageView.OnTapped()
-	if s.ShowsText(i18n.T("reader.page_short", 4, 27)) || !s.ShowsText(i18n.T("reader.back_to_presenter", 6)) {
-		t.Error("a tap must hide the bars but keep the back-to-presenter button")
-	}
-	s.PressKey(fyne.KeyEscape)
 	if !s.ShowsText(i18n.T("reader.page_short", 4, 27)) {
-		t.Error("Escape does not bring the bars back")
+		t.Error("a tap, which may come from a resting hand, hides the bars")
 	}
 	s.PressKey(fyne.KeyEscape)
 	if len(s.Views()) != 1 {
@@ -134,13 +130,13 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	r.pageView.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
 	was := r.pageView.VisibleRect()
 	part(0.7)
-	if now := r.pageView.VisibleRect(); now != was || r.presenterViewportButton() == nil {
-		t.Errorf("moved from %v to %v, offered %t", was, now, r.presenterViewportButton() != nil)
+	if now := r.pageView.VisibleRect(); now != was || r.pageActions() == nil {
+		t.Errorf("moved from %v to %v, offered %t", was, now, r.pageActions() != nil)
 	}
 	r.pageView.ZoomBy(1.5)
 	zoom := r.pageView.Zoom()
 	r.jumpToPresenterViewport()
-	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
+	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.pageActions() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
 	r.scrolledByUser, r.showsJumpToPresenterButton = true, true

@@ -13,6 +13,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -204,12 +205,12 @@ func TestReflowFollowsPage(t *testing.T) {
 		t.Error("Back does not return to the page")
 	}
 	r.reflow.toggle()
-	r.annotator.setEnabled(true)
+	r.annotator.selectTool(annotations.ToolPen)
 	if r.reflow.Enabled {
 		t.Error("annotation mode does not end reflow")
 	}
 	r.reflow.toggle()
-	if r.annotator.view.IsDrawingEnabled() {
+	if r.annotator.view.FingerWrites() {
 		t.Error("reflow does not end annotation mode")
 	}
 	r.openSearchHit(0, screentest.SampleSearchResults().Hits()[0])

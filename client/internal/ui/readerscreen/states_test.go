@@ -98,10 +98,6 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.TabletSize, toReader},
 		{"reader-phone-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-phone-tools-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.PhoneSize, withPanel(morePanel)},
-		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
-			toReader(s)
-			s.TopView().(*Page).pageView.OnTapped()
-		}},
 		{"reader-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, toReader},
 		{"pages-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, withPanel(pagesPanel)},
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -74,7 +75,7 @@ func TestCopyFromThePage(t *testing.T) {
 	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("the selection remains after Back")
 	}
-	r.annotator.setEnabled(true)
+	r.annotator.selectTool(annotations.ToolPen)
 	s.Redraw()
 	selectWords(s, r, 9, 12)
 	if _, _, ok := r.pageView.Selection(); ok {
@@ -126,7 +127,7 @@ func TestTappingLinksInDocument(t *testing.T) {
 	if !r.textLayer.handleTap(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
 		t.Errorf("the address is not shown")
 	}
-	r.annotator.setEnabled(true)
+	r.annotator.selectTool(annotations.ToolPen)
 	if r.textLayer.handleTap(130, 215) {
 		t.Error("a link is followed in annotation mode")
 	}
@@ -198,8 +199,8 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	s.TapIcon(i18n.T("reader.add_note"))
 	s.TypeText("Hỏi lại số liệu")
 	s.TapDialogButton(i18n.T("common.save"))
-	if got := lastStroke(); strings.Join(strings.Fields(got.Text), " ") != "Hỏi lại số liệu" || got.Bounds().MaxX > float64(first.Rect.X) {
-		t.Errorf("got note %q at %v, want it to the left of %v", got.Text, got.Bounds(), first.Rect)
+	if got := lastStroke(); got.Text != "Hỏi lại số liệu" || got.AttachedTo == "" || !got.Bounds().Contains(700, float64(first.Rect.Y)) {
+		t.Errorf("got note %q at %v, want it in the margin beside %v", got.Text, got.Bounds(), first.Rect)
 	}
 	uitest.DropRenderers(t, s.Window.Canvas()) // looking for a button has given the page view a second renderer
 	s.AssertScreenshot("note-on-selection-vi")

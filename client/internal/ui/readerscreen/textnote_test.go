@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -60,8 +61,8 @@ func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.annotator.setEnabled(true)
-	r.annotator.startNote(f.InkView.Target, 100, 300)
+	r.annotator.selectTool(annotations.ToolPen)
+	r.annotator.startNote(100, 300)
 	return s, f
 }
 

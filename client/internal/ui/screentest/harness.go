@@ -119,11 +119,9 @@ func (s *Harness) TypeText(text string) {
 // TapIcon taps the icon button with the given label and reports whether it exists.
 func (s *Harness) TapIcon(label string) bool {
 	for _, b := range FindAll[*widget.IconButton](s) {
-		for _, o := range test.WidgetRenderer(b).Objects() {
-			if text, ok := o.(*widget.Text); ok && text.Text() == label {
-				b.Tapped(nil)
-				return true
-			}
+		if b.LabelText() == label {
+			b.Tapped(nil)
+			return true
 		}
 	}
 	return false

@@ -19,7 +19,7 @@ func TestColorModes(t *testing.T) {
 	if ColorModeNormal.Apply(img) != img {
 		t.Error("white paper makes a picture anew")
 	}
-	dark, warm := ColorModeNight.Apply(img), ColorModeSepia.apply(img)
+	dark, warm := ColorModeNight.Apply(img), ColorModeSepia.Apply(img)
 	if dark.Bounds() != img.Bounds() || warm.Bounds() != img.Bounds() {
 		t.Fatalf("bounds %v %v", dark.Bounds(), warm.Bounds())
 	}

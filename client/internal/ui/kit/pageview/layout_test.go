@@ -290,7 +290,7 @@ func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 	return page
 }
 
-// Touching an adjacent page with the pen turns to that page and draws nothing. A resting palm does not turn the page.
+// Touching an adjacent page with the pen turns to that page and keeps the stroke. A resting palm does not turn the page.
 // After a pen has been used, a finger touch does not turn the page either.
 func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 	const here, there = 300, 900
@@ -304,19 +304,20 @@ func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 		turns   []int
 		strokes int
 	}{
-		{"a pen", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Move, there, 10), at(pen, 1, pointer.Up, there, 20)}, []int{2}, 0},
-		{"and then again", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Up, there, 20), at(pen, 1, pointer.Down, there, 40)}, []int{2}, 1},
+		{"a pen", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Move, there, 10), at(pen, 1, pointer.Up, there, 20)}, []int{2}, 1},
+		{"and then again", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Up, there, 20), at(pen, 1, pointer.Down, there, 40)}, []int{2}, 2},
 		{"two fingers", []pointer.Event{at(finger, 1, pointer.Down, there, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, there, 20),
-			at(finger, 2, pointer.Up, there, 30)}, []int{2}, 0},
+			at(finger, 2, pointer.Up, there, 30)}, []int{2}, 1},
 		{"the hand beside the pen", []pointer.Event{at(pen, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(pen, 1, pointer.Move, here+9, 20),
 			at(finger, 2, pointer.Up, there, 30), at(pen, 1, pointer.Up, here+9, 40)}, nil, 1},
-		{"a finger once there is a pen", []pointer.Event{at(pen, 1, pointer.Hover, here, 0), at(finger, 2, pointer.Down, there, 900), at(finger, 2, pointer.Up, there, 950)}, nil, 0},
+		{"a finger once there is a pen", []pointer.Event{at(pen, 1, pointer.Down, here, 0), at(pen, 1, pointer.Up, here, 9),
+			at(finger, 2, pointer.Down, there, 900), at(finger, 2, pointer.Up, there, 950)}, nil, 1},
 		{"a second finger", []pointer.Event{at(finger, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, here, 20),
 			at(finger, 2, pointer.Up, there, 30)}, nil, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := &fakeDrawingOverlay{}
-			p.Enabled = true
+			p.FingerWrites = true
 			d := newViewFixture(t, blankSource{6}, fyne.NewSize(1200, 700))
 			d.overlay = p
 			d.SetLayout(TwoPages)

@@ -286,7 +286,7 @@ func TestCloseStopsRenderer(t *testing.T) {
 	}
 }
 
-// A single drag past the top or bottom edge of the page turns the page. It does not matter where the drag ends.
+// A drag past the top or bottom edge turns the page, unless it has scrolled.
 func TestOverscrollTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
@@ -295,17 +295,17 @@ func TestOverscrollTurnsPage(t *testing.T) {
 		for range 10 {
 			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
 		}
-		d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd})
+		d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, IsLifted: true})
 	}
 	swipe(-200) // the whole page is in view
 	swipe(200)
 	swipe(-20) // too short to turn the page
 	d.SetFitMode(FitWidth)
-	swipe(-100) // more of the page follows
+	swipe(-2000) // scrolls to the end
 	if want := []int{2, 1}; !slices.Equal(requested, want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}
-	swipe(-2000)
+	swipe(-100)
 	if want := []int{2, 1, 2}; !slices.Equal(requested, want) {
 		t.Errorf("wishes %v, want %v", requested, want)
 	}
@@ -325,8 +325,10 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	key(fyne.KeyPageDown)
 	key(fyne.KeyPageUp)
 	key(fyne.KeyHome)
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left})
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Right})
+	d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: -300, DY: 40})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, IsLifted: true})
+	d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: 300})
+	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Right, IsLifted: true})
 	if want := []int{2, 5, 4, 1, 2, 1}; len(requested) != len(want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}

@@ -84,7 +84,7 @@ func rowsGallery() fyne.CanvasObject {
 			widget.NewChip(i18n.T("agenda.done"), widget.ChipNeutral).WithIcon(icons.Check)),
 		widget.WithPadding(galleryGap, galleryGap, widget.Column(10,
 			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
-			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("state.reading_alone"), i18n.T("reader.back_to_presenter", 12), tap),
+			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("reader.presenter_on", 12), i18n.T("reader.back_to_presenter", 12), tap),
 			widget.NewBanner(widget.BannerNotice, i18n.N("desk.lacking", 2), "", nil),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), ShowChevron: true}, tap),
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
@@ -153,7 +153,7 @@ func controlsGallery() fyne.CanvasObject {
 	tap := func() {}
 	disabled := widget.NewButton(i18n.T("vote.chair.open"), widget.ButtonFilled, tap)
 	disabled.SetEnabled(false)
-	selected := widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap)
+	selected := widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.contents"), tap)
 	selected.SetSelected(true)
 	off := widget.NewIconButton(icons.Pencil, i18n.T("reader.pen"), tap)
 	off.SetEnabled(false)
@@ -202,12 +202,12 @@ func readerGallery() fyne.CanvasObject {
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Quy hoạch khu đô thị ven sông", Subtitle: i18n.T("agenda.minutes", 40), Compact: true}, tap))))
 	column := pane.WithSidebar(view, side, 320)
 	bar := widget.WithPadding(12, 4, widget.NewWrappingRow(4,
-		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap),
+		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.contents"), tap),
 		widget.NewIconButton(icons.Hand, sampleText("Phát biểu", "Speak"), tap),
 		widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap),
 		widget.NewText(i18n.T("reader.page_short", 4, 27), widget.StyleStrong),
 		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
-	frame := widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral)), column, bar)
+	frame := widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("reader.presenter_on", 12), widget.ChipNeutral)), column, bar)
 	view.SetSource(blockingSource{}, 4)
 	pageViewsToClose = append(pageViewsToClose, view)
 	return frame

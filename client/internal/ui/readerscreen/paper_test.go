@@ -1,0 +1,112 @@
+package readerscreen
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/ink"
+)
+
+// writer is a presenter with a pen, on a tablet in landscape.
+type writer struct {
+	*screentest.Harness
+	page *Page
+}
+
+func newWriter(t *testing.T) writer {
+	s := screentest.New(t, fakeWithAnnotations(t), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenReader("m")
+	s.HideToast()
+	return writer{s, s.TopView().(*Page)}
+}
+
+// drag moves the pen between two page positions, and returns the newest private stroke.
+func (w writer) drag(x, y, toX, toY float64) ink.Stroke {
+	for _, phase := range []pointer.EventPhase{pointer.Down, pointer.Move, pointer.Up} {
+		at := w.page.pageView.ToViewPosition(float32(x), float32(y))
+		w.page.annotator.view.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
+		x, y = toX, toY
+	}
+	return w.newest()
+}
+
+func (w writer) newest() ink.Stroke {
+	all := w.Fake.InkView.Private.StrokesOnPage(6)
+	return all[len(all)-1]
+}
+
+func (w writer) typeNote(text string) ink.Stroke {
+	w.Window.Canvas().Focused().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutPaste{Clipboard: clipboardWith(text)})
+	w.Window.Canvas().Overlays().Top().(*widget.Dialog).OnTappedOutside()
+	return w.newest()
+}
+
+func clipboardWith(text string) fyne.Clipboard {
+	c := test.NewClipboard()
+	c.SetContent(text)
+	return c
+}
+
+func (w writer) choose(label string) {
+	for _, item := range w.page.toolsMenu() {
+		if item.Label == label {
+			item.Run()
+			return
+		}
+	}
+	w.T.Fatalf("the menu lacks %q", label)
+}
+
+func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
+	w := newWriter(t)
+	w.page.annotator.selectSharedLayer(true)
+	if b := w.drag(650, 100, 750, 110).Bounds(); b.MaxX < 750 || w.Fake.InkView.SharedStrokeCount() != 1 {
+		t.Fatalf("the newest private stroke is at %v", b)
+	}
+	w.choose(i18n.T("ink.margin_hide"))
+	if w.page.annotator.view.Paper().HasMargin || !w.TapIcon(i18n.T("ink.in_margin")) || !w.page.annotator.view.Paper().HasMargin {
+		t.Error("the margin does not fold and unfold")
+	}
+}
+
+func TestBlankPageIsAddedWrittenOnAndDeleted(t *testing.T) {
+	w := newWriter(t)
+	w.choose(i18n.T("ink.blank_add", 6))
+	if y := w.page.pageView.ToViewPosition(0, 950).Y; y < 0 || y > w.page.pageView.Size().Height {
+		t.Errorf("the blank page is not in view: %v", y)
+	}
+	if b := w.drag(100, 950, 300, 1000).Bounds(); b.MaxY < 1000 {
+		t.Errorf("the stroke is at %v", b)
+	}
+	w.choose(i18n.T("ink.blank_add", 6))
+	w.choose(i18n.T("ink.blank_remove", 6))
+	w.choose(i18n.T("ink.blank_remove", 6))
+	if !w.DialogShowsText(i18n.T("ink.blank_remove_ask")) || w.page.annotator.view.Paper().BlankPages != 1 {
+		t.Error("want the empty page deleted, and a question about the other")
+	}
+}
+
+func TestLongNoteIsEditedMovedAndResizedWithinThePage(t *testing.T) {
+	w, text := newWriter(t), strings.Repeat("Đề nghị làm rõ số liệu thu. ", 32)+"Hết"
+	w.page.annotator.selectTool(annotations.ToolNote)
+	w.drag(700, 800, 700, 800)
+	b := w.typeNote(text).Bounds()
+	w.drag(b.MinX+9, b.MinY+9, b.MinX+12, b.MinY+12)
+	w.typeNote("!")
+	moved := w.drag(b.MinX+9, b.MinY+9, 109, -30).Bounds()
+	note := w.drag(moved.MaxX, moved.MaxY, moved.MaxX+200, moved.MaxY)
+	if wide := note.Bounds(); b.MaxY > 843 || b.MinX < 595 || moved.MinY != 0 || wide.MinX > 101 || wide.MaxY > moved.MaxY*0.6 {
+		t.Errorf("placed at %v, moved to %v, resized to %v", b, moved, wide)
+	}
+	if note.Text != text+"!" || w.Fake.InkView.PrivateStrokeCount() != 2 {
+		t.Errorf("%d strokes; the note is %q", w.Fake.InkView.PrivateStrokeCount(), note.Text)
+	}
+}
