@@ -177,7 +177,7 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 }
 
 func textNoteStroke() ink.Stroke {
-	at, _ := ink.Pack([]ink.Point{{X: 50, Y: 50}}, false)
+	at, _ := ink.Pack([]ink.Point{{X: 50, Y: 50}, {X: 200, Y: 75}}, false)
 	return ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: ink.Note, Text: "cấp 2 tỷ", Ink: at}
 }
 

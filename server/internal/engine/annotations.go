@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PageBounds returns the page counts and page sizes of a document's versions. It also reports whether the person may
+// PageBounds returns the limits of private strokes on a document's versions: a page's size includes its margin and blank pages.
+// It also reports whether the person may
 // see the meeting. If the person may not see the document, the result is the same as for a missing document.
 func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document string) (bounds ink.PageBounds, isParticipant bool, err error) {
 	var versions []meeting.Version
@@ -40,7 +41,8 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 	}
 	bounds.Size = func(version, page int) (float64, float64) {
 		if pageSizes := sizes[version]; page >= 1 && page <= len(pageSizes) {
-			return pageSizes[page-1][0], pageSizes[page-1][1]
+			paper := ink.Paper{Width: pageSizes[page-1][0], Height: pageSizes[page-1][1], HasMargin: true, BlankPages: ink.MaxBlankPages}
+			return paper.Bounds().MaxX, paper.Bounds().MaxY
 		}
 		return 0, 0
 	}

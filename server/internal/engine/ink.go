@@ -78,7 +78,8 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
 func isValidLiveStroke(s protocol.LiveStroke) bool {
-	if s.FirstPointIndex < 0 || s.FirstPointIndex > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || len(s.PackedPoints) > 16*protocol.MaxLivePoints {
+	if s.FirstPointIndex < 0 || s.FirstPointIndex > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || ink.Tool(s.Tool) == ink.BlankPage ||
+		len(s.PackedPoints) > 16*protocol.MaxLivePoints {
 		return false
 	}
 	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.PackedPoints}.Normalize()
@@ -118,7 +119,8 @@ func isValidCoordinate(x float64) bool {
 	return x >= -ink.AllowedPointsBeyondPageEdge && x <= ink.MaxCoordinate
 }
 
-// checkStrokeBounds refuses strokes outside their page, if the page size is known and the writer may see the page.
+// checkStrokeBounds keeps a shared layer on the page. It refuses blank pages and, if the page size is known, strokes
+// outside their page.
 func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Command) *meeting.Refusal {
 	var layer meeting.LayerID
 	var strokes []ink.Stroke
@@ -135,6 +137,9 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 		return nil // Decide refuses these
 	}
 	for _, s := range strokes {
+		if s.Tool == ink.BlankPage {
+			return &meeting.Refusal{Code: meeting.Invalid, What: "tool"}
+		}
 		v, ok := doc.Version(s.Version)
 		if !ok || s.Page < 1 || s.Page > v.Pages {
 			continue

@@ -15,7 +15,7 @@ func TestTypedNotesSurviveEviction(t *testing.T) {
 	const people = 1000
 	loads := 0
 	s := newService(loadCountingStore{sqlitetest.New(t).Notes(), &loads})
-	at, _ := ink.Pack([]ink.Point{{X: 1, Y: 1}}, false)
+	at, _ := ink.Pack([]ink.Point{{X: 1, Y: 1}, {X: 150, Y: 26}}, false)
 	for round := range 2 {
 		id := fmt.Sprint("n", round)
 		for i := range people {

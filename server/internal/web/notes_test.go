@@ -18,7 +18,7 @@ const notesStream = "private_notes/" + testMeetingID
 
 func privateStrokeCommand(t testing.TB, item, document, id string, page int) meeting.AddStroke {
 	t.Helper()
-	packed, err := ink.Pack([]ink.Point{{X: 50, Y: 60}}, false)
+	packed, err := ink.Pack([]ink.Point{{X: 50, Y: 60}, {X: 200, Y: 85}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,6 +176,35 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	for n := range 3 {
 		if m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2)); m.Type != protocol.TypeCommandDone {
 			t.Errorf("%+v", m)
+		}
+	}
+}
+
+func TestOnlyPrivateNotesHaveAMarginAndBlankPages(t *testing.T) { // [W3a]
+	r := servertest.New(t)
+	prepareMeeting(t, r)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	s := chair.connect(protocol.Position{Stream: notesStream})
+	for id, c := range map[string]struct {
+		tool            ink.Tool
+		x, y            float64
+		private, shared bool
+	}{
+		"page":          {ink.Line, 500, 100, true, true},
+		"margin":        {ink.Line, 780, 100, true, false},
+		"last-sheet":    {ink.Line, 780, 8400, true, false},
+		"blank-page":    {ink.BlankPage, 500, 100, true, false},
+		"too-far-right": {ink.Line, 900, 100, false, false},
+		"too-far-down":  {ink.Line, 500, 8600, false, false},
+	} {
+		add := privateStrokeCommand(t, "open", "d1", id, 1)
+		add.Stroke.Tool, add.Stroke.Text = c.tool, ""
+		add.Stroke.Ink, _ = ink.Box{MaxX: c.x, MaxY: c.y}.Pack()
+		private, shared := s.sendCommand(notesStream, "p-"+id, add), s.sendCommand("meeting/"+testMeetingID, "s-"+id, add)
+		if (private.Code == "") != c.private || (shared.Code == "") != c.shared {
+			t.Errorf("%s: private %q, shared %q", id, private.Code, shared.Code)
 		}
 	}
 }

@@ -181,7 +181,7 @@ func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	w := newOpenMeeting(t)
 	note := addStroke("alpha", "note")
-	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}}, false)
+	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}, {X: 150, Y: 40}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}

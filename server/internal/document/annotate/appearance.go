@@ -27,7 +27,7 @@ func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v
 		b.WriteString("/M gs\n")
 	}
 	if s.Tool == ink.Note {
-		if len(points) != 1 {
+		if len(points) != 2 {
 			return nil, box, nil
 		}
 		ref, err := w.font.Embed(w.ctx)

@@ -85,7 +85,7 @@ func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 
 func textNote(t testing.TB) annotate.Stroke {
 	t.Helper()
-	s := newStroke(t, "note", ink.Note, false, ink.Point{X: 20, Y: 170})
+	s := newStroke(t, "note", ink.Note, false, ink.Point{X: 20, Y: 170}, ink.Point{X: 220, Y: 214})
 	s.Text = "Đề nghị làm rõ số liệu,\nường ở ự ễ ặ (quý III)"
 	return s
 }
