@@ -57,7 +57,7 @@ func TestChairPresentsAndWritesInTheConsole(t *testing.T) {
 			}
 		}
 		pressButton(t, c, i18n.T("reader.pen"))
-		if !hasExactText(c, i18n.T("reader.eraser")) || !hasExactText(c, i18n.T("chair.next_item", 3)) {
+		if !hasExactText(c, i18n.T("ink.undo")) || !hasExactText(c, i18n.T("chair.next_item", 3)) {
 			t.Error("the pen's tools and the big button are not shown together")
 		}
 	})

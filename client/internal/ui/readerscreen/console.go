@@ -101,7 +101,7 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 		return widget.NewTopMiddleBottomLayout(nil, r.withOverlays(area, nil), container.NewCenter(toolbar))
 	}
 	corner := []fyne.CanvasObject{r.pageIndicator()}
-	if r.annotator.isToolActive() {
+	if r.annotator.isToolActive() || r.annotator.inkState.Target.IsShared {
 		corner = append(corner, r.annotator.layerChip())
 	}
 	if r.readerView.Presenting.PageTurnUnsent {

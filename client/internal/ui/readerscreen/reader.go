@@ -409,6 +409,9 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
 		out = append(out, chip)
 	}
+	if r.annotator.inkState.Target.IsShared && !r.IsConsole() && !r.toolbarLayout().hasLayerChip {
+		out = append(out, r.annotator.layerChip())
+	}
 	if r.readerView.Bookmarked && !r.reflow.Enabled {
 		out = append(out, widget.NewChip(i18n.T("reader.bookmarked"), widget.ChipAccent).WithIcon(icons.Bookmark))
 	}

@@ -88,7 +88,11 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 		}
 		right = []fyne.CanvasObject{contents, search, more}
 	}
-	turn := widget.Row(0, -1, bar.NewGridRow(toolbarCellWidth, right...), r.buildPageTurnButtons(l.hasPageNumber))
+	pages := r.buildPageTurnButtons(l.hasPageNumber)
+	if l.toolCount == 1 { // a phone has no width to spare
+		return pane.ToolbarRowForDominantHand(widget.Row(0, -1, more.WithoutLabel(), pages), left...)
+	}
+	turn := widget.Row(0, -1, bar.NewGridRow(toolbarCellWidth, right...), pages)
 	return widget.WithPadding(4, 0, pane.ToolbarRowForDominantHand(turn, left...))
 }
 

@@ -104,7 +104,7 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	add(!v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)
-	add(isShort, icons.List, "reader.contents", open(pagesPanel))
+	add(isShort || pen.inkState.CanWriteSharedLayer, icons.List, "reader.contents", open(pagesPanel))
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
 	add(pen.inkState.CanWriteSharedLayer || pen.inkState.CanHide || len(pen.inkState.Authors) > 0, icons.Users, "ink.shared_title", open(inkPanel))

@@ -46,7 +46,7 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	if mode != FitWidth {
 		return whole
 	}
-	wide := min(byWidth, maxPageWidthToViewHeightRatio*g.viewHeight/w)
+	wide := min(byWidth, maxPageWidthToViewHeightRatio*(1+g.noteMarginRatio)*g.viewHeight/w)
 	if g.continuous {
 		return wide // independent of the page's aspect ratio
 	}

@@ -32,7 +32,7 @@ func (v *PageView) SetWritingSpace(s WritingSpace) {
 }
 
 var (
-	writingSpaceColor = color.NRGBA{R: 0xFD, G: 0xFA, B: 0xEC, A: 0xFF}
+	writingSpaceColor = color.NRGBA{R: 0xFD, G: 0xFB, B: 0xF3, A: 0xFF}
 	sheetEdgeColor    = color.NRGBA{R: 0xDD, G: 0xDA, B: 0xD2, A: 0xFF}
 )
 
