@@ -73,6 +73,10 @@ func (u penUser) scroll(distance float64) {
 func (u penUser) checkUnderliningDoesNotTurn() {
 	before := u.waitForPage(u.pages, 2)
 	u.underline(200, 2, nil)
+	next := u.waitForControl(button("reader.next"))
+	u.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, point{next.x + next.w/2, next.y + next.h/2})
+	u.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
+	u.waitUntilScreenIsStable()
 	if after := u.waitForPage(u.pages, 2); math.Abs(after.y-before.y) > 1 || after.w != before.w {
 		u.t.Errorf("the page moved from %v to %v", before, after)
 	}

@@ -27,6 +27,7 @@ type Browser struct {
 	mouseOwner              *pointerContact // the finger or pen that holds Fyne's mouse button down, or nil
 	mouseX, mouseY          float32
 	lastKind                Kind // of the last pointer that went down
+	hasSeenPen              bool
 	handlers                []domEventListener
 }
 
@@ -204,6 +205,9 @@ func (b *Browser) activeReceiver() func(Event) {
 
 func (b *Browser) pointerDown(event js.Value) {
 	e, onInput := toEvent(event, Down), isNativeInput(event)
+	if b.hasSeenPen = b.hasSeenPen || e.Kind == KindPen; b.hasSeenPen && e.ContactSize >= minPalmSize {
+		return // the writing hand rests on the toolbar
+	}
 	if b.lastKind = e.Kind; onInput && e.Kind == KindMouse {
 		return
 	}

@@ -46,7 +46,7 @@ const (
 	palmRejectionPeriod = 400 * time.Millisecond
 	penInUsePeriod      = 10 * time.Second
 	minPalmSize         = 88 // canvas units; about 17 mm on a tablet
-	minPalmSizeWithPen  = 56
+	minPalmSizeWithPen  = 70
 )
 
 // IsWriting reports whether a stroke is in progress.
@@ -128,7 +128,7 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 
 func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
 	c.last = e
-	if role := c.role; r.isLarge(e) { // a hand touches with a small part first
+	if role := c.role; r.hasSeenPen && r.isLarge(e) { // a hand touches with a small part first
 		c.role = roleIgnored
 		return role.route(c.event(Cancel, e.Time))
 	}

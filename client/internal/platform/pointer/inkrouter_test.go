@@ -80,9 +80,10 @@ func TestPenWritesFingerScrollsAndPalmDoesNothing(t *testing.T) {
 		want  string
 	}{
 		{"0 down finger 1 5 5", 92, ""}, {"10 move finger 1 90 5", 40, ""},
-		{"20 down finger 2 5 5", 30, "page down 5 5"}, {"30 move finger 2 6 6", 95, "page cancel 6 6"},
-		{"40 down pen 3 7 7", 0, "ink down 7 7"}, {"50 up pen 3 7 7", 0, "ink up 7 7"},
-		{"1000 down finger 4 5 5", 60, ""}, {"1010 down finger 5 8 8", 30, "page down 8 8"},
+		{"20 down finger 2 5 5", 30, "page down 5 5"}, {"30 move finger 2 6 6", 95, "page move 6 6"},
+		{"40 down pen 3 7 7", 0, "page cancel 6 6; ink down 7 7"}, {"50 up pen 3 7 7", 0, "ink up 7 7"},
+		{"1000 down finger 4 5 5", 75, ""}, {"1010 down finger 5 8 8", 30, "page down 8 8"},
+		{"1020 move finger 5 9 9", 95, "page cancel 9 9"},
 	} {
 		e := parseEvent(t, step.event)
 		e.ContactSize = step.size
