@@ -28,7 +28,7 @@ var (
 	TinosBoldItalic []byte
 )
 
-// Noto Sans, for screens and slides.
+// Noto Sans, for screens and slides. merge.py has added Khmer and common symbols to these files.
 var (
 	// NotoSansRegular is used for UI text.
 	//go:embed NotoSans-Regular.ttf

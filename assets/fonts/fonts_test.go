@@ -80,3 +80,17 @@ func TestTotalSize(t *testing.T) {
 		t.Errorf("fonts take %d bytes, more than %d", total, limit)
 	}
 }
+
+func TestScreenFontsCoverKhmerAndSymbols(t *testing.T) {
+	for _, name := range []string{"NotoSansRegular", "NotoSansBold"} {
+		font, err := sfnt.Parse(allFonts[name])
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, r := range "→⇒≥≤≠✓✗★①ភាសាខ្មែរ១៛" {
+			if glyph, err := font.GlyphIndex(nil, r); err != nil || glyph == 0 {
+				t.Errorf("%s has no glyph for %q: %v", name, r, err)
+			}
+		}
+	}
+}

@@ -3,16 +3,9 @@
 package notetext
 
 import (
-	"cmp"
 	"errors"
 	"math"
-	"strings"
-	"sync"
 
-	"golang.org/x/image/font"
-	"golang.org/x/image/font/sfnt"
-
-	"phonghop/assets/fonts"
 	"phonghop/shared/domain/ink"
 )
 
@@ -25,9 +18,9 @@ var ErrTooLong = errors.New("the note does not fit on the page")
 // Fit returns the note with a box that holds all its text and lies inside sheet. The box has the top left corner (x, y)
 // and the given width if possible. Otherwise Fit moves it, then widens it, and then makes the text smaller.
 func Fit(note ink.Stroke, x, y, width float64, sheet ink.Box) (_ ink.Stroke, err error) {
-	maxWidth := sheet.MaxX - sheet.MinX
+	maxWidth, paragraphs := sheet.MaxX-sheet.MinX, shape(note.Text)
 	for width = min(max(width, MinWidth), maxWidth); ; {
-		height := float64(len(wrap(note, width)))*note.Thickness()*ink.NoteLineHeightFactor + 2*ink.NotePadding
+		height := float64(len(wrap(paragraphs, note.Thickness(), width)))*note.Thickness()*ink.NoteLineHeightFactor + 2*ink.NotePadding
 		switch {
 		case height <= sheet.MaxY-sheet.MinY:
 			x, y = max(min(x, sheet.MaxX-width), sheet.MinX), max(min(y, sheet.MaxY-height), sheet.MinY)
@@ -46,39 +39,76 @@ func Fit(note ink.Stroke, x, y, width float64, sheet ink.Box) (_ ink.Stroke, err
 }
 
 // Lines returns the text of a note, wrapped in its box.
-func Lines(note ink.Stroke) []string {
+func Lines(note ink.Stroke) (lines []string) {
 	b := note.Bounds()
-	return wrap(note, b.MaxX-b.MinX)
-}
-
-func wrap(note ink.Stroke, boxWidth float64) (lines []string) {
-	limit := (math.Floor(boxWidth) - 2*ink.NotePadding) / note.Thickness()
-	for paragraph := range strings.SplitSeq(note.Text, "\n") {
-		line := ""
-		for _, r := range paragraph {
-			if line != "" && r != ' ' && emWidth(line+string(r)) > limit {
-				cut := cmp.Or(strings.LastIndexByte(line, ' ')+1, len(line))
-				lines, line = append(lines, line[:cut]), line[cut:]
-			}
-			line += string(r)
+	for _, line := range wrap(shape(note.Text), note.Thickness(), b.MaxX-b.MinX) {
+		var text []rune
+		for _, c := range line {
+			text = append(text, c.text...)
 		}
-		lines = append(lines, line)
+		lines = append(lines, string(text))
 	}
 	return lines
 }
 
-var regular = sync.OnceValues(func() (*sfnt.Font, error) { return sfnt.Parse(fonts.NotoSansRegular) })
+// Glyphs returns the glyphs of each of the note's Lines, in page coordinates.
+func Glyphs(note ink.Stroke) (lines [][]Glyph) {
+	b, size := note.Bounds(), note.Thickness()
+	for i, line := range wrap(shape(note.Text), size, b.MaxX-b.MinX) {
+		var glyphs []Glyph
+		x, y := b.MinX+ink.NotePadding, b.MinY+ink.NotePadding+size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
+		for _, c := range line {
+			for _, g := range c.glyphs {
+				glyphs = append(glyphs, Glyph{g.ID, x + g.X*size, y + g.Y*size})
+			}
+			x += c.width * size
+		}
+		lines = append(lines, glyphs)
+	}
+	return lines
+}
 
-func emWidth(text string) (width float64) {
-	f, err := regular()
-	if err != nil {
-		return 0
+// wrap breaks lines after spaces or, within a word that is too long, between clusters.
+func wrap(paragraphs [][]cluster, fontSize, boxWidth float64) (lines [][]cluster) {
+	limit := (math.Floor(boxWidth) - 2*ink.NotePadding) / fontSize
+	for _, p := range paragraphs {
+		lineStart, wordStart, lineWidth, wordWidth := 0, 0, 0.0, 0.0
+		for i, c := range p {
+			isSpace := c.text[0] == ' '
+			for !isSpace && i > lineStart && lineWidth+c.width > limit {
+				if wordStart == lineStart {
+					wordStart, wordWidth = i, 0
+				}
+				lines, lineStart, lineWidth = append(lines, p[lineStart:wordStart]), wordStart, wordWidth
+			}
+			if lineWidth, wordWidth = lineWidth+c.width, wordWidth+c.width; isSpace {
+				wordStart, wordWidth = i+1, 0
+			}
+		}
+		lines = append(lines, p[lineStart:])
 	}
-	var buffer sfnt.Buffer
-	for _, r := range text {
-		glyph, _ := f.GlyphIndex(&buffer, r)
-		advance, _ := f.GlyphAdvance(&buffer, glyph, 1000, font.HintingNone)
-		width += float64(advance) / 1000
+	return lines
+}
+
+// TextColour returns the colour of a note's text: nearly black for the default pen, and otherwise the pen's colour.
+func TextColour(note ink.Stroke) ink.RGB {
+	if note.Colour == 0 {
+		return ink.RGB{R: 0x1e, G: 0x23, B: 0x28}
 	}
-	return width
+	return note.RGB()
+}
+
+// Background returns the note's box with rounded corners.
+func Background(note ink.Stroke) (edge ink.Polygon) {
+	const maxRadius, steps = 5, 6
+	b := note.Bounds()
+	radius := min(maxRadius, (b.MaxX-b.MinX)/2, (b.MaxY-b.MinY)/2)
+	b = b.Grow(-radius)
+	for corner, centre := range [][2]float64{{b.MaxX, b.MaxY}, {b.MinX, b.MaxY}, {b.MinX, b.MinY}, {b.MaxX, b.MinY}} {
+		for i := range steps + 1 {
+			sin, cos := math.Sincos((float64(corner) + float64(i)/steps) * math.Pi / 2)
+			edge = append(edge, [2]float64{centre[0] + radius*cos, centre[1] + radius*sin})
+		}
+	}
+	return edge
 }

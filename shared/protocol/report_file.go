@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/workday"
@@ -67,3 +69,26 @@ func TemplateFields(kind string) []string {
 
 // UnknownTemplateFieldsPrefix starts the "what" of the error for a template with unknown fields. The fields follow it.
 const UnknownTemplateFieldsPrefix = "template: "
+
+// SanitizeFileName converts a title such as "Tờ trình 12/TTr-UBND" to a file name that is valid on every platform. The
+// result has at most 124 bytes, which leaves room for a suffix.
+func SanitizeFileName(title string) string {
+	const limit = 124
+	name := strings.Map(func(r rune) rune {
+		switch {
+		case strings.ContainsRune(`/\:|`, r):
+			return '-'
+		case strings.ContainsRune(`<>"?*`, r), r == utf8.RuneError, !unicode.IsGraphic(r):
+			return -1
+		}
+		return r
+	}, title)
+	for len(name) > limit {
+		_, size := utf8.DecodeLastRuneInString(name)
+		name = name[:len(name)-size]
+	}
+	if name = strings.Trim(name, " ."); name == "" {
+		return "document"
+	}
+	return name
+}

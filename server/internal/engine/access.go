@@ -119,6 +119,8 @@ func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash str
 // FoundFile is the result of FindFile.
 type FoundFile struct {
 	Name string
+	// Title is the title of the file's document, or "" if the file is not a document of an item.
+	Title string
 	// HasRules is true if the file's document is confidential in the state that allowed the access.
 	HasRules bool
 }
@@ -132,7 +134,7 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
-			return FoundFile{v.Name, hasRules(s.Contents[itemID], hash)}, true, nil
+			return FoundFile{v.Name, titleOfFile(s.Contents[itemID], hash), hasRules(s.Contents[itemID], hash)}, true, nil
 		}
 	}
 	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
@@ -145,6 +147,17 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 		return FoundFile{Name: protocol.OfficialFileName(s, v)}, true, nil
 	}
 	return f, false, nil
+}
+
+func titleOfFile(c meeting.Content, hash string) string {
+	for _, d := range c.Documents {
+		for _, v := range d.Versions {
+			if v.Hash == hash {
+				return d.Title
+			}
+		}
+	}
+	return ""
 }
 
 // findDocumentVersionByHash returns the newest document version with the given hash.

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/store/blob"
 	"phonghop/shared/domain/meeting"
@@ -122,7 +123,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		p.addEntry(report.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
 		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
 	}
-	section, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
+	section, strokes, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
 		entry.Note = "không đưa được vào tập này, cần in riêng"
@@ -141,12 +142,22 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		return nil // the outline is part of the text
 	}
 	record, err := p.Documents.Document(ctx, version.Hash)
+	offsets := pageOffsets(record.Info.PageSizes, strokes)
 	for _, o := range record.Info.Outline {
-		if o.Page >= 1 && o.Page <= section.Pages {
-			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: o.Title, Level: level + 1 + o.Level, Page: section.FirstPage + o.Page - 1})
+		if o.Page >= 1 && o.Page <= len(offsets) && offsets[o.Page-1] < section.Pages {
+			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: o.Title, Level: level + 1 + o.Level, Page: section.FirstPage + offsets[o.Page-1]})
 		}
 	}
 	return err
+}
+
+// pageOffsets returns how many pages, including blank ones, precede each page of a document in its annotated copy.
+func pageOffsets(sizes []document.Size, strokes []annotate.Stroke) []int {
+	offsets := make([]int, len(sizes))
+	for i := 1; i < len(sizes); i++ {
+		offsets[i] = offsets[i-1] + 1 + annotate.BlankPagesAfter(i, float64(sizes[i-1].W), float64(sizes[i-1].H), strokes)
+	}
+	return offsets
 }
 
 func (p *packWriter) copyRequest(item meeting.ItemID, hash string) confidential.Request {
@@ -164,25 +175,25 @@ func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, h
 
 func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, title string, version meeting.Version,
 	rules meeting.Handling, footer string,
-) (pdfjoin.Section, error) {
+) (section pdfjoin.Section, written []annotate.Stroke, err error) {
 	const temporaryCopies = 3 // annotated, saved by pdfium, and the fragment
 	hash := version.Hash
 	if err := p.checkStillReadable(ctx, item, hash); err != nil {
-		return pdfjoin.Section{}, err
+		return section, nil, err
 	}
 	f, err := p.openFile(ctx, hash, version.Name)
 	if err != nil {
-		return pdfjoin.Section{}, err
+		return section, nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
 	// The temporary folder may share a disk with the event log, which must keep its reserve.
 	if free, _, known := blob.DiskSpace(p.folder); !blob.HasFreeSpace(p.folder) || known && free/temporaryCopies < uint64(f.SizeBytes) { //nolint:gosec // a size is not negative
-		return pdfjoin.Section{}, document.Refuse(document.CodeNoSpace, "%s", p.folder)
+		return section, nil, document.Refuse(document.CodeNoSpace, "%s", p.folder)
 	}
 	file := f.Name()
 	if rules.IsConfidential() {
 		if file, err = p.writeMarkedCopy(ctx, item, hash); err != nil {
-			return pdfjoin.Section{}, err
+			return section, nil, err
 		}
 	}
 	if p.Notes {
@@ -190,16 +201,17 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 		strokes, err := p.Strokes(ctx, item, hash)
 		if err == nil && len(strokes) > 0 {
 			if err = p.Worker.Annotate(ctx, file, annotated, strokes); err == nil {
-				file = annotated
+				file, written = annotated, strokes
 			}
 		}
 		if isFaultOfFile(err) {
 			p.Warn(protocol.WarningNotesOmitted, title)
 		} else if err != nil {
-			return pdfjoin.Section{}, err
+			return section, nil, err
 		}
 	}
-	return p.join(ctx, file, pdfjoin.Part{Footer: footer})
+	section, err = p.join(ctx, file, pdfjoin.Part{Footer: footer})
+	return section, written, err
 }
 
 // join appends the pages of a file.

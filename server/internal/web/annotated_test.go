@@ -64,7 +64,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		t.Errorf("shared: %s", got)
 	}
 	if header.Get("Content-Type") != "application/pdf" || header.Get("Cache-Control") != "no-store" ||
-		!strings.Contains(header.Get("Content-Disposition"), "bao-cao%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
+		!strings.Contains(header.Get("Content-Disposition"), "''B%C3%A1o%20c%C3%A1o%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
 		t.Errorf("%v", header)
 	}
 	if _, strokes = delegate.exportAnnotated("open", open, "private"); describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {

@@ -96,7 +96,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	delegate.fetchBody(path)
 	log.expect("the PDF, twice", "downloaded delegate bao-cao.pdf", "downloaded delegate bao-cao.pdf")
 	delegate.fetchBody(path + "/annotated?layer=shared&prefetch")
-	log.expect("annotated copy", "downloaded delegate bao-cao")
+	log.expect("annotated copy", "downloaded delegate Báo cáo")
 	secretary.fetchBody("/v1/meetings/" + testMeetingID + "/seat-cards")
 	log.expect("generated file", "exported secretary Mã QR báo có mặt.pdf|Phiên họp thường kỳ")
 	delegate.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID})

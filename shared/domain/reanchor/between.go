@@ -39,7 +39,7 @@ func MapBetweenVersions(oldPages, newPages []Page) Map {
 	a, b := newDocument(oldPages, hasScannedText), newDocument(newPages, hasScannedText)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
-	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}}
+	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}, Sizes: sizesOf(oldPages), TargetSizes: sizesOf(newPages)}
 	for p := range oldPages {
 		out.Pages[p] = pageWithMostMatchedText(a, b, to, p)
 		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)

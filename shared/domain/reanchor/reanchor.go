@@ -37,6 +37,9 @@ type Map struct {
 	Pages []int `json:"pages"`
 	// Areas are sorted by Page.
 	Areas []Area `json:"areas"`
+	// Sizes and TargetSizes have the width and height of each page of the old and the new version.
+	Sizes       [][2]float64 `json:"sizes,omitempty"`
+	TargetSizes [][2]float64 `json:"target_sizes,omitempty"`
 	// Provisional means that scanned pages are still being recognised, so a later map may cover more.
 	Provisional bool `json:"provisional,omitempty"`
 }
@@ -76,7 +79,7 @@ func (m Map) NearestPage(page int) int {
 	return 1
 }
 
-// MapStroke moves a stroke to its position in the given version. ok is false if the position is uncertain.
+// MapStroke moves a stroke with the text under it. ok is false if the position is uncertain. For a whole layer, use Place.
 func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	points, err := ink.Unpack(s.Ink)
 	if err != nil || len(points) == 0 {
@@ -102,8 +105,6 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 				return s, false
 			}
 		}
-	case ink.Note:
-		ok = place(s.Bounds(), points)
 	default:
 		ok = place(boundingBox(points), points)
 	}
@@ -129,6 +130,9 @@ func boundingBox(points []ink.Point) ink.Box {
 func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 	x, y := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2), min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
 	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
+	if paper, ok := paperOf(m.Sizes, page); ok { // the margin belongs to the rows beside it
+		b.MinX, b.MaxX = min(b.MinX, paper.Width), min(b.MaxX, paper.Width)
+	}
 	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
 	for _, a := range m.Areas[first:] {
 		if a.Page != page {
@@ -143,7 +147,7 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 
 // IdentityMap returns the map between two versions with identical content.
 func IdentityMap(pages []Page) Map {
-	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages))}
+	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages)), Sizes: sizesOf(pages), TargetSizes: sizesOf(pages)}
 	for i, p := range pages {
 		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.AllowedPointsBeyondPageEdge, -ink.AllowedPointsBeyondPageEdge, p.Width + ink.AllowedPointsBeyondPageEdge, p.Height + ink.AllowedPointsBeyondPageEdge}, TargetPage: i + 1}
 	}

@@ -4,9 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
@@ -130,28 +127,5 @@ const annotatedCopySuffix = " (bản sao kèm ghi chú)"
 
 // annotatedCopyFileName returns the file name of a document's annotated copy.
 func annotatedCopyFileName(number, title string) string {
-	return SanitizeFileName(number+" "+title) + annotatedCopySuffix + ".pdf"
-}
-
-// SanitizeFileName converts a title such as "Tờ trình 12/TTr-UBND" to a file name that is valid on every platform. The
-// result plus annotatedCopySuffix fits in 150 bytes.
-func SanitizeFileName(title string) string {
-	const limit = 150 - len(annotatedCopySuffix)
-	name := strings.Map(func(r rune) rune {
-		switch {
-		case strings.ContainsRune(`/\:|`, r):
-			return '-'
-		case strings.ContainsRune(`<>"?*`, r), r == utf8.RuneError, !unicode.IsGraphic(r):
-			return -1
-		}
-		return r
-	}, title)
-	for len(name) > limit {
-		_, size := utf8.DecodeLastRuneInString(name)
-		name = name[:len(name)-size]
-	}
-	if name = strings.Trim(name, " ."); name == "" {
-		return "document"
-	}
-	return name
+	return protocol.SanitizeFileName(number+" "+title) + annotatedCopySuffix + ".pdf"
 }

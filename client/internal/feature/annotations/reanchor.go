@@ -28,16 +28,13 @@ type remappedLayerKey struct {
 
 // remappedLayer caches an annotation layer whose strokes were moved to their positions in one version of the document.
 type remappedLayer struct {
-	source              ink.Layer
-	anchorMapCount      int
-	remapped            ink.Layer
-	unmatchedPages      []UnmatchedAnnotatedPage
-	remappedStrokesByID map[string]remappedStroke // strokes of earlier versions, by ID
-}
-
-type remappedStroke struct {
-	source, remapped ink.Stroke
-	isCertainMatch   bool
+	source         ink.Layer
+	anchorMapCount int
+	remapped       ink.Layer
+	unmatchedPages []UnmatchedAnnotatedPage
+	// inputs are the strokes that reanchor.Place depends on, and placed is its result.
+	inputs []ink.Stroke
+	placed map[string]ink.Stroke
 }
 
 // remapLayerToVersion maps a layer's strokes to their positions in the given document version. The first result holds
@@ -59,31 +56,18 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 			return was.remapped, was.unmatchedPages
 		}
 	}
-	now := &remappedLayer{source: layer, remappedStrokesByID: map[string]remappedStroke{}, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
+	now := &remappedLayer{source: layer, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
 	pages := map[meeting.PageRef]*UnmatchedAnnotatedPage{}
-	from := map[int]*anchorMap{}
+	from := svc.placeOldStrokes(key, was, now)
 	now.remapped = layer.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
 		if s.Version >= version {
 			return s, s.Version == version
 		}
-		m := from[s.Version]
-		if m == nil {
-			m = &anchorMap{}
-			m.Map, m.loaded = svc.agenda.AnchorMap(meetingID, layerID, s.Version, version)
-			from[s.Version] = m
+		moved, ok := now.placed[s.ID]
+		if !ok {
+			addUnmatchedStroke(pages, layerID, s, from[s.Version])
 		}
-		one, before := was.cachedStroke(s)
-		if !before && m.loaded {
-			one.source = s
-			one.remapped, one.isCertainMatch = m.MapStroke(s, version)
-		}
-		if m.loaded && !m.Provisional {
-			now.remappedStrokesByID[s.ID] = one
-		}
-		if !one.isCertainMatch {
-			addUnmatchedStroke(pages, layerID, s, *m)
-		}
-		return one.remapped, one.isCertainMatch
+		return moved, ok
 	})
 	for _, p := range pages {
 		now.unmatchedPages = append(now.unmatchedPages, *p)
@@ -95,30 +79,35 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 	return now.remapped, now.unmatchedPages
 }
 
-// anchorMap converts positions in an earlier document version to positions in the displayed version. The mapping is
-// valid only if the loaded field is true.
-type anchorMap struct {
-	reanchor.Map
-	loaded bool
-}
-
-// cachedStroke returns the position that was computed earlier for stroke s, if s has not changed.
-func (l *remappedLayer) cachedStroke(s ink.Stroke) (remappedStroke, bool) {
-	if l == nil {
-		return remappedStroke{}, false
+// placeOldStrokes sets now.placed. It reuses the result in was, which may be nil, so that writing on the displayed version
+// stays fast. It returns the map from each earlier version, which is the zero Map until it has been loaded.
+func (svc *Service) placeOldStrokes(key remappedLayerKey, was, now *remappedLayer) map[int]reanchor.Map {
+	from := map[int]reanchor.Map{}
+	now.source.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) { // unlike StrokesOnPage, it does not sort
+		if s.Version < key.version || s.Tool == ink.BlankPage {
+			now.inputs = append(now.inputs, s)
+		}
+		if _, ok := from[s.Version]; !ok && s.Version < key.version {
+			from[s.Version], _ = svc.agenda.AnchorMap(key.meeting, key.layer, s.Version, key.version)
+		}
+		return s, true
+	})
+	if was != nil && was.anchorMapCount == svc.agenda.LoadedAnchorMapCount() && slices.Equal(was.inputs, now.inputs) {
+		now.placed = was.placed
+	} else {
+		now.placed = reanchor.Place(now.inputs, key.version, from)
 	}
-	before, ok := l.remappedStrokesByID[s.ID]
-	return before, ok && before.source == s
+	return from
 }
 
 // addUnmatchedStroke counts a stroke that has no match in the displayed document version. While the page mapping is not
 // loaded, a stroke drawn on page N of an earlier version is reported on page N of the displayed version.
-func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layerID meeting.LayerID, s ink.Stroke, m anchorMap) {
+func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layerID meeting.LayerID, s ink.Stroke, m reanchor.Map) {
 	at := meeting.PageRef{Document: layerID.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]
 	if p == nil {
 		p = &UnmatchedAnnotatedPage{Position: agenda.Position{Item: layerID.Item, Place: at}, nearestPage: s.Page}
-		if m.loaded {
+		if len(m.Pages) > 0 {
 			p.nearestPage = m.NearestPage(s.Page)
 		}
 		pages[at] = p

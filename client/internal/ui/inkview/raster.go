@@ -5,14 +5,9 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
-	"sync"
 
-	"golang.org/x/image/font"
-	"golang.org/x/image/font/opentype"
-	"golang.org/x/image/math/fixed"
 	"golang.org/x/image/vector"
 
-	"phonghop/assets/fonts"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/notetext"
@@ -21,9 +16,8 @@ import (
 // brush draws strokes onto images. Pixel coordinates are relative to the whole page, so an image tile has the same
 // pixels as that area in an image of the whole page. A brush is not safe for concurrent use.
 type brush struct {
-	raster          vector.Rasterizer
-	mask            image.Alpha
-	fontFacesBySize map[int]font.Face // by size in 64ths of a pixel
+	raster vector.Rasterizer
+	mask   image.Alpha
 	// colorMode is the page's colour mode. In night mode a highlighter lightens the page.
 	colorMode pageview.ColorMode
 }
@@ -163,46 +157,27 @@ func multiplyChannel(base, c uint8, alpha uint32) uint8 {
 	return blendChannel(base, (uint32(base)*uint32(c)+127)/255, alpha)
 }
 
-// noteFont returns the font of text notes. Exported files use this font for notes too.
-var noteFont = sync.OnceValues(func() (*opentype.Font, error) { return opentype.Parse(fonts.NotoSansRegular) })
-
-func (b *brush) fontFace(size float64) font.Face {
-	key := int(size * 64)
-	if f, ok := b.fontFacesBySize[key]; ok {
-		return f
-	}
-	whole, err := noteFont()
-	if err != nil {
-		return nil
-	}
-	f, err := opentype.NewFace(whole, &opentype.FaceOptions{Size: size, DPI: 72, Hinting: font.HintingNone})
-	if err != nil {
-		return nil
-	}
-	const limit = 16 // bounds the cache, because each zoom level adds a font size
-	if b.fontFacesBySize == nil || len(b.fontFacesBySize) >= limit {
-		b.fontFacesBySize = map[int]font.Face{}
-	}
-	b.fontFacesBySize[key] = f
-	return f
-}
-
-// drawNote draws a note's background and then its text, line by line.
+// drawNote draws a note's background and then its text.
 func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
-	size, box := s.Thickness(), s.Bounds()
-	face := b.fontFace(size * scale)
-	if face == nil || box == (ink.Box{}) {
+	mask := b.coverageMask([]ink.Polygon{notetext.Background(s)}, scale, dst.Rect)
+	if mask == nil || s.Bounds() == (ink.Box{}) {
 		return
 	}
-	paper := color.RGBA{A: 255}
-	paper.R, paper.G, paper.B = b.colorMode.MapColor(ink.NoteBackground.R, ink.NoteBackground.G, ink.NoteBackground.B)
-	draw.Draw(dst, pixelBounds(box, scale), image.NewUniform(paper), image.Point{}, draw.Src)
-	c := b.colour(s)
-	d := font.Drawer{Dst: dst, Src: image.NewUniform(color.RGBA{c.R, c.G, c.B, 255}), Face: face}
-	for i, line := range notetext.Lines(s) {
-		y := box.MinY + ink.NotePadding + size*(ink.NoteBaselineFactor+float64(i)*ink.NoteLineHeightFactor)
-		d.Dot = fixed.Point26_6{X: fixed.Int26_6((box.MinX + ink.NotePadding) * scale * 64), Y: fixed.Int26_6(y * scale * 64)}
-		d.DrawString(line)
+	paper, c, size := ink.NoteBackground, notetext.TextColour(s), s.Thickness()
+	paper.R, paper.G, paper.B = b.colorMode.MapColor(paper.R, paper.G, paper.B)
+	c.R, c.G, c.B = b.colorMode.MapColor(c.R, c.G, c.B)
+	blendOver(dst, mask, paper)
+	text := image.NewUniform(color.RGBA{c.R, c.G, c.B, 255})
+	for _, line := range notetext.Glyphs(s) {
+		for _, g := range line {
+			reach := pixelBounds(ink.Box{MinX: g.X, MinY: g.Y, MaxX: g.X, MaxY: g.Y}.Grow(3*size), scale)
+			if !reach.Overlaps(dst.Rect) {
+				continue
+			}
+			if mask = b.coverageMask(g.Outline(size), scale, reach); mask != nil {
+				draw.DrawMask(dst, mask.Rect, text, image.Point{}, mask, mask.Rect.Min, draw.Over)
+			}
+		}
 	}
 }
 

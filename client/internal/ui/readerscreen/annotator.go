@@ -259,7 +259,7 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 }
 
 func exportFileName(title string, variant session.DownloadVariant) string {
-	name := annotations.SanitizeFileName(title)
+	name := protocol.SanitizeFileName(title)
 	if variant != session.OriginalDocument {
 		name = i18n.T("ink.copy_name", name)
 	}

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ import (
 	"phonghop/assets/fonts"
 	"phonghop/server/internal/document/pdffont"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/notetext"
 )
 
 // ErrCannotAnnotate means that the file cannot be rewritten, although it may still be readable.
@@ -39,6 +41,10 @@ type Stroke struct {
 	AuthorName string `json:"author_name,omitempty"`
 	// Subject is a short note, such as the document version the stroke was drawn on.
 	Subject string `json:"subject,omitempty"`
+	// StaysOnPage means that the stroke never adds a margin or a blank page, as in a shared layer.
+	StaysOnPage bool `json:"stays_on_page,omitempty"`
+	// IsIcon means that a note's box holds only an icon, which opens its text. The text may have any length.
+	IsIcon bool `json:"is_icon,omitempty"`
 }
 
 // strokeDictKey is the key of a custom entry in the annotation dictionary. The entry holds the original stroke.
@@ -64,7 +70,8 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 }
 
 // Write copies a PDF and adds the strokes as annotations. It skips invalid strokes and strokes on pages that do not
-// exist. If the input file causes the failure, the error wraps ErrCannotAnnotate.
+// exist. It widens the pages whose margin is used, and inserts blank pages (see ink.Paper).
+// If the input file causes the failure, the error wraps ErrCannotAnnotate.
 func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -87,7 +94,7 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	}
 	w := &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
 	byPage := map[int][]Stroke{}
-	if w.font, err = pdffont.New(fonts.NotoSansRegular, noteText(strokes)); err != nil {
+	if w.font, err = newNoteFont(strokes); err != nil {
 		return err
 	}
 	for _, s := range strokes {
@@ -95,8 +102,8 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 			byPage[s.Page] = append(byPage[s.Page], s)
 		}
 	}
-	for page, all := range byPage {
-		if err := w.annotatePage(page, all); err != nil {
+	for _, page := range slices.Backward(slices.Sorted(maps.Keys(byPage))) { // blank pages renumber the pages after them
+		if err := w.annotatePage(page, byPage[page]); err != nil {
 			return fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 		}
 	}
@@ -109,15 +116,19 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	return nil
 }
 
-// noteText returns the text of all notes among the strokes.
-func noteText(strokes []Stroke) string {
-	var all strings.Builder
+// newNoteFont returns the font subset for the notes among the strokes.
+func newNoteFont(strokes []Stroke) (*pdffont.Subset, error) {
+	var text strings.Builder
+	shaped := map[uint16]bool{}
 	for _, s := range strokes {
-		if s.Tool == ink.Note {
-			all.WriteString(s.Text)
+		if s.Tool == ink.Note && !s.IsIcon {
+			text.WriteString(s.Text)
+			for _, g := range slices.Concat(notetext.Glyphs(s.Stroke)...) {
+				shaped[g.ID] = true
+			}
 		}
 	}
-	return all.String()
+	return pdffont.New(fonts.NotoSansRegular, text.String(), slices.Collect(maps.Keys(shaped))...)
 }
 
 // annotationWriter adds objects to a PDF file.
@@ -127,25 +138,14 @@ type annotationWriter struct {
 	// multiplyRef is created on first use. All annotations share it.
 	multiplyRef          *types.IndirectRef
 	firstNewObjectNumber int
-	changedPages         []int // object numbers
+	changedPages         []int // object numbers of pages and page tree nodes
 }
 
-// annotatePage appends annotations to one page.
-func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
-	dict, ref, inherited, err := w.ctx.PageDict(noDeadline, number, false)
-	if err != nil {
-		return err
-	}
-	view := newPageTransform(inherited)
-	var annots types.Array
-	if old, ok := dict.Find("Annots"); ok {
-		if annots, err = w.ctx.DereferenceArray(old); err != nil {
-			return err
-		}
-	}
-	annots = slices.Clone(annots)
+// addAnnotations appends annotations to a page or a blank page.
+func (w *annotationWriter) addAnnotations(on *sheet, strokes []Stroke) error {
+	dicts, refs := map[string]types.Dict{}, map[string]types.IndirectRef{}
 	for _, s := range strokes {
-		a, err := w.buildAnnotation(s, view, *ref)
+		a, err := w.buildAnnotation(s, on.view, on.ref)
 		if err != nil {
 			return err
 		}
@@ -156,10 +156,16 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 		if err != nil {
 			return err
 		}
-		annots = append(annots, *at)
+		on.annots, dicts[s.ID], refs[s.ID] = append(on.annots, *at), a, *at
 	}
-	dict.Update("Annots", annots)
-	w.changedPages = append(w.changedPages, ref.ObjectNumber.Value())
+	for _, s := range strokes {
+		// A reply is not shown on the page, so the note joins a group. A group has the text of its primary annotation
+		// (ISO 32000-1, 12.5.6.2), so a highlight takes only one note.
+		if note, highlight := dicts[s.ID], dicts[s.AttachedTo]; note != nil && highlight != nil && highlight["Contents"] == nil {
+			note["IRT"], note["RT"], highlight["Contents"] = refs[s.AttachedTo], types.Name("Group"), note["Contents"]
+		}
+	}
+	on.dict["Annots"] = on.annots
 	return nil
 }
 
@@ -177,12 +183,11 @@ func (w *annotationWriter) buildAnnotation(s Stroke, view pageTransform, page ty
 	if err != nil {
 		return nil, err
 	}
-	c := s.RGB()
 	at := types.StringLiteral(types.DateString(s.Time()))
 	d := types.Dict{
 		"Type": types.Name("Annot"), "P": page, "Rect": view.toPDFRect(box), "NM": pdfString(s.ID), "T": pdfString(s.AuthorName),
 		"M": at, "CreationDate": at, "F": types.Integer(4), // Print flag
-		"C":  types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)},
+		"C":  colourArray(s.RGB()),
 		"AP": types.Dict{"N": *form}, strokeDictKey: pdfString(string(strokeJSON)),
 	}
 	if s.Text != "" {
@@ -211,10 +216,12 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 	case ink.Ellipse:
 		d["Subtype"], d["BS"] = types.Name("Circle"), border
 	case ink.Note:
-		c := s.RGB()
-		d["Subtype"] = types.Name("FreeText")
-		d["DA"] = pdfString(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), formatRGB(c)))
-		d["IT"] = types.Name("FreeTextTypewriter")
+		if d["C"] = colourArray(ink.NoteBackground); s.IsIcon {
+			d["Subtype"], d["Name"] = types.Name("Text"), types.Name("Comment")
+			return
+		}
+		d["Subtype"], d["BS"] = types.Name("FreeText"), types.Dict{"W": types.Integer(0)}
+		d["DA"] = types.StringLiteral(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), formatRGB(notetext.TextColour(s.Stroke))))
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
 		d["InkList"] = types.Array{view.applyAll(ink.SmoothPolyline(points, 0.1)...)}
@@ -222,7 +229,7 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 }
 
 // Read returns the strokes that Write stored in a file, in page and drawing order. It ignores other programs'
-// annotations.
+// annotations. A stroke that crosses onto a blank page is returned twice.
 func Read(src io.ReadSeeker) (out []Stroke, err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -247,7 +254,7 @@ func Read(src io.ReadSeeker) (out []Stroke, err error) {
 			continue // not an array
 		}
 		for _, o := range all {
-			if s, ok := readStroke(ctx, o); ok && s.Page == page {
+			if s, ok := readStroke(ctx, o); ok && s.Page <= page { // blank pages have no number of their own
 				out = append(out, s)
 			}
 		}

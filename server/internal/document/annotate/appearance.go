@@ -3,11 +3,11 @@ package annotate
 import (
 	"bytes"
 	"fmt"
-	"strings"
 
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/notetext"
 )
 
 // buildAppearanceStream draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if
@@ -26,7 +26,10 @@ func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v
 	if s.Tool.UsesMultiplyBlend() {
 		b.WriteString("/M gs\n")
 	}
-	if s.Tool == ink.Note {
+	switch {
+	case s.IsIcon:
+		box = drawIcon(&b, s.Stroke)
+	case s.Tool == ink.Note:
 		if len(points) != 2 {
 			return nil, box, nil
 		}
@@ -35,8 +38,8 @@ func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v
 			return nil, box, err
 		}
 		resources["Font"] = types.Dict{"F": *ref}
-		box = w.drawNote(&b, s, points[0])
-	} else {
+		box = drawNote(&b, s.Stroke)
+	default:
 		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) == 0 {
 			return nil, box, nil
@@ -99,23 +102,37 @@ func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
 	b.WriteString("h\n")
 }
 
-// drawNote draws a text note whose top left corner is the given point. The page transform flips the y axis, so the text
-// matrix flips it back.
-func (w *annotationWriter) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
-	size := s.Thickness()
-	widest, y := 0.0, at.Y
-	var text bytes.Buffer
-	for _, line := range strings.Split(s.Text, "\n") {
-		hex, width := w.font.Encode(line)
-		fmt.Fprintf(&text, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.NoteBaselineFactor), hex)
-		widest = max(widest, width*size)
-		y += size * ink.NoteLineHeightFactor
+// drawNote draws a text note and returns its box. The page transform flips the y axis, so the text matrix flips it back.
+func drawNote(b *bytes.Buffer, s ink.Stroke) ink.Box {
+	drawNoteBackground(b, s)
+	lines := notetext.Lines(s)
+	for i, glyphs := range notetext.Glyphs(s) {
+		// Shaping joins and reorders characters, so copying the text needs ActualText.
+		fmt.Fprintf(b, "/Span <</ActualText %s>> BDC BT /F %s Tf\n", pdfString(lines[i]).PDFString(), formatNumber(s.Thickness()))
+		for _, g := range glyphs {
+			fmt.Fprintf(b, "1 0 0 -1 %.2f %.2f Tm <%04x> Tj\n", g.X, g.Y, g.ID)
+		}
+		b.WriteString("ET EMC\n")
 	}
-	box := ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(ink.NotePadding)
-	// The background is multiplied with the page, so that a copy never hides any of the document's own text.
-	fmt.Fprintf(b, "q /M gs %s rg %s %s %s %s re f Q\n", formatRGB(ink.NoteBackground), formatNumber(box.MinX), formatNumber(box.MinY), formatNumber(box.MaxX-box.MinX), formatNumber(box.MaxY-box.MinY))
-	b.Write(text.Bytes())
-	return box
+	return s.Bounds()
+}
+
+// drawIcon draws a note with three bars in place of its text, and returns its box.
+func drawIcon(b *bytes.Buffer, s ink.Stroke) ink.Box {
+	drawNoteBackground(b, s)
+	inner := s.Bounds().Grow(-ink.NotePadding)
+	for _, y := range []float64{inner.MinY + 1, (inner.MinY + inner.MaxY) / 2, inner.MaxY - 1} {
+		b.WriteString(formatRectangle(ink.Box{MinX: inner.MinX, MinY: y, MaxX: inner.MaxX, MaxY: y}.Grow(0.5)) + " f\n")
+	}
+	return s.Bounds()
+}
+
+// drawNoteBackground fills a note's box, and selects the colour of its text. The background is multiplied with the page, so
+// that a copy never hides the document's own text or its watermark.
+func drawNoteBackground(b *bytes.Buffer, s ink.Stroke) {
+	fmt.Fprintf(b, "q /M gs %s rg\n", formatRGB(ink.NoteBackground))
+	drawPolygon(b, notetext.Background(s))
+	fmt.Fprintf(b, "f Q %s rg\n", formatRGB(notetext.TextColour(s)))
 }
 
 // newFormXObject creates a form XObject from a content stream.

@@ -133,3 +133,7 @@ func pdfString(s string) types.HexLiteral {
 func formatRGB(c ink.RGB) string {
 	return formatNumber(float64(c.R)/255) + " " + formatNumber(float64(c.G)/255) + " " + formatNumber(float64(c.B)/255)
 }
+
+func colourArray(c ink.RGB) types.Array {
+	return types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)}
+}

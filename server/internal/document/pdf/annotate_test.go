@@ -25,8 +25,9 @@ import (
 	"phonghop/test/prereq"
 )
 
-// emptyPagePDF creates a PDF with one empty page that has the given dictionary entries.
-func emptyPagePDF(t testing.TB, entries string) string {
+// emptyPagePDF creates a PDF with one empty page that has the given dictionary entries. Further objects are
+// numbered from 4.
+func emptyPagePDF(t testing.TB, entries string, objects ...string) string {
 	t.Helper()
 	var b bytes.Buffer
 	var at []int
@@ -38,6 +39,9 @@ func emptyPagePDF(t testing.TB, entries string) string {
 	object("<< /Type /Catalog /Pages 2 0 R >>")
 	object("<< /Type /Pages /Kids [3 0 R] /Count 1 >>")
 	object("<< /Type /Page /Parent 2 0 R " + entries + " >>")
+	for _, o := range objects {
+		object(o)
+	}
 	start := b.Len()
 	fmt.Fprintf(&b, "xref\n0 %d\n0000000000 65535 f \n", len(at)+1)
 	for _, o := range at {

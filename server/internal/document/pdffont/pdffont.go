@@ -33,8 +33,8 @@ type Subset struct {
 const unitsPerEm = 1000
 
 // New builds the subset of a font file for the characters of text. Characters missing from the font use its .notdef
-// glyph.
-func New(file []byte, text string) (*Subset, error) {
+// glyph. shaped lists further glyphs, such as ligatures.
+func New(file []byte, text string, shaped ...uint16) (*Subset, error) {
 	f := &Subset{glyphIDByRune: map[rune]uint16{}, widthByGlyphID: map[uint16]float64{}}
 	fullFont, err := sfnt.Parse(file)
 	if err != nil {
@@ -50,13 +50,15 @@ func New(file []byte, text string) (*Subset, error) {
 		if err != nil {
 			return nil, fmt.Errorf("pdffont: %w", err)
 		}
-		width, err := fullFont.GlyphAdvance(&buf, g, fixed.I(unitsPerEm), font.HintingNone)
+		f.glyphIDByRune[r] = uint16(g)
+	}
+	for _, g := range slices.AppendSeq(slices.Clone(shaped), maps.Values(f.glyphIDByRune)) {
+		width, err := fullFont.GlyphAdvance(&buf, sfnt.GlyphIndex(g), fixed.I(unitsPerEm), font.HintingNone)
 		if err != nil {
 			return nil, fmt.Errorf("pdffont: %w", err)
 		}
-		f.glyphIDByRune[r] = uint16(g)
-		f.widthByGlyphID[uint16(g)] = float64(width) / 64 / unitsPerEm
-		used[uint16(g)] = true
+		f.widthByGlyphID[g] = float64(width) / 64 / unitsPerEm
+		used[g] = true
 	}
 	if len(f.glyphIDByRune) == 0 {
 		return f, nil

@@ -23,6 +23,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
 )
 
@@ -91,7 +92,7 @@ func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.sendCopy(r, file, exportFileName(file.name, "kèm ghi chú"), strokes)
+	return h.sendCopy(r, file, exportFileName(protocol.SanitizeFileName(file.title)+".pdf", "kèm ghi chú"), strokes)
 }
 
 // sendCopy sends a copy of a document with annotations, and with the watermark if it is confidential.
@@ -166,7 +167,7 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 		}
 		for _, stroke := range placed {
 			if stroke.AuthorName = caller.Person.Name; shared {
-				stroke.AuthorName = annotations.ParticipantNames[stroke.Author]
+				stroke.AuthorName, stroke.StaysOnPage = annotations.ParticipantNames[stroke.Author], true
 			}
 			out = append(out, stroke)
 		}
@@ -174,14 +175,14 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote("copy", 1, 12, 200, "Bản sao có ghi chú, không thay bản gốc")), nil
 }
 
-// newMarginNote returns a server-generated note at the top of the first page, moved down by lineOffset lines.
-func newMarginNote(id string, version, lineOffset int, text string) annotate.Stroke {
+// newMarginNote returns a server-generated note at the top of the first page. x and width are in points.
+func newMarginNote(id string, version int, x, width float64, text string) annotate.Stroke {
 	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
-	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(lineOffset)*s.Thickness()*ink.NoteLineHeightFactor}}, false) // packing a single point cannot fail
-	return annotate.Stroke{Stroke: s}
+	s, _ = notetext.Fit(s, x, 6, width, ink.Box{MaxX: ink.MaxCoordinate, MaxY: ink.MaxCoordinate}) // any text fits
+	return annotate.Stroke{Stroke: s, StaysOnPage: true}
 }
 
 // mapStrokesToVersion converts the positions of pen strokes to the document version that is exported. Strokes drawn on
@@ -189,27 +190,23 @@ func newMarginNote(id string, version, lineOffset int, text string) annotate.Str
 // later versions are omitted.
 func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
 	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
-	for _, stroke := range strokes {
-		if stroke.Version > version {
-			continue
-		}
-		exported := annotate.Stroke{Stroke: stroke}
-		if oldVersion := stroke.Version; oldVersion < version {
-			m, ok := mapsByVersion[oldVersion]
-			if !ok {
-				if m, err = h.Documents.ReanchorMap(ctx, files[oldVersion], files[version]); err != nil {
-					return nil, err
-				}
-				mapsByVersion[oldVersion] = m
+	for _, s := range strokes {
+		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version {
+			if mapsByVersion[s.Version], err = h.Documents.ReanchorMap(ctx, files[s.Version], files[version]); err != nil {
+				return nil, err
 			}
-			var placed bool
-			if exported.Stroke, placed = m.MapStroke(stroke, version); !placed {
-				unplacedPages[oldVersion] = append(unplacedPages[oldVersion], stroke.Page)
-				continue
-			}
-			exported.Subject = "phiên bản " + strconv.Itoa(oldVersion)
 		}
-		out = append(out, exported)
+	}
+	placed := reanchor.Place(strokes, version, mapsByVersion)
+	for _, s := range strokes {
+		switch moved, ok := placed[s.ID]; {
+		case ok:
+			out = append(out, annotate.Stroke{Stroke: moved, Subject: "phiên bản " + strconv.Itoa(s.Version)})
+		case s.Version == version:
+			out = append(out, annotate.Stroke{Stroke: s})
+		case s.Version < version:
+			unplacedPages[s.Version] = append(unplacedPages[s.Version], s.Page)
+		}
 	}
 	if len(unplacedPages) > 0 {
 		out = append(out, marginNoteForUnplacedStrokes(unplacedPages, version))
@@ -233,7 +230,7 @@ func marginNoteForUnplacedStrokes(unplacedPages map[int][]int, version int) anno
 		}
 		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), oldVersion, strings.Join(names, ", ")))
 	}
-	return newMarginNote("left-behind", version, 1, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
+	return newMarginNote("left-behind", version, 216, 300, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
 }
 
 // Limits on the length of a margin note.

@@ -47,6 +47,7 @@ type DocumentHandler struct {
 // readableFile is a file that the caller may get. If rules is confidential, they may get only watermarked pages of it.
 type readableFile struct {
 	hash, name string
+	title      string // see engine.FoundFile
 	rules      meeting.Handling
 	request    confidential.Request
 }
@@ -100,7 +101,7 @@ func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.F
 	if err := h.Documents.CheckNotErased(f.hash); err != nil { // before any cache of responses
 		return f, err
 	}
-	f.name = found.Name
+	f.name, f.title = found.Name, found.Title
 	f.request = confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
 		HasRules: found.HasRules, LacksHandlingParam: form != confidential.FormExact && r.Query(protocol.HandlingParam) != "1"}
 	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {

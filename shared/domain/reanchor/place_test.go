@@ -1,0 +1,84 @@
+package reanchor_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/reanchor"
+)
+
+func boxStroke(tool ink.Tool, page int, x, y, w, h float64) ink.Stroke {
+	packed, _ := ink.Box{MinX: x, MinY: y, MaxX: x + w, MaxY: y + h}.Pack()
+	return ink.Stroke{Page: page, Version: 1, Tool: tool, Ink: packed}
+}
+
+func inVersion(version int, s ink.Stroke) ink.Stroke {
+	s.Version = version
+	return s
+}
+
+// describePlaces returns "page:x,y" for the first point of each stroke in version 3, or "-". A stroke's ID is its index.
+func describePlaces(m reanchor.Map, strokes ...ink.Stroke) string {
+	for i := range strokes {
+		strokes[i].ID = fmt.Sprint(i)
+	}
+	placed := reanchor.Place(strokes, 3, map[int]reanchor.Map{1: m, 2: m})
+	out := slices.Repeat([]string{"-"}, len(strokes))
+	for i, s := range strokes {
+		if points, err := ink.Unpack(placed[s.ID].Ink); err == nil {
+			out[i] = fmt.Sprintf("%d:%.0f,%.0f", placed[s.ID].Page, points[0].X, points[0].Y)
+		}
+	}
+	return strings.Join(out, " ")
+}
+
+func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
+	// Line n is at 80+20n. Line 2 changes, lines from 10 on move down by 100, and lines from 25 on go to page 2.
+	lines := uniqueLines(60)
+	old := paginate(lines)
+	lines[2] = "Nội dung mới"
+	m := reanchor.MapBetweenVersions(old, paginate(slices.Insert(lines, 10, "a", "b", "c", "d", "e")))
+	pen := func(x, y float64) ink.Stroke { return boxStroke(ink.Pen, 1, x, y, 20, 14) }
+	note := func(page int, y, h float64) ink.Stroke { return boxStroke(ink.Note, page, 603, y, 180, h) }
+	highlight := func(y float64) ink.Stroke { return boxStroke(ink.TextHighlight, 1, 72, y, 100, 14) }
+	attached := note(1, 500, 30)
+	attached.AttachedTo = "0"
+	for name, c := range map[string][2]string{
+		"two remarks":               {describePlaces(m, pen(700, 200), pen(700, 300)), "1:700,200 1:700,400"},
+		"remark at a page break":    {describePlaces(m, pen(700, 560), pen(560, 580), pen(610, 600)), "1:700,660 1:560,680 1:610,700"},
+		"remark at a changed line":  {describePlaces(m, pen(700, 120), pen(700, 140)), "- -"},
+		"arrow into the margin":     {describePlaces(m, boxStroke(ink.Arrow, 1, 300, 305, 450, 0)), "1:300,405"},
+		"note by its top edge":      {describePlaces(m, note(1, 254, 200)), "1:603,254"},
+		"note stays on the paper":   {describePlaces(m, note(1, 554, 250)), "1:603,592"},
+		"notes do not overlap":      {describePlaces(m, note(1, 654, 60), note(2, 74, 30)), "2:603,154 2:603,216"},
+		"attached note":             {describePlaces(m, highlight(580), attached), "2:72,80 2:603,0"},
+		"note attached later":       {describePlaces(m, highlight(580), inVersion(2, attached)), "2:72,80 2:603,74"},
+		"highlight of changed text": {describePlaces(m, highlight(120), attached), "- -"},
+		"no map":                    {describePlaces(reanchor.Map{}, pen(700, 200)), "-"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("%s: got %s, want %s", name, c[0], c[1])
+		}
+	}
+}
+
+func TestBlankPagesFollowTheirPage(t *testing.T) { // [W10a]
+	m := reanchor.Map{Pages: []int{2, 2, 0, 1}, Sizes: slices.Repeat([][2]float64{{600, 800}}, 4), TargetSizes: [][2]float64{{800, 400}, {600, 800}}}
+	blank := func(page int) ink.Stroke { return boxStroke(ink.BlankPage, page, 0, 800, 600, 800) }
+	pen := func(page int) ink.Stroke { return boxStroke(ink.Pen, page, 100, 1500, 20, 14) }
+	for name, c := range map[string][2]string{
+		"ink of two versions":    {describePlaces(m, blank(1), pen(1), inVersion(2, pen(1))), "2:0,800 2:100,1500 2:100,1500"},
+		"two pages became one":   {describePlaces(m, blank(1), blank(2), pen(2), inVersion(2, pen(2))), "2:0,800 - - -"},
+		"the target has its own": {describePlaces(m, blank(1), pen(1), inVersion(3, blank(2))), "- - -"},
+		"the page was deleted":   {describePlaces(m, blank(3), pen(3)), "- -"},
+		"another size":           {describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 1400, 100, 150)), "1:0,400 1:50,750 1:100,650"},
+		"a note does not fit":    {describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 900, 100, 500)), "- - -"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("%s: got %s, want %s", name, c[0], c[1])
+		}
+	}
+}
