@@ -45,7 +45,8 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				screen.OpenDocument = nav.OpenDocument
 				return screen
 			}
-			desk := deskscreen.New(nav.Stack, deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
+			desk := deskscreen.New(nav.Stack, deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave,
+				OnOpenDocument: nav.OpenDocument, OnOpenFile: nav.OpenFile,
 				Votes: newItemPanel(ctrl, votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save)), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
 				OpenErasures: erasefiles.Opener(ctrl.RoomAdmin)})
 			target := &fileDropTarget{Screen: desk}

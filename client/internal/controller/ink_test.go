@@ -312,16 +312,16 @@ func TestUndoRedoAndErase(t *testing.T) {
 		}
 	}
 	has(piece)
-	d.mustRevert(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	has(one, two)
-	d.mustRevert(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	has(one)
-	d.mustRevert(d.Annotations.RedoInk(id))
+	d.mustRevert(d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id)))
 	has(one, two)
-	d.mustRevert(d.Annotations.RedoInk(id))
+	d.mustRevert(d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id)))
 	has(piece)
 	for range 3 {
-		d.mustRevert(d.Annotations.UndoInk(id))
+		d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	}
 	has()
 	if v := d.Annotations.Ink(id); v.CanUndo || !v.CanRedo {
@@ -330,7 +330,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	has()
 	b.presentPage(t, 2)
-	if change, err := d.Annotations.RedoInk(id); err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
+	if change, err := d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id)); err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
 		t.Errorf("redo from another page: %+v, %v", change, err)
 	}
 }

@@ -70,7 +70,7 @@ func TestLibraryWorksOffline(t *testing.T) {
 	own := d.addFolderWithDocument(meeting.PrivateShelfID(servertest.Delegate), "Phát biểu", library.Audience{})
 	d.mustSucceed(d.Library.KeepOffline(kept.MeetingID, kept.Item, true))
 	d.mustSucceed(d.Reader.OpenDocument(own.MeetingID, own.Item, own.Document, 0, 2))
-	d.mustSucceed(d.Reader.ToggleBookmark(own.MeetingID))
+	d.mustSucceed(d.Reader.ToggleBookmark(own.MeetingID, d.Reader.CurrentPosition(own.MeetingID)))
 	d.Reader.LeaveReader(own.MeetingID)
 	for _, s := range []library.Source{kept, own} {
 		d.waitFor("the download", func() bool {

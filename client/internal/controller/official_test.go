@@ -13,10 +13,12 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/signing"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
@@ -75,6 +77,27 @@ func (d *testDevice) readOfficial(t *testing.T, target officialdocs.Target) []by
 	return data
 }
 
+// markOfficial stores a private stroke on a file, and returns more copies of it than fit in one message.
+func (d *testDevice) markOfficial(t officialdocs.Target) (marks []ink.Stroke) {
+	inkOn := func(hash string) annotations.InkView {
+		v := d.Reader.FileView(reader.File{DocumentRef: session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: hash}}, 1)
+		if v.IsReadOnly {
+			d.t.Fatal("a participant cannot write on the file")
+		}
+		return d.Annotations.InkAt(t.Meeting, v.Position)
+	}
+	packed, _ := ink.Box{MinX: 10, MinY: 10, MaxX: 90, MaxY: 20}.Pack()
+	d.mustSucceed(d.Annotations.AddStroke(t.Meeting, inkOn(t.Hash).Target, ink.Stroke{ID: "s", Tool: ink.Pen, Ink: packed}))
+	d.waitForMinutes(t.Meeting, "the stored stroke", func(officialdocs.View) bool { return inkOn(t.Hash).Private.Len() == 1 })
+	if inkOn("other").Private.Len() > 0 {
+		d.t.Error("the stroke is on another file")
+	}
+	for s := inkOn(t.Hash).Private.StrokesOnPage(1)[0]; len(marks) < 1000; marks = append(marks, s) {
+		s.ID = annotations.NewStrokeID()
+	}
+	return marks
+}
+
 func expectErrorCode(t *testing.T, err error, want string) {
 	t.Helper()
 	if got := device.ErrorCode(err); got != want {
@@ -110,11 +133,13 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất báo cáo."}))
 	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool { return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit })
 	expectErrorCode(t, awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }), "official_outdated")
-	chair.mustSucceed(chair.Official.Return(v.Target, "Trình bản có kết luận"))
+	marks := chair.markOfficial(v.Target)
+	chair.mustSucceed(chair.Official.Return(v.Target, "Trình bản có kết luận", marks...))
 	secretary.openFromInbox(m.id, official.StepSubmit)
 	v = secretary.waitForMinutes(m.id, "the reason", func(v officialdocs.View) bool {
-		return len(v.Remarks) == 2 && v.Remarks[0].Purpose == official.ReturnReason
+		return len(v.Remarks) == 2 && v.Remarks[0].Purpose == official.ReturnReason && len(v.Marks) == len(marks)
 	})
+	secretary.readOfficial(t, officialdocs.Target{Meeting: m.id, Ref: minutesRef, Hash: v.MarkedHash})
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(v.Target, time.Time{}, done) }))
 	issueOnPaper(t, m.id, secretary, chair, 0)
 

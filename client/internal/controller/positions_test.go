@@ -53,12 +53,12 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 
 	for _, page := range []int{10, 2, 4} {
 		d.mustSucceed(d.Reader.ShowPage(m.id, page))
-		d.mustSucceed(d.Reader.ToggleBookmark(m.id))
+		d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	}
 	if !d.Reader.View(m.id).Bookmarked {
 		t.Error("the page is not marked")
 	}
-	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
+	d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	marks := func() (out string) {
 		for _, b := range d.Reader.Bookmarks(m.id) {
 			out += fmt.Sprintf("%s %s %d;", b.ItemNumber, b.Title, b.Position.Place.Page)
@@ -91,12 +91,12 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 		return len(second.Reader.Bookmarks(m.id)) == 2 && second.Reader.LastReadPage(m.id, m.item, m.doc) == 25 && second.Reader.LastReadPage(m.id, m.item, other) == 7
 	})
 	second.mustSucceed(second.Reader.OpenDocument(m.id, m.item, m.doc, 0, 12))
-	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
+	second.mustSucceed(second.Reader.ToggleBookmark(m.id, second.Reader.CurrentPosition(m.id)))
 	second.Reader.LeaveReader(m.id)
 	d.waitFor("the second device's place", func() bool {
 		return len(d.Reader.Bookmarks(m.id)) == 3 && d.Reader.LastReadPage(m.id, m.item, m.doc) == 12
 	})
-	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
+	second.mustSucceed(second.Reader.ToggleBookmark(m.id, second.Reader.CurrentPosition(m.id)))
 	d.mustSucceed(d.Reader.ShowPage(m.id, 24))
 	d.waitFor("the mark taken away", func() bool { return len(d.Reader.Bookmarks(m.id)) == 2 })
 
@@ -152,7 +152,7 @@ func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 		d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
 		d.Reader.LeaveReader(m.id)
 	}
-	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
+	d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	v := d.Device.SessionView()
 	if v.PendingCommandCount != 1 || len(v.Outbox) != 3 {
 		t.Errorf("%d commands are reported as pending, %d are queued", v.PendingCommandCount, len(v.Outbox))

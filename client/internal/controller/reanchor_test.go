@@ -30,7 +30,7 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 	for page := 1; page <= 3; page++ {
 		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.meeting.id, b.meeting.item, b.meeting.doc, 2, page))
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 100, 110)))
-		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id))
+		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id, b.reader.Reader.CurrentPosition(b.meeting.id)))
 	}
 	b.reader.Reader.LeaveReader(b.meeting.id)
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
@@ -90,13 +90,13 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	// Removing a bookmark that moved to the new version removes it from its original version. Erasing creates a
 	// different stroke.
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 4))
-	d.mustSucceed(d.Reader.ToggleBookmark(id))
+	d.mustSucceed(d.Reader.ToggleBookmark(id, d.Reader.CurrentPosition(id)))
 	v := d.Annotations.Ink(id)
 	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.StrokesOnPage(4)[0]}}))
 	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateStrokeCount(), d.Reader.View(id).Bookmarked)
 	}
-	d.mustRevert(d.Annotations.UndoInk(id))
+	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}

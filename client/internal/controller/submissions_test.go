@@ -47,14 +47,10 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	if _, err := unit.Reader.Document(id, item, "0"+hash[1:]); device.ErrorCode(err) != protocol.CodeNotFound {
 		t.Errorf("a file that the user did not submit: %q", err)
 	}
-	looked := make(chan error, 1)
-	secretary.MeetingAdmin.SubmissionPageImage(id, item, waits()[0].Hash, 1, func(picture []byte, err error) {
-		if err == nil && len(picture) == 0 {
-			err = device.NewError("empty")
-		}
-		looked <- err
+	secretary.waitFor("the submitted file", func() bool {
+		d, _ := secretary.Reader.Document(id, item, hash)
+		return d != nil
 	})
-	secretary.mustSucceed(<-looked)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.ReturnSubmission{Item: item, Submission: waits()[0].ID, Text: "Thiếu phụ lục"}))
 	unit.waitFor("the word", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()

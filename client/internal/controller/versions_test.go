@@ -37,7 +37,7 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 	if _, none := d.Reader.Versions(id, b.meeting.item, "none"); none != nil {
 		t.Errorf("versions of an unknown document: %+v", none)
 	}
-	if got := d.Annotations.InkAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}}); got.Target.Layer != (meeting.LayerID{}) {
-		t.Errorf("ink at an invalid position: %+v", got.Target)
+	if got := d.Reader.ViewAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}}); !got.Position.IsZero() {
+		t.Errorf("view at an invalid position: %+v", got.Position)
 	}
 }

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/official"
@@ -107,7 +106,7 @@ func (s State) applySecretariatEvent(e Event) State {
 	case AnswerRecorded:
 		d.Answers = d.Answers.With(b.Answer)
 	case official.RemarkAdded:
-		d.Remarks = append(slices.Clip(d.Remarks), official.Remark{RemarkAdded: b, Action: e.action()})
+		d.Remarks = official.AppendRemark(d.Remarks, official.Remark{RemarkAdded: b, Action: e.action()})
 	default:
 		return s
 	}

@@ -90,6 +90,9 @@ func (s State) IsOfficialFrozen(ref OfficialRef) bool {
 func (s State) OfficialRemarks(who PersonID, ref OfficialRef) (out []official.Remark) {
 	w := s.OfficialViewer(who, ref)
 	for _, r := range s.Secretariat[ref.Item].Remarks {
+		if v, _ := s.OfficialDocument(ref).Version(r.Version); r.Purpose == official.ReturnMarks && v.Returned.At.IsZero() {
+			continue // the marked file has been replaced
+		}
 		if r.Type == ref.Type && r.Key == ref.Key && (w.IsSecretary || w.IsChair || w.IsMember && r.By == who) {
 			out = append(out, r)
 		}

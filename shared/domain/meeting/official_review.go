@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
@@ -32,7 +33,9 @@ type (
 		OfficialRef
 		Version int    `json:"version"`
 		Hash    string `json:"hash"`
-		Reason  string `json:"reason"`
+		Reason  string `json:"reason"` // may be empty if there are marks
+		// Marks are the chair's annotations on the file. The chair repeats the command with those that do not fit in one message.
+		Marks []ink.Stroke `json:"marks,omitempty"`
 	}
 	// CorrectOfficial starts a new version after an approved or issued one. A secretary may send it. An issued version
 	// stays in force until the new one is issued.
@@ -186,6 +189,7 @@ func (c CommentOnOfficial) decide(o officialDecision) error {
 
 func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
 	all := append(slices.Clip(o.state.Secretariat[o.ref.Item].Remarks), official.Remark{RemarkAdded: r, Action: official.Action{By: o.actor.Person, At: o.now}})
+	all = slices.DeleteFunc(all, func(r official.Remark) bool { return r.Purpose == official.ReturnMarks }) // see addMarks
 	if encoded, err := json.Marshal(all); err != nil || len(encoded) > maxSize {
 		return newRefusal(TooMany, "remarks")
 	}
@@ -193,13 +197,13 @@ func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
 	return nil
 }
 
-// recordWithReason records an event together with its mandatory reason.
-func (o officialDecision) recordWithReason(e official.Event, purpose official.RemarkPurpose, reason string) error {
+// recordWithReason records an event together with its reason, which is mandatory unless hasMarks is true.
+func (o officialDecision) recordWithReason(e official.Event, purpose official.RemarkPurpose, reason string, hasMarks bool) error {
 	body, ok := text.CleanParagraphs(reason, 0, official.MaxRemarkText)
 	switch {
 	case !ok:
 		return newRefusal(Invalid, "reason")
-	case body == "":
+	case body == "" && !hasMarks:
 		return newRefusal(NeedsReason, "reason")
 	}
 	o.record(e)
@@ -210,12 +214,49 @@ func (c ReturnOfficial) decide(o officialDecision) error {
 	switch {
 	case c.Hash != o.version.File.Hash:
 		return newRefusal(ChangedSinceRead, "hash")
+	case o.version.Returned.By == o.actor.Person:
+		return o.addMarks(c.Marks)
 	case !o.version.Returned.At.IsZero():
 		return nil
 	case o.version.State != official.Submitted:
 		return o.badState()
 	}
-	return o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason)
+	if err := o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason, len(c.Marks) > 0); err != nil {
+		return err
+	}
+	return o.addMarks(c.Marks)
+}
+
+// addMarks records the marks that the current return does not have yet.
+func (o officialDecision) addMarks(marks []ink.Stroke) error {
+	isKnown, size, otherSize := map[string]bool{}, 0, 0
+	for _, r := range o.state.Secretariat[o.ref.Item].Remarks {
+		if !r.HasMarksOn(o.target) {
+			otherSize += official.MarksSize(r.Marks...)
+		} else if o.version.State == official.Draft { // otherwise they belong to the previous return
+			for _, s := range r.Marks {
+				isKnown[s.ID], size = true, size+official.MarksSize(s)
+			}
+		}
+	}
+	var added []ink.Stroke
+	for _, s := range marks {
+		s.Author, s.At = "", 0
+		s, err := s.Normalize()
+		if err != nil || s.Version != 1 || s.Page > o.version.File.Pages {
+			return newRefusal(Invalid, "marks")
+		}
+		if !isKnown[s.ID] {
+			isKnown[s.ID], size, added = true, size+official.MarksSize(s), append(added, s)
+		}
+	}
+	if size > official.MaxMarksSize || size+otherSize > official.MaxStreamMarksSize {
+		return newRefusal(TooMany, "marks")
+	}
+	if len(added) > 0 {
+		o.emitTo(SecretariatStream(o.ref.Item), official.RemarkAdded{Target: o.target, Purpose: official.ReturnMarks, Marks: added})
+	}
+	return nil
 }
 
 func (c CorrectOfficial) decide(o officialDecision) error {
@@ -230,7 +271,7 @@ func (c CorrectOfficial) decide(o officialDecision) error {
 		return newRefusal(TooMany, "versions")
 	}
 	o.target.Version++
-	return o.recordWithReason(official.CorrectionStarted{Target: o.target}, official.CorrectionReason, c.Reason)
+	return o.recordWithReason(official.CorrectionStarted{Target: o.target}, official.CorrectionReason, c.Reason, false)
 }
 
 func (c ApproveOfficial) decide(o officialDecision) error {

@@ -1,9 +1,11 @@
 package official
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 )
@@ -91,6 +93,7 @@ type RemarkAdded struct {
 	ID      string        `json:"id,omitempty"` // of a comment
 	Purpose RemarkPurpose `json:"purpose"`
 	Text    string        `json:"text"`
+	Marks   []ink.Stroke  `json:"marks,omitempty"` // only for ReturnMarks
 }
 
 // Kind returns the event's stored name, which must never change.
@@ -115,6 +118,7 @@ type RemarkPurpose string
 const (
 	Comment          RemarkPurpose = "comment"
 	ReturnReason     RemarkPurpose = "return"
+	ReturnMarks      RemarkPurpose = "marks" // annotations on the file of the preceding return
 	CorrectionReason RemarkPurpose = "correction"
 )
 
@@ -122,6 +126,25 @@ const (
 type Remark struct {
 	RemarkAdded
 	Action
+}
+
+// HasMarksOn reports whether the remark holds marks on any version of the target's document.
+func (r Remark) HasMarksOn(t Target) bool {
+	return r.Purpose == ReturnMarks && r.Type == t.Type && r.Key == t.Key
+}
+
+// AppendRemark returns the remarks with one more. A return removes the marks of the document's previous return.
+func AppendRemark(all []Remark, r Remark) []Remark {
+	return append(slices.DeleteFunc(slices.Clone(all), func(o Remark) bool { return r.Purpose == ReturnReason && o.HasMarksOn(r.Target) }), r)
+}
+
+// MarksSize returns the bytes of the strokes in a JSON array.
+func MarksSize(marks ...ink.Stroke) (size int) {
+	for _, s := range marks {
+		encoded, _ := json.Marshal(s) // cannot fail for numbers and strings
+		size += len(encoded) + 1
+	}
+	return size
 }
 
 // Apply returns the documents after an event. It ignores an event for any version but the newest.

@@ -22,6 +22,8 @@ const (
 	MaxSerial            = 9999      // highest number of a kind in a year; the letterhead has space for four digits
 	MaxRemarkText        = 2000      // runes
 	MaxRemarksSize       = 512 << 10 // bytes of the remarks in one stream; comments may use half of it
+	MaxMarksSize         = 256 << 10 // bytes of the marks of one return, as MarksSize counts them
+	MaxStreamMarksSize   = 1 << 20   // likewise, in one stream
 	MaxCommentsPerPerson = 10        // per version
 	MaxCommentPeriod     = 90 * 24 * time.Hour
 )

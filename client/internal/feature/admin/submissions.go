@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"time"
@@ -145,16 +144,4 @@ func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemI
 		doc = next.ID
 	}
 	return svc.device.Submit(meetingID, meeting.AcceptSubmission{Item: item, Submission: submission, Document: doc, Title: title, Type: kind})
-}
-
-// SubmissionPageImage fetches a page of a submission as PNG or JPEG. done is called once, on any goroutine.
-func (svc *MeetingService) SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(image []byte, err error)) {
-	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		ref := session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
-		if login := svc.device.CurrentLogin(); login != nil && page == 1 {
-			login.Session.ReportOpened(ref)
-		}
-		image, err := session.Fetch(ctx, s, ref.PageImage(page, protocol.WidthLarge))
-		return image.Data, err
-	})
 }

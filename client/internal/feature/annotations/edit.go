@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/cache"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -154,16 +155,20 @@ func (svc *Service) pushUndo(meetingID string, target StrokeDestination, edit in
 // they could not be moved there.
 type InkChange struct{ Removed, Added []ink.Stroke }
 
-// UndoInk undoes the user's last edit in the open document, on whichever page and layer that was.
-func (svc *Service) UndoInk(meetingID string) (InkChange, error) { return svc.revert(meetingID, false) }
+// UndoInk undoes the user's last edit in the document at a position, on whichever page and layer that was.
+func (svc *Service) UndoInk(meetingID string, at agenda.Position) (InkChange, error) {
+	return svc.revert(meetingID, at, false)
+}
 
 // RedoInk repeats the last edit undone by UndoInk.
-func (svc *Service) RedoInk(meetingID string) (InkChange, error) { return svc.revert(meetingID, true) }
+func (svc *Service) RedoInk(meetingID string, at agenda.Position) (InkChange, error) {
+	return svc.revert(meetingID, at, true)
+}
 
 // revert submits the inverse of the newest edit on one stack, and puts it on the other. An edit that is refused is
 // dropped, so that it does not block the earlier ones.
-func (svc *Service) revert(meetingID string, isRedo bool) (InkChange, error) {
-	before := svc.Ink(meetingID)
+func (svc *Service) revert(meetingID string, at agenda.Position, isRedo bool) (InkChange, error) {
+	before := svc.InkAt(meetingID, at)
 	svc.mu.Lock()
 	h := cmp.Or(svc.undoHistories[undoHistoryKeyOf(meetingID, before.Target)], &undoHistory{})
 	from, to := &h.undoStack, &h.redoStack
@@ -185,7 +190,7 @@ func (svc *Service) revert(meetingID string, isRedo bool) (InkChange, error) {
 	svc.mu.Lock()
 	*to = append(*to, edit)
 	svc.mu.Unlock()
-	return InkChange{before.asDisplayed(edit.removed), svc.Ink(meetingID).asDisplayed(edit.added)}, nil
+	return InkChange{before.asDisplayed(edit.removed), svc.InkAt(meetingID, at).asDisplayed(edit.added)}, nil
 }
 
 func (v InkView) asDisplayed(strokes []ink.Stroke) (out []ink.Stroke) {

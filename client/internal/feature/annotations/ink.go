@@ -20,9 +20,13 @@ const (
 	messageKeyLayerHidden      = "ink.why_hidden"
 )
 
-// Ink returns the annotations on the page being read.
+// Ink returns the annotations at the user's position in the meeting, to which the commands on the shared layer apply.
 func (svc *Service) Ink(meetingID string) InkView {
-	pos := svc.reader.CurrentPosition(meetingID)
+	return svc.InkAt(meetingID, svc.reader.CurrentPosition(meetingID))
+}
+
+// InkAt returns the annotations at the position of a reader.View.
+func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	svc.mu.Lock()
 	shared, pen := svc.sharedLayerPageByMeeting[meetingID], svc.pen
 	svc.mu.Unlock()
@@ -284,15 +288,4 @@ func (svc *Service) MyNotes(meetingID string) []AnnotatedPageRow {
 		}
 	}
 	return out
-}
-
-// InkAt returns a read-only view of the annotations at a position, including those moved there from earlier versions of
-// the document.
-func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
-	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	if pos.IsZero() || agenda.ResolvePosition(s.State, pos) != pos {
-		return InkView{}
-	}
-	v := svc.inkAt(s, pos)
-	return InkView{Target: v.Target, Me: v.Me, Private: v.Private, Shared: v.Shared}
 }

@@ -147,3 +147,9 @@ type AnnotatedPageRow struct {
 	Text          string // text of the first text note on the page
 	OnOldVersion  bool   // the strokes could not be re-anchored to the latest version
 }
+
+// WithoutSharing returns the view for a reader in which the user writes only privately.
+func (v InkView) WithoutSharing() InkView {
+	v.Target.IsShared, v.CanWriteSharedLayer, v.CanUseLaser, v.CanHide, v.Authors = false, false, false, false, nil
+	return v
+}

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
@@ -38,6 +39,7 @@ type cachedStatus struct {
 	ref       meeting.OfficialRef
 	document  official.Document       // the device's state when the request started
 	notice    protocol.OfficialNotice // likewise, if the device does not have the meeting
+	remarks   int                     // likewise, their number on a secretary's device; marks may arrive after the return
 	stale     bool
 	status    protocol.OfficialStatus
 	errorCode string
@@ -91,13 +93,13 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	if svc.cached == nil || svc.cached.meetingID != c.ID || svc.cached.ref != ref {
 		svc.cached = &cachedStatus{meetingID: c.ID, ref: ref, stale: true}
 	}
-	document := c.State.OfficialDocument(ref)
+	document, remarks := c.State.OfficialDocument(ref), len(c.State.Secretariat[ref.Item].Remarks)
 	notice, _, isReceived := receivedNotice(c, ref)
 	switch {
 	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
 		svc.cached.stale = true
-	case svc.cached.stale || notice != svc.cached.notice || !reflect.DeepEqual(document, svc.cached.document):
-		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, status: svc.cached.status}
+	case svc.cached.stale || notice != svc.cached.notice || remarks != svc.cached.remarks || !reflect.DeepEqual(document, svc.cached.document):
+		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, remarks: remarks, status: svc.cached.status}
 		svc.cached = fetch
 	}
 	return *svc.cached, fetch
@@ -128,9 +130,25 @@ func (svc *Service) Comment(t Target, text string) error {
 	return svc.submitCommand(t, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: uuid.NewString(), Text: text})
 }
 
-// Return sends the submitted file back to the secretaries.
-func (svc *Service) Return(t Target, reason string) error {
-	return svc.submitCommand(t, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
+// maxMarksPerCommand is the bytes of marks that fit in one message beside the longest reason.
+const maxMarksPerCommand = protocol.MaxClientMessage - 16<<10
+
+// Return sends the submitted file back to the secretaries, with a copy of the user's marks on it.
+func (svc *Service) Return(t Target, reason string, marks ...ink.Stroke) error {
+	if official.MarksSize(marks...) > official.MaxMarksSize {
+		return specificError(&meeting.Refusal{Code: meeting.TooMany, What: "marks"})
+	}
+	cmd, size := meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason}, 0
+	for _, s := range marks {
+		if size > 0 && size+official.MarksSize(s) > maxMarksPerCommand {
+			if err := svc.submitCommand(t, cmd); err != nil {
+				return err
+			}
+			cmd.Marks, size = nil, 0
+		}
+		cmd.Marks, size = append(cmd.Marks, s), size+official.MarksSize(s)
+	}
+	return svc.submitCommand(t, cmd)
 }
 
 // StartCorrection starts a new version after an approved or issued one.
@@ -235,6 +253,7 @@ var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.Invalid, What: "scan"}:                   "official_not_a_scan",
 	{Code: meeting.BadState, What: "comments"}:              "official_comments_closed",
 	{Code: meeting.TooMany, What: "comments"}:               "official_too_many_comments",
+	{Code: meeting.TooMany, What: "marks"}:                  "official_too_many_marks",
 	{Code: meeting.TooMany, What: "remarks"}:                "official_too_many_comments",
 }
 

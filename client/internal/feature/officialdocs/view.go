@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -101,6 +102,9 @@ type View struct {
 	Blanks               []string
 	HasTemplate          bool
 	StatusErrorCode      string
+	// Marks are the chair's annotations on the returned file, whose hash is MarkedHash. Both are empty after the next submission.
+	Marks      []ink.Stroke
+	MarkedHash string
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -186,10 +190,11 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		}
 	}
 	for _, r := range slices.Backward(status.Remarks) {
-		if r.Version == v.Version {
+		if r.Version == v.Version && r.Purpose != official.ReturnMarks {
 			out.Remarks = append(out.Remarks, Remark{milestone(r.Action), r.Purpose, r.Text})
 		}
 	}
+	out.Marks, out.MarkedHash = marksOn(v, status)
 	out.Outdated = status.Outdated && v.State == official.Submitted && status.Document.Latest().File == v.File
 	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
 	out.ChangedSinceApproval = status.Outdated && canStillAct && status.Document.Latest().File == v.File
@@ -223,4 +228,23 @@ func (v View) UnapprovedItemNumbers() (out []string) {
 		}
 	}
 	return out
+}
+
+// marksOn returns the marks of a returned version and their file, unless the status is about an earlier submission.
+func marksOn(v official.Version, status protocol.OfficialStatus) (marks []ink.Stroke, hash string) {
+	for _, r := range status.Remarks {
+		if len(r.Marks) > 0 && v.State == official.Draft && r.Version == v.Version && status.Document.Latest().File == v.File {
+			marks, hash = append(marks, r.Marks...), v.File.Hash
+		}
+	}
+	return marks, hash
+}
+
+// MarkedPages returns the pages that have Marks, in order.
+func (v View) MarkedPages() (pages []int) {
+	for _, s := range v.Marks {
+		pages = append(pages, s.Page)
+	}
+	slices.Sort(pages)
+	return slices.Compact(pages)
 }

@@ -49,7 +49,10 @@ func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string)
 	if code := view.BlockedCode(meetingID, item, rules); code != "" {
 		return nil, device.NewError(code)
 	}
-	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
+	_, isAnswer := view.Meetings[meetingID].AnswerFileName(view.Me.ID, hash)
+	_, isSubmission := view.Meetings[meetingID].FindSubmission(view.Me.ID, item, hash)
+	allowed := isAnswer || isSubmission ||
+		hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
 		slices.ContainsFunc(view.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) ||
 		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
 			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash

@@ -1,6 +1,7 @@
 package reader
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -36,4 +37,12 @@ func (c meetingContext) fillReadAheadLimit(meetingID string, out *View) {
 	out.ReadingAheadForbidden = cur != "" && c.State.Contents[cur].FollowersHeld
 	out.LastAllowedPage = maxAllowedPage(c.View, meetingID, out.Position)
 	out.CanForbidReadingAhead = cur != "" && c.WouldCommandChangeState(meeting.HoldFollowers{Item: cur, On: !out.ReadingAheadForbidden})
+}
+
+// CheckReadingAhead returns an error if the chair does not let the user turn to a page.
+func (v View) CheckReadingAhead(page int) error {
+	if v.LastAllowedPage > 0 && page > v.LastAllowedPage {
+		return device.NewError(codeReadingAheadForbidden)
+	}
+	return nil
 }

@@ -54,6 +54,7 @@ type View struct {
 	UserPresentedInCurrentItem bool
 	HasNewerVersion            bool
 	CanGoBack, CanGoForward    bool
+	IsReadOnly                 bool // notes and bookmarks cannot be stored
 	Bookmarked                 bool
 	// BookmarkedPages lists this document's bookmarked pages in order.
 	BookmarkedPages []int

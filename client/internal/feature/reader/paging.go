@@ -10,12 +10,13 @@ import (
 // View returns the view model of the reader for a meeting.
 func (svc *Service) View(meetingID string) View {
 	svc.mu.Lock()
-	f := svc.updateFollowState(meetingID)
+	f, history := svc.updateFollowState(meetingID), *svc.navigationOf(meetingID)
 	svc.mu.Unlock()
 	v := svc.device.SessionView()
 	out := readerView(v, meetingID, f, svc.device.Now())
+	out.CanGoBack, out.CanGoForward = len(history.backStack) > 0, len(history.forwardStack) > 0
 	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
-	return svc.addHistoryAndBookmarksToView(meetingID, out)
+	return svc.withBookmarks(meetingID, out)
 }
 
 // TurnPage moves by delta pages within the open document. If the user controls the presentation and follows the
@@ -35,8 +36,8 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 	if v.Position.IsZero() || page == v.Page {
 		return nil
 	}
-	if v.LastAllowedPage > 0 && page > v.LastAllowedPage {
-		return device.NewError(codeReadingAheadForbidden)
+	if err := v.CheckReadingAhead(page); err != nil {
+		return err
 	}
 	if v.CanTurnPageForAll {
 		to := v.Position

@@ -222,10 +222,9 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 	return nil
 }
 
-// ToggleBookmark adds or removes a bookmark on the current page, on all the user's devices. It fails with too_many if
+// ToggleBookmark adds or removes a bookmark on a page, on all the user's devices. It fails with too_many if
 // the limit is reached.
-func (svc *Service) ToggleBookmark(meetingID string) (err error) {
-	pos := svc.View(meetingID).Position
+func (svc *Service) ToggleBookmark(meetingID string, pos agenda.Position) (err error) {
 	if pos.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
@@ -291,12 +290,10 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	return out
 }
 
-// addHistoryAndBookmarksToView adds the history and bookmark state to a reader view.
-func (svc *Service) addHistoryAndBookmarksToView(meetingID string, v View) View {
+// withBookmarks adds the bookmark state to a reader view.
+func (svc *Service) withBookmarks(meetingID string, v View) View {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	p := svc.navigationOf(meetingID)
-	v.CanGoBack, v.CanGoForward = len(p.backStack) > 0, len(p.forwardStack) > 0
 	if v.Position.IsZero() {
 		return v
 	}

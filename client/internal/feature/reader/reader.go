@@ -20,15 +20,7 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	}
 	pos := f.Position()
 	out.ItemRow = c.BuildItemRow(pos.Item)
-	d, _ := c.State.Contents[pos.Item].Document(pos.Place.Document)
-	shown, _ := d.Version(pos.Place.Version)
-	out.Document = c.BuildDocumentRow(pos.Item, d)
-	out.DocumentHash, out.Page, out.PageCount = shown.Hash, pos.Place.Page, shown.Pages
-	if out.Document.BlockedCode != "" {
-		out.DocumentHash = ""
-	}
-	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
-	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
+	c.fillDocument(&out)
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
 	out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
 	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
@@ -53,4 +45,18 @@ func (c meetingContext) fillPresenterActions(out *View) {
 
 func (c meetingContext) hasFollowerCounts() bool {
 	return c.State.Current != "" && !c.IsCurrentItemHidden() && (c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
+}
+
+// fillDocument describes the document at out.Position.
+func (c meetingContext) fillDocument(out *View) {
+	pos := out.Position
+	d, _ := c.State.Contents[pos.Item].Document(pos.Place.Document)
+	shown, _ := d.Version(pos.Place.Version)
+	out.Document = c.BuildDocumentRow(pos.Item, d)
+	out.DocumentHash, out.Page, out.PageCount = shown.Hash, pos.Place.Page, shown.Pages
+	if out.Document.BlockedCode != "" {
+		out.DocumentHash = ""
+	}
+	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
+	out.HasPreviousPage, out.HasNextPage = out.Page > 1, out.Page < out.PageCount
 }

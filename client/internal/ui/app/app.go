@@ -94,7 +94,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	s := a.Shell
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
-	a.Home = homescreen.Area{Shell: s, Services: services.Home,
+	a.Home = homescreen.Area{Shell: s, Services: services.Home, OpenFile: a.Reader.OpenFile,
 		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits,
 		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Reports.OpenFromList,
 		OpenConsultation: a.Consultations.Open, OpenTask: a.Tasks.OpenTask, TaskCard: a.Tasks.TaskCard, NewCover: a.Covers.New}
@@ -110,13 +110,14 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
-	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary}
+	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
+		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch, OpenPage: a.openPage}
-	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison}
+	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {
 		a.Agenda.OpenExports, a.Settings.OpenExports = a.Exports.Open, func() { a.Exports.Open("") }
@@ -126,7 +127,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	if a.Signing.CanSign() {
 		a.Reports.OpenSignDialog = a.openSignDialog
 	}
-	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin}
+	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin, OpenFile: a.Reader.OpenFile}
 }
 
 // FirstView implements shell.Router.

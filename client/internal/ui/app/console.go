@@ -13,7 +13,8 @@ import (
 // unavailable console stays nil, which hides its button.
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole}
+	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
+		OpenFile: a.Reader.OpenFile}
 	if consoles.Secretary != nil {
 		open := func(id string) {
 			a.Shell.PushConsole("role.secretary", func() shell.Console { return consoles.Secretary(id, window, links) })

@@ -10,7 +10,7 @@ import (
 // connectConsultations connects the screens for written opinions with the other areas, which must be set up already.
 func (a *App) connectConsultations(services consultationscreen.Services) {
 	c := &a.Consultations
-	*c = consultationscreen.Area{Shell: a.Shell, Services: services, OpenDocument: a.Reader.OpenDocument,
+	*c = consultationscreen.Area{Shell: a.Shell, Services: services, OpenDocument: a.Reader.OpenDocument, OpenFile: a.Reader.OpenFile,
 		OfficialSection: a.Reports.ConsultationSection, OpenSecretaryConsole: a.Home.OpenSecretaryConsole}
 	if a.Signing.CanSign() {
 		c.OpenSignDialog = func(id string, target protocol.SigningTarget, title string) {

@@ -3,7 +3,6 @@ package comparescreen
 
 import (
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/shell"
@@ -14,6 +13,9 @@ import (
 type Area struct {
 	Shell *shell.Shell
 	Services
+
+	// EmbedReader creates one of the two readers. Package app sets it.
+	EmbedReader func(display.ReaderOptions) display.Reader
 }
 
 // Open compares two versions of a document: the version that position refers to and the previous version. The
@@ -24,15 +26,13 @@ func (a *Area) Open(meetingID string, position agenda.Position) {
 
 // OpenSideBySide shows the page at position beside another document of the meeting, which the user chooses first.
 func (a *Area) OpenSideBySide(meetingID string, position agenda.Position) {
-	a.Shell.Push(newSideBySidePage(a, meetingID, position))
+	a.chooseDocument(meetingID, func(other agenda.Position) { a.Shell.Push(newSideBySidePage(a, meetingID, position, other)) })
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Agenda       AgendaService
-	Reader       ReaderService
-	Ink          InkService
-	LoadDocument display.DocumentLoader
+	Agenda AgendaService
+	Reader ReaderService
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
@@ -42,15 +42,10 @@ type AgendaService interface {
 
 // ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
-	View(meetingID string) reader.View
+	ViewAt(meetingID string, at agenda.Position) reader.View
 	LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int
 	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
 	// there is none.
 	PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, oldVersion, newVersion int) (pages []int, known bool)
-}
-
-// InkService is the part of annotations.Service that this package uses.
-type InkService interface {
-	InkAt(meetingID string, position agenda.Position) annotations.InkView
 }

@@ -32,21 +32,21 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	_, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.TabletSize)
 	want := func(what string, old, now int) {
 		t.Helper()
-		if c.older.pageView.Page() != old || c.newer.pageView.Page() != now {
-			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.older.pageView.Page(), c.newer.pageView.Page(), old, now)
+		if c.readers[0].PageView().Page() != old || c.readers[1].PageView().Page() != now {
+			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), old, now)
 		}
 	}
-	if c.older.version.Number != 2 || c.newer.version.Number != 3 {
-		t.Fatalf("versions %d and %d", c.older.version.Number, c.newer.version.Number)
+	if c.older.Number != 2 || c.newer.Number != 3 {
+		t.Fatalf("versions %d and %d", c.older.Number, c.newer.Number)
 	}
 	want("at first", 6, 6)
 	c.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	want("turned", 7, 7)
 	c.shiftOlderVersionPages(-2)
 	want("the old one moved", 5, 7)
-	c.newer.pageView.OnPageTurn(8)
+	c.readers[1].PageView().OnPageTurn(8)
 	want("turned by the new one", 6, 8)
-	c.older.pageView.OnPageTurn(2)
+	c.readers[0].PageView().OnPageTurn(2)
 	want("turned by the old one", 2, 4)
 	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 1}))
 	if c.currentPair() != (pagePair{0, 1}) {
@@ -62,13 +62,13 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	}
 	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 6}))
 	c.selectOlderVersion(c.versions[0])
-	if c.older.version.Number != 1 || c.manualPageOffset != 0 {
-		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.manualPageOffset)
+	if c.older.Number != 1 || c.manualPageOffset != 0 {
+		t.Errorf("compares with version %d, shifted by %d", c.older.Number, c.manualPageOffset)
 	}
 	want("with the first version", 6, 6)
-	c.older.pageView.ZoomBy(2)
-	c.older.pageView.OnViewportMoved(c.older.pageView.VisibleRect())
-	if a, b := c.older.pageView.Zoom(), c.newer.pageView.Zoom(); a/b > 1.02 || b/a > 1.02 {
+	c.readers[0].PageView().ZoomBy(2)
+	c.readers[0].PageView().OnViewportMoved(c.readers[0].PageView().VisibleRect())
+	if a, b := c.readers[0].PageView().Zoom(), c.readers[1].PageView().Zoom(); a/b > 1.02 || b/a > 1.02 {
 		t.Errorf("zoom levels differ: %v and %v", a, b)
 	}
 }
@@ -84,8 +84,8 @@ func TestComparePairsPagesByText(t *testing.T) {
 	s.Redraw()
 	want := func(what string, p pagePair) {
 		t.Helper()
-		if c.currentPair() != p || p.olderPage > 0 && c.older.pageView.Page() != p.olderPage || p.newerPage > 0 && c.newer.pageView.Page() != p.newerPage {
-			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.older.pageView.Page(), c.newer.pageView.Page(), p)
+		if c.currentPair() != p || p.olderPage > 0 && c.readers[0].PageView().Page() != p.olderPage || p.newerPage > 0 && c.readers[1].PageView().Page() != p.newerPage {
+			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), p)
 		}
 	}
 	want("with the words", pagePair{5, 6})
@@ -95,7 +95,7 @@ func TestComparePairsPagesByText(t *testing.T) {
 	want("what is gone", pagePair{7, 0})
 	c.turnPages(1)
 	want("behind it", pagePair{8, 8})
-	c.older.pageView.OnPageTurn(1)
+	c.readers[0].PageView().OnPageTurn(1)
 	want("turned by the old one", pagePair{1, 2})
 	c.turnPages(-1)
 	want("the cover", pagePair{0, 1})
@@ -155,7 +155,7 @@ func TestCompareWithOneVersionDoesNotPanic(t *testing.T) {
 	c := newComparePage(areaUnderTest(s), "m", screentest.ViewFollowingPresenter().Position)
 	s.Push(c)
 	c.showPairAtIndex(3)
-	c.retryLoading()
+	c.alignmentMenu()
 	s.Pop()
 }
 
@@ -169,11 +169,11 @@ func TestCompareScreenshots(t *testing.T) {
 	}{
 		{"compare-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) { c.shiftOlderVersionPages(-1) }},
 		{"compare-cover-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) {
-			c.Reader.(*screentest.Fake).PageMappingToReturn = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
-			c.Shell.Redraw()
+			c.area.Reader.(*screentest.Fake).PageMappingToReturn = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
+			c.area.Shell.Redraw()
 			c.showPairAtIndex(0)
 		}},
-		{"compare-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(c *comparePage) { c.showOlderVersion = true; c.Shell.Redraw() }},
+		{"compare-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(c *comparePage) { c.activate(0) }},
 		{"compare-vi-phone-200", screentest.VietnameseOptions(2), screentest.PhoneSize, func(*comparePage) {}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -185,16 +185,16 @@ func TestCompareScreenshots(t *testing.T) {
 }
 
 func TestExtremeDataIsNotClipped(t *testing.T) {
-	open := func(adjusting bool) func(*screentest.Harness) {
+	open := func(side int) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
 			s.Fake.VersionRows = screentest.SampleVersions()
 			c := newComparePage(areaUnderTest(s), "m", screentest.ViewFollowingPresenter().Position)
 			s.Push(c)
-			c.showAlignControls = adjusting
+			c.activate(side)
 		}
 	}
 	screentest.AssertNotClipped(t, []screentest.Case{
-		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(false)},
-		{"adjusting", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(true)},
+		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(1)},
+		{"older", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(0)},
 	})
 }

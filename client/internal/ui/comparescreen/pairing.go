@@ -73,10 +73,10 @@ func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 // screen. Pages are paired by matching text, unless the user has set a page offset by hand.
 func (c *comparePage) recomputePagePairs() {
 	was := c.currentPair()
-	rows := pairByOffset(c.older.version.PageCount, c.newer.version.PageCount, c.manualPageOffset)
+	rows := pairByOffset(c.older.PageCount, c.newer.PageCount, c.manualPageOffset)
 	if !c.pairsPagesByOffset {
-		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.PageCount {
-			rows = pairByContent(pages, c.newer.version.PageCount)
+		if pages, known := c.area.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.Number, c.newer.Number); known && len(pages) == c.older.PageCount {
+			rows = pairByContent(pages, c.newer.PageCount)
 		}
 	}
 	if !slices.Equal(rows, c.pagePairs) {
@@ -122,20 +122,24 @@ func (c *comparePage) turnPages(delta int) { c.showPairAtIndex(c.currentPairInde
 
 func (c *comparePage) showPairAtIndex(rowIndex int) {
 	rowIndex = max(min(rowIndex, len(c.pagePairs)-1), 0)
-	if rowIndex != c.currentPairIndex {
-		c.currentPairIndex = rowIndex
-		c.Shell.Redraw()
+	var err error
+	if rowIndex > c.currentPairIndex {
+		err = c.views[1].CheckReadingAhead(c.pagePairs[rowIndex].newerPage)
 	}
+	if err == nil {
+		c.currentPairIndex = rowIndex
+	}
+	c.area.Shell.ShowCommandResult(err)
 }
 
 // shiftOlderVersionPages offsets the pages of the older version by delta, relative to the newer version. From then on,
 // pages are paired by this offset and not by matching text.
 func (c *comparePage) shiftOlderVersionPages(delta int) {
 	p := c.currentPairWithNearestPages()
-	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.PageCount {
+	if to := p.olderPage + delta; to >= 1 && to <= c.older.PageCount {
 		c.pairsPagesByOffset, c.manualPageOffset = true, to-p.newerPage
 		c.recomputePagePairs()
 		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})
-		c.Shell.Redraw()
+		c.area.Shell.Redraw()
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/fileviewer"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -230,7 +229,7 @@ func (a *Area) buildAnswerFiles(id string, answer secretariat.Answer) (out []fyn
 	add := func(hash, title string, icon icons.Name) {
 		if hash != "" {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true}, func() {
-				fileviewer.Open(a.Shell, title, func() (display.Document, error) { return a.LoadDocument(id, meeting.ConsultationItem, hash) })
+				a.OpenFile(title, session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: hash})
 			}))
 		}
 	}

@@ -21,6 +21,7 @@ type Area struct {
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenDocument    func(id string, d agenda.DocumentRow)
+	OpenFile        display.FileOpener
 	OfficialSection func(id string) display.Section
 	// OpenSecretaryConsole and OpenSignDialog are nil if this device lacks that screen.
 	OpenSecretaryConsole func(id string)
@@ -33,7 +34,6 @@ type Services struct {
 	Device        DeviceService
 	Consultations ConsultationService
 	Uploads       UploadService
-	LoadDocument  display.DocumentLoader
 }
 
 // DeviceService is the part of device.Device that this package uses.

@@ -16,6 +16,7 @@ package deskscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/editor"
@@ -57,6 +58,8 @@ type Callbacks struct {
 	OnLeave func()
 	// OnOpenDocument opens a document in the reader.
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnOpenFile opens a submission in the reader.
+	OnOpenFile func(title string, file session.DocumentRef)
 	// SaveFile saves a file on the device; see pane.Host.Save.
 	SaveFile func(name string, data []byte, done func(error))
 	// PrintFile prints a PDF; see pane.Host.Print.
@@ -177,7 +180,7 @@ func (s *Screen) leave() {
 func (s *Screen) newEditor(id string, depth int, onLeave func()) *editor.Editor {
 	return editor.New(s.host, id, s.services.Editor, editor.Options{MeetingForms: s.meetingForms, FilePicker: s.filePicker, Votes: s.callbacks.Votes, PageStackDepth: depth,
 		OnLeave: onLeave, OnOpenRules: s.rulesPages.Open, OnOpenIssuing: s.unitPages.OpenIssuing,
-		OnImportPeople: s.roomAdminPages.OpenPeopleImportPage, OnOpenDocument: s.callbacks.OnOpenDocument})
+		OnImportPeople: s.roomAdminPages.OpenPeopleImportPage, OnOpenDocument: s.callbacks.OnOpenDocument, OnOpenFile: s.callbacks.OnOpenFile})
 }
 
 // openEditor opens the editor of a meeting on top of the current page.

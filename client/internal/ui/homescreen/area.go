@@ -31,6 +31,7 @@ type Area struct {
 	OpenAllSearchHits    func(meetingID, phrase string)
 	OpenDocument         func(meetingID string, item meeting.ItemID, doc meeting.DocumentID) // without doc, it opens the item
 	OpenOfficial         func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
+	OpenFile             display.FileOpener
 	OpenConsultation     func(id string)
 	OpenUnitInvitation   func()
 	OpenTask             func(id task.ID)
@@ -58,7 +59,6 @@ type Services struct {
 	Official interface {
 		Inbox() []officialdocs.InboxEntry
 	}
-	LoadDocument display.DocumentLoader
 }
 
 // DeviceService is the part of device.Device that this package uses.

@@ -8,7 +8,6 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/fileviewer"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -120,9 +119,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 		icon, color, caption = icons.Undo2, theme.NegativeColor, i18n.T("submission.returned", p.Text)
 	}
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("submission.read"), func() {
-		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) {
-			return a.LoadDocument(request.Meeting, meeting.ItemID(request.Item), p.Hash)
-		})
+		a.OpenFile(p.Name, session.DocumentRef{Meeting: request.Meeting, Item: meeting.ItemID(request.Item), Hash: p.Hash})
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("submission.take_back"), func() {

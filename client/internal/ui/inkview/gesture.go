@@ -28,7 +28,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.closed {
 		return nil
 	}
-	if v.callbacks.OnStroke == nil {
+	if v.IsReadOnly {
 		return []pointer.Event{e}
 	}
 	marks, page := v.inkRouter.RouteEvent(e)

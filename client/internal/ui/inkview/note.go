@@ -33,7 +33,7 @@ func (v *View) isOnHandle(note ink.Stroke, x, y float64) bool {
 // drawNoteHandles marks the corner by which each note is resized, while the text tool is selected.
 func (v *View) drawNoteHandles() {
 	v.clearIndicator(noteHandleIndicator)
-	if v.inkState.Pen.Tool != annotations.ToolNote || v.pageNumber == 0 || v.callbacks.OnStroke == nil {
+	if v.inkState.Pen.Tool != annotations.ToolNote || v.pageNumber == 0 || v.IsReadOnly {
 		return
 	}
 	for _, s := range v.editableStrokes(v.inkState.Target, false) {

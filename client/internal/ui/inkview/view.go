@@ -44,6 +44,9 @@ type Callbacks struct {
 
 // View is the annotation overlay of one pageview.PageView.
 type View struct {
+	// IsReadOnly passes all input to the page.
+	IsReadOnly bool
+
 	callbacks       Callbacks
 	pageView        *pageview.PageView
 	container       *fyne.Container
@@ -82,7 +85,7 @@ type View struct {
 
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
 func New(page *pageview.PageView, callbacks Callbacks) *View {
-	v := &View{callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
+	v := &View{IsReadOnly: callbacks.OnStroke == nil, callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
 		erasedStrokeIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
 	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
 	for i := range v.indicatorLayers {
@@ -122,7 +125,7 @@ func (v *View) FingerWrites() bool { return v.inkRouter.FingerWrites }
 
 // StartsStroke reports whether a pointer-down event would start a stroke.
 func (v *View) StartsStroke(e pointer.Event) bool {
-	return !v.closed && v.callbacks.OnStroke != nil && v.inkRouter.StartsStroke(e)
+	return !v.closed && !v.IsReadOnly && v.inkRouter.StartsStroke(e)
 }
 
 // Paper returns the shown page with its writing space.

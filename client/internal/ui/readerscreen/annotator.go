@@ -85,7 +85,6 @@ func newAnnotator(r *Page) *annotator {
 func (p *annotator) close() {
 	p.cancel()
 	p.release()
-	_ = p.reader.Ink.SelectSharedLayer(p.reader.meetingID, false)                         // only turning it on can fail
 	if pen := p.inkState.Pen; pen.Tool != "" && pen.Tool != annotations.ToolHighlighter { // nobody expects to begin with the eraser
 		pen.Tool = annotations.ToolPen
 		p.reader.Ink.SetPenSettings(pen)
@@ -109,12 +108,13 @@ func (p *annotator) model() annotatorState {
 	r := p.reader
 	p.inkState = annotations.InkView{}
 	if r.doc != nil && r.documentHash == r.readerView.DocumentHash {
-		p.inkState = r.Ink.Ink(r.meetingID)
+		p.inkState = r.loadInk()
 	}
 	if p.editor != nil && !p.isTyping() { // Back and a ballot close dialogs too
 		p.editor = nil
 		p.release()
 	}
+	p.view.IsReadOnly = r.readerView.IsReadOnly
 	p.view.Show(p.inkState)
 	p.restoreNoteDraft()
 	r.showAdjacentInk()
@@ -133,6 +133,7 @@ func (p *annotator) onGesture(kind pointer.Kind, isActive bool) {
 	if isActive {
 		p.reader.usesPen = p.reader.usesPen || kind == pointer.KindPen
 		p.hold()
+		p.reader.noteTouch()
 		p.reader.pageView.ClearSelection() // a resting hand may have selected a word
 		return
 	}
@@ -149,7 +150,7 @@ func (p *annotator) onGesture(kind pointer.Kind, isActive bool) {
 // hold pauses following, and keeps the page in place until release.
 func (p *annotator) hold() {
 	r := p.reader
-	if p.holdCount++; !p.isHolding || r.readerView.IsFollowingPresenter {
+	if p.holdCount++; !r.isIndependent() && (!p.isHolding || r.readerView.IsFollowingPresenter) {
 		p.isHolding = true
 		r.Reader.HoldPosition(r.meetingID, r.readerView.Position)
 	}
@@ -181,7 +182,7 @@ func (p *annotator) selectTool(tool annotations.Tool) {
 	if r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
-	p.view.SetFingerWrites(!r.usesPen)
+	p.view.SetFingerWrites(!r.usesPen && !r.readerView.IsReadOnly)
 	p.applySettings(settings)
 }
 
@@ -203,12 +204,14 @@ func (p *annotator) applySettings(settings annotations.PenSettings) {
 func (p *annotator) undo() {
 	r := p.reader
 	from := r.readerView.Position
-	if p.showChange(r.Ink.UndoInk(r.meetingID)); r.readerView.Position != from {
+	if p.showChange(r.Ink.UndoInk(r.meetingID, from)); r.readerView.Position != from {
 		r.Shell.ShowSuccessWithAction(i18n.T("ink.undone_on", r.readerView.Page), i18n.T("ink.redo"), p.redo)
 	}
 }
 
-func (p *annotator) redo() { p.showChange(p.reader.Ink.RedoInk(p.reader.meetingID)) }
+func (p *annotator) redo() {
+	p.showChange(p.reader.Ink.RedoInk(p.reader.meetingID, p.reader.readerView.Position))
+}
 
 func (p *annotator) showChange(change annotations.InkChange, err error) {
 	if all := slices.Concat(change.Removed, change.Added); len(all) > 0 {

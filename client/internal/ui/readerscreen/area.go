@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -67,6 +68,8 @@ type Services struct {
 	Ink          InkService
 	Requests     RequestService
 	LoadDocument display.DocumentLoader
+	// LoadTaskDocument is like LoadDocument for a file attached to a task.
+	LoadTaskDocument func(id task.ID, hash string) (display.Document, error)
 }
 
 // AgendaService is the part of agenda.Service that this package uses.
@@ -77,6 +80,7 @@ type AgendaService interface {
 // ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
 	View(meetingID string) reader.View
+	FileView(f reader.File, page int) reader.View
 	TurnPage(meetingID string, delta int) error
 	ShowPage(meetingID string, page int) error
 	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
@@ -94,7 +98,7 @@ type ReaderService interface {
 	OpenLatestVersion(meetingID string) error
 	GoBack(meetingID string) error
 	GoForward(meetingID string) error
-	ToggleBookmark(meetingID string) error
+	ToggleBookmark(meetingID string, at agenda.Position) error
 	Bookmarks(meetingID string) []reader.Bookmark
 }
 
@@ -106,7 +110,7 @@ type ChairService interface {
 
 // InkService is the part of annotations.Service that this package uses.
 type InkService interface {
-	Ink(meetingID string) annotations.InkView
+	InkAt(meetingID string, at agenda.Position) annotations.InkView
 	SetPenSettings(settings annotations.PenSettings)
 	SelectSharedLayer(meetingID string, enabled bool) error
 	SendLiveStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke, startIndex int, points []ink.Point)
@@ -119,8 +123,8 @@ type InkService interface {
 	DownloadAll(meetingID string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress))
 	AddStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke) error
 	EraseStrokes(meetingID string, target annotations.StrokeDestination, results []annotations.EraseResult) error
-	UndoInk(meetingID string) (annotations.InkChange, error)
-	RedoInk(meetingID string) (annotations.InkChange, error)
+	UndoInk(meetingID string, at agenda.Position) (annotations.InkChange, error)
+	RedoInk(meetingID string, at agenda.Position) (annotations.InkChange, error)
 	CopyInk(meetingID string, toShared bool, page ink.Paper) error
 	Download(meetingID string, variant session.DownloadVariant, out io.WriteCloser, done func(error))
 	DownloadURL(meetingID string, variant session.DownloadVariant) string

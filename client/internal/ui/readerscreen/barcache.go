@@ -43,7 +43,7 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 		return r.cachedToolbars.top, r.cachedToolbars.bottom
 	}
 	r.cachedToolbars = toolbarCache{model: modelForToolbars(r.lastModel), pageNumberLength: len(r.pageNumberLabel())}
-	if !r.IsConsole() {
+	if !r.IsConsole() && !r.isEmbedded {
 		r.cachedToolbars.top = r.topBar()
 	}
 	r.cachedToolbars.bottom = r.footer()

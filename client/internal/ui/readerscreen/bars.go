@@ -25,7 +25,10 @@ const minWideReaderWidth = 760
 func (r *Page) topBar() fyne.CanvasObject {
 	v := r.readerView
 	var middle bar.Middle
-	if v.Document.Title != "" {
+	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
+	if r.isIndependent() {
+		back, middle = i18n.T("common.back"), bar.NewTitle(r.Title(), r.Title())
+	} else if v.Document.Title != "" {
 		title := bar.NewTitle(v.Document.Title, "").WithIcon(icons.ChevronDown)
 		middle, title.OnPress = title, func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
@@ -36,11 +39,15 @@ func (r *Page) topBar() fyne.CanvasObject {
 	for _, o := range r.statusChips() {
 		items = append(items, bar.NewItem(o))
 	}
-	if agenda.IsSittingInProgress(v.Phase) {
-		items = append(items, r.speakItem())
+	return bar.NewHeader(bar.CompactHeight, back, r.leaveReader, middle, append(items, r.FloorItems()...)...)
+}
+
+// FloorItems implements display.Reader.
+func (r *Page) FloorItems() []bar.Item {
+	if !agenda.IsSittingInProgress(r.readerView.Phase) {
+		return nil
 	}
-	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
-	return bar.NewHeader(bar.CompactHeight, back, r.leaveReader, middle, items...)
+	return []bar.Item{r.speakItem()}
 }
 
 // speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
@@ -87,7 +94,7 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 	switch {
 	case len(items) == 0 || r.panelCoversPage():
 		return nil
-	case isFull && agenda.IsSittingInProgress(r.readerView.Phase) && r.buildNotice() != nil:
+	case isFull && r.isPaired(), isFull && agenda.IsSittingInProgress(r.readerView.Phase) && r.buildNotice() != nil:
 		return widget.NewChip(items[0].Label, widget.ChipNeutral).WithIcon(items[0].Icon)
 	}
 	return widget.NewIconButton(items[0].Icon, items[0].Label, items[0].Run).WithLabelBeside()
@@ -154,6 +161,9 @@ func (r *Page) footer() fyne.CanvasObject {
 
 // buildSittingMessage returns the notice about the user's speaking turn or an announcement, or nil.
 func (r *Page) buildSittingMessage() fyne.CanvasObject {
+	if r.hidesMessages {
+		return nil
+	}
 	if mine := r.speakerControls.Banner(); mine != nil || r.IsConsole() || len(r.lastModel.Announcements) == 0 {
 		return mine
 	}
@@ -164,7 +174,7 @@ func (r *Page) buildSittingMessage() fyne.CanvasObject {
 // back to presenter, newer version, everybody locked to one page, a bad signature, the next document.
 func (r *Page) buildNotice() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
-	if hits := r.documentFinder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
+	if hits := r.documentFinder.NavigationBar(r.isEmbedded || window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
 		return widget.NewTightPanel(hits)
 	}
 	return r.buildPageMessage(r.isTinyWindow || window.Height < theme.Scaled(minHeightForPanelAndBackButton))
@@ -184,7 +194,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
 	case over:
-	case r.readerView.HasNewerVersion:
+	case r.readerView.HasNewerVersion && !r.isIndependent():
 		return r.newVersionBanner()
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
@@ -271,7 +281,7 @@ func (r *Page) openNewestVersion() {
 func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 	side := widget.NewTopMiddleBottomLayout(r.panelHeader(), r.panelBody(), nil)
 	return pane.NewResponsive(func(wide bool) fyne.CanvasObject {
-		if wide && !r.IsConsole() {
+		if wide && !r.IsConsole() && !r.isEmbedded {
 			return pane.WithSidebar(page, side, pane.SidebarWidth)
 		}
 		return side

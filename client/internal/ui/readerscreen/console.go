@@ -56,7 +56,7 @@ func (r *Page) closeConsole() {
 // loadView loads the reader's view, and adds, updates or removes the console.
 func (r *Page) loadView() {
 	previousItem := r.readerView.CurrentItem
-	if r.readerView = r.Reader.View(r.meetingID); r.readerView.Waiting.Meeting == r.meetingID {
+	if r.readerView = r.cursor.View(); !r.isIndependent() && r.readerView.Waiting.Meeting == r.meetingID {
 		r.addConsole()
 	}
 	if r.console == nil || !r.console.Refresh() {

@@ -26,7 +26,7 @@ func (r *Page) applyLayout() {
 	if l == pageview.TwoPages && r.Shell.Preferences().Cover {
 		l = pageview.TwoPagesCover
 	}
-	if l != pageview.Continuous && !r.fitsTwoPages() {
+	if l != pageview.Continuous && !r.fitsTwoPages() || r.isPaired() {
 		l = pageview.OnePage
 	}
 	r.pageView.SetLastPage(r.readerView.LastAllowedPage)
@@ -38,7 +38,7 @@ func (r *Page) applyLayout() {
 // fitsTwoPages reports whether the window is large enough for two readable pages side by side.
 func (r *Page) fitsTwoPages() bool {
 	size := r.Shell.Window.Canvas().Size()
-	return size.Width >= theme.Scaled(minTwoPageWidth) && size.Width > size.Height
+	return size.Width >= theme.Scaled(minTwoPageWidth) && size.Width > size.Height && !r.isEmbedded
 }
 
 // initAdjacentPages sets up annotations and highlights for the pages next to the current one.
@@ -128,10 +128,10 @@ func (r *Page) turnPages(delta int) {
 		return
 	}
 	if first, last := r.pageView.FacingPages(); r.doc != nil && first < last {
-		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageNumberAfterStep(delta)))
+		r.ShowPage(r.pageView.PageNumberAfterStep(delta))
 		return
 	}
-	r.Shell.ShowCommandResult(r.Reader.TurnPage(r.meetingID, delta))
+	r.Shell.ShowCommandResult(r.cursor.TurnPage(delta))
 }
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
@@ -159,6 +159,7 @@ func (r *Page) isPresenterViewportVisible() bool {
 // onUserScrolledOrZoomed handles a manual scroll or zoom. The reader then stops scrolling with the presenter and shows
 // a button that jumps to the presenter's position.
 func (r *Page) onUserScrolledOrZoomed() {
+	r.noteTouch()
 	r.sendViewport()
 	if r.readerView.Presenting.UserIsPresenter || !r.readerView.IsFollowingPresenter {
 		return

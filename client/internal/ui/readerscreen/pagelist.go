@@ -111,7 +111,7 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 	}{
 		{thumbnailsTab, icons.LayoutGrid, "reader.tab_pages", true},
 		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
-		{bookmarksTab, icons.Bookmark, "reader.bookmarks", true},
+		{bookmarksTab, icons.Bookmark, "reader.bookmarks", !l.reader.readerView.IsReadOnly},
 	} {
 		if !t.live {
 			continue
@@ -129,7 +129,7 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 
 // coversPage reports whether the panel replaces the page, as in the console and in a narrow window.
 func (l *pageList) coversPage() bool {
-	return l.reader.IsConsole() || l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
+	return l.reader.IsConsole() || l.reader.isEmbedded || l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
 }
 
 func (l *pageList) goToPage(page int) {
@@ -138,7 +138,7 @@ func (l *pageList) goToPage(page int) {
 		r.openSidePanel = noPanel
 		l.close()
 	}
-	r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, page))
+	r.ShowPage(page)
 	r.Shell.Redraw()
 }
 
@@ -161,6 +161,7 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 func (l *pageList) bookmarkToggle() fyne.CanvasObject {
 	b := widget.NewIconButton(icons.Bookmark, i18n.T("reader.mark_page", l.reader.readerView.Page), l.reader.toggleBookmark).WithoutLabel()
 	b.SetSelected(l.reader.readerView.Bookmarked)
+	b.SetEnabled(!l.reader.readerView.IsReadOnly)
 	return b
 }
 
@@ -208,7 +209,7 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 	r := l.reader
 	out := []fyne.CanvasObject{r.bookmarkButton()}
-	all := r.Reader.Bookmarks(r.meetingID)
+	all := r.bookmarks()
 	if len(all) == 0 {
 		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
@@ -220,7 +221,7 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 			if l.coversPage() {
 				r.openSidePanel = noPanel
 			}
-			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, b.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.ShowCommandResult(r.cursor.Open(b.Position))
 			r.Shell.Redraw()
 		}))
 	}
@@ -233,4 +234,19 @@ func bookmarkSubtitle(b reader.Bookmark) string {
 		return display.JoinWithDots(display.ItemLabel(b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
 	return display.ItemLabel(b.ItemNumber)
+}
+
+// bookmarks returns the bookmarks to which the reader can go while the pages panel is open, otherwise nil.
+func (r *Page) bookmarks() (out []reader.Bookmark) {
+	if r.openSidePanel != pagesPanel {
+		return nil
+	}
+	if !r.isIndependent() {
+		return r.Reader.Bookmarks(r.meetingID)
+	}
+	b := reader.Bookmark{Position: r.readerView.Position, Title: r.Title()}
+	for _, b.Position.Place.Page = range r.readerView.BookmarkedPages {
+		out = append(out, b)
+	}
+	return out
 }

@@ -48,7 +48,7 @@ func (p *annotator) neededPaper() map[int]ink.Paper {
 
 // orientation returns 1 for a wide landscape window, where the margin is shown by default, and otherwise 0.
 func (r *Page) orientation() int {
-	if size := r.Shell.Window.Canvas().Size(); size.Width > size.Height && !r.isNarrowReader() && !r.IsConsole() &&
+	if size := r.Shell.Window.Canvas().Size(); size.Width > size.Height && !r.isNarrowReader() && !r.IsConsole() && !r.isEmbedded &&
 		r.Shell.Preferences().Layout != pageview.TwoPages {
 		return 1
 	}
@@ -60,6 +60,9 @@ func (p *annotator) isRotated() bool {
 }
 
 func (p *annotator) showsMargin() bool {
+	if p.reader.readerView.IsReadOnly {
+		return p.neededPaper()[p.reader.readerView.Page].HasMargin && !p.isRotated()
+	}
 	o := p.reader.orientation()
 	return (o == 1) != p.inkState.Pen.TogglesMargin[o] && !p.isRotated()
 }
@@ -100,7 +103,7 @@ func (p *annotator) privateTarget() annotations.StrokeDestination {
 }
 
 func (p *annotator) paperMenu() []widget.MenuItem {
-	if p.reader.doc == nil || p.reader.reflow.Enabled {
+	if p.reader.doc == nil || p.reader.reflow.Enabled || p.reader.readerView.IsReadOnly {
 		return nil
 	}
 	items := []widget.MenuItem{{Icon: icons.PanelRight, Label: i18n.T("ink.margin_show"), Run: func() { p.setMargin(!p.showsMargin()) }}}
@@ -151,7 +154,7 @@ type pageArea struct {
 func (r *Page) ShowArea(at agenda.Position, box ink.Box) {
 	var err error
 	if at != r.readerView.Position {
-		err = r.Reader.OpenDocument(r.meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page)
+		err = r.cursor.Open(at)
 	}
 	r.reflow.Enabled, r.areaToShow = false, pageArea{at, box}
 	r.Shell.Redraw()

@@ -47,7 +47,8 @@ func (r *Page) projectorViewport() (top, height float64) {
 // handleTapAt handles taps on notes and links, and moves the projected region when the presenter taps outside it. It returns
 // false for other taps.
 func (r *Page) handleTapAt(x, y float32) bool {
-	if r.annotator.handleTap(float64(x), float64(y)) || r.textLayer.handleTap(x, y) {
+	r.noteTouch()
+	if !r.readerView.IsReadOnly && r.annotator.handleTap(float64(x), float64(y)) || r.textLayer.handleTap(x, y) {
 		return true
 	}
 	if !r.controlsProjector() {

@@ -78,6 +78,10 @@ type Page struct {
 	textLayer  *textLayer
 	console    Console // nil unless the user runs the meeting
 
+	cursor                    display.Cursor
+	options                   display.ReaderOptions
+	isEmbedded, hidesMessages bool // see DrawParts
+
 	doc                display.Document
 	documentHash       string           // hash of doc
 	documentRules      meeting.Handling // the rules under which doc was loaded
@@ -109,16 +113,28 @@ type Page struct {
 }
 
 func newPage(a *Area, meetingID string) *Page {
+	o := display.ReaderOptions{Cursor: meetingCursor{a.Reader, meetingID}}
+	o.File.Meeting = meetingID
+	return newPageWith(a, o)
+}
+
+func newPageWith(a *Area, o display.ReaderOptions) *Page {
+	meetingID := o.File.Meeting
 	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), speakerControls: a.NewFloorControls(meetingID)}
+	if r.options, r.cursor = o, o.Cursor; r.cursor == nil {
+		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
+	}
 	r.pages = newPageList(r)
-	r.documentFinder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
-	r.documentFinder.OpenItem = a.OpenItem
+	r.documentFinder = r.newFinder()
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.pageView.OnTappedAt = r.handleTapAt
 	r.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	r.initAdjacentPages()
-	r.pageView.OnPageTurn = func(page int) { a.Shell.ShowCommandResult(a.Reader.ShowPage(meetingID, page)) }
+	r.pageView.OnPageTurn = func(page int) {
+		r.noteTouch()
+		r.ShowPage(page)
+	}
 	r.pageView.OnTapped = a.Shell.Window.Canvas().Unfocus
 	r.pageView.OnViewportMoved = func(pageview.PageRect) { r.onUserScrolledOrZoomed() }
 	return r
@@ -195,7 +211,7 @@ func (r *Page) loadDocument() {
 		return
 	}
 	r.doc, r.loadErr = nil, nil
-	doc, err := r.LoadDocument(r.meetingID, r.readerView.Position.Item, want)
+	doc, err := r.fetchDocument(want)
 	switch {
 	case doc != nil:
 		r.doc, r.documentHash, r.failedDocumentHash = doc, want, ""
@@ -219,7 +235,10 @@ func (r *Page) Title() string { return r.readerView.Document.Title }
 
 // Close implements shell.View.
 func (r *Page) Close() {
-	r.Reader.LeaveReader(r.meetingID)
+	if !r.isIndependent() {
+		r.Reader.LeaveReader(r.meetingID)
+		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
+	}
 	r.closeConsole()
 	r.pages.close()
 	r.documentFinder.Close()
@@ -240,14 +259,6 @@ func (r *Page) TypedKey(e *fyne.KeyEvent) {
 	if !r.reflow.isShowing() || !r.reflow.TypedKey(e) {
 		r.pageView.TypedKey(e)
 	}
-}
-
-// bookmarks returns the bookmarks of the meeting while the pages panel is open, otherwise nil.
-func (r *Page) bookmarks() []reader.Bookmark {
-	if r.openSidePanel != pagesPanel {
-		return nil
-	}
-	return r.Reader.Bookmarks(r.meetingID)
 }
 
 // TypedRune implements shell.View.
@@ -315,9 +326,17 @@ func (r *Page) togglePanel(p sidePanelKind) {
 
 // Draw implements shell.View.
 func (r *Page) Draw() fyne.CanvasObject {
+	top, middle, bottom := r.drawRows()
+	if r.IsConsole() {
+		return r.console.Frame(r.consolePageArea(middle, bottom))
+	}
+	return widget.NewTopMiddleBottomLayout(top, r.withOverlays(middle, nil), bottom)
+}
+
+func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	r.showPage()
-	top, bottom := r.drawBars()
-	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
+	top, bottom = r.drawBars()
+	middle = r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
@@ -338,10 +357,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
 	}
-	if r.IsConsole() {
-		return r.console.Frame(r.consolePageArea(middle, bottom))
-	}
-	return widget.NewTopMiddleBottomLayout(top, r.withOverlays(middle, nil), bottom)
+	return top, middle, bottom
 }
 
 // showPage updates the page view to the current document and page.
@@ -359,7 +375,9 @@ func (r *Page) showPage() {
 		r.pages.shownDoc = r.doc
 		r.chooseInitialFitMode()
 		r.pageView.SetSource(r.doc, r.readerView.Page)
-		r.shownLayer = agenda.LayerAt(r.readerView.Position)
+		if !r.isIndependent() {
+			r.shownLayer = agenda.LayerAt(r.readerView.Position)
+		}
 		saved, _ := r.savedViewport(r.shownLayer)
 		r.pageView.RestoreViewport(saved)
 		if hits := r.documentFinder.View.Hits(); r.documentFinder.CurrentHitIndex >= 0 && r.documentFinder.CurrentHitIndex < len(hits) {
@@ -392,6 +410,9 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	if r.IsConsole() {
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, r.console.Placeholder())
 	}
+	if r.isIndependent() {
+		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil))
+	}
 	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
 		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
 		return pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
@@ -406,8 +427,11 @@ func (r *Page) emptyState() fyne.CanvasObject {
 // cornerIndicators returns the state of the connection, which would move the buttons of a bar, and the bookmark.
 func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
+	if chip := display.ConnectionChip(r.readerView.Status); chip != nil && !r.isEmbedded {
 		out = append(out, chip)
+	}
+	if r.isEmbedded && !r.isTinyWindow && !r.reflow.Enabled && r.pageIndicator() != nil {
+		out = append(out, r.pageIndicator())
 	}
 	if r.annotator.inkState.Target.IsShared && !r.IsConsole() && !r.toolbarLayout().hasLayerChip {
 		out = append(out, r.annotator.layerChip())

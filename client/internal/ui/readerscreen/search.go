@@ -65,6 +65,15 @@ func (v *searchScreen) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
 }
 
+func (r *Page) newFinder() *docsearch.SearchPanel {
+	if r.isIndependent() {
+		return docsearch.NewForDocument(r.Shell, func() (display.Document, reader.View) { return r.doc, r.readerView }, r.openSearchHit)
+	}
+	f := docsearch.New(r.Shell, r.Search, r.meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
+	f.OpenItem = r.OpenItem
+	return f
+}
+
 // StartSearch opens the search panel and focuses its field.
 func (r *Page) StartSearch() {
 	if r.openSidePanel != searchPanel {
@@ -88,9 +97,9 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	var err error
 	switch {
 	case h.Hash != r.readerView.DocumentHash:
-		err = a.Reader.OpenDocument(r.meetingID, h.Position.Item, at.Document, at.Version, at.Page)
+		err = r.cursor.Open(h.Position)
 	case at.Page != r.readerView.Page:
-		err = a.Reader.ShowPage(r.meetingID, at.Page)
+		err = r.cursor.ShowPage(at.Page)
 	}
 	a.Shell.ShowCommandResult(err)
 	a.Shell.Redraw()

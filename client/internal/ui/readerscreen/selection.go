@@ -31,8 +31,10 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 		}
 		buttons = append(buttons, b)
 	}
-	add(icons.Highlighter, "reader.highlighter", func() { w.highlightSelection() })
-	add(icons.Type, "reader.add_note", w.addNoteToSelection)
+	if !r.readerView.IsReadOnly {
+		add(icons.Highlighter, "reader.highlighter", func() { w.highlightSelection() })
+		add(icons.Type, "reader.add_note", w.addNoteToSelection)
+	}
 	add(icons.Search, "reader.find", w.searchSelection)
 	if r.doc.AllowsCopyingText() {
 		add(icons.Copy, "reader.copy", w.copySelection)

@@ -43,6 +43,7 @@ func newTextLayer(r *Page) *textLayer {
 	r.pageView.PageText = w.describe
 	r.pageView.OnSelectionChanged = func() {
 		if _, _, isSelected := r.pageView.Selection(); isSelected {
+			r.noteTouch()
 			r.annotator.pauseFollowing()
 		}
 		r.Shell.Refresh()
@@ -199,7 +200,7 @@ func (w *textLayer) followLink(page int) {
 	if page == from {
 		return
 	}
-	if err := r.Reader.ShowPage(r.meetingID, page); err != nil {
+	if err := r.cursor.ShowPage(page); err != nil {
 		r.Shell.ShowCommandResult(err)
 		return
 	}
@@ -212,7 +213,7 @@ func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.linkSourcePage
 	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
-		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, from))
+		r.ShowPage(from)
 	}).WithIcon(icons.Undo2)
 	return back
 }

@@ -57,7 +57,8 @@ func (p *annotator) restoreNoteDraft() {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
-		if r.Shell.TopView() == shell.View(r) && r.Shell.Window.Canvas().Overlays().Top() == nil {
+		if (r.Shell.TopView() == shell.View(r) || r.isIndependent() && p.ctx.Err() == nil && !r.readerView.IsReadOnly) &&
+			r.Shell.Window.Canvas().Overlays().Top() == nil {
 			p.editNote(n)
 		}
 	})

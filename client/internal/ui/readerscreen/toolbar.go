@@ -74,7 +74,9 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false), more.WithoutLabel())
 	}
 	left, right := []fyne.CanvasObject{bar.NewGridRow(toolbarCellWidth, r.writingButtons(l)...)}, []fyne.CanvasObject{more}
-	if l.hasLayerChip {
+	if r.readerView.IsReadOnly {
+		left = nil
+	} else if l.hasLayerChip {
 		left = append(left, container.NewCenter(pen.layerChip()))
 	}
 	if l.hasSearch {

@@ -20,7 +20,7 @@ import (
 // compareVersionsButton returns the button that compares versions of the document, or nil if there is only one
 // version.
 func (r *Page) compareVersionsButton() fyne.CanvasObject {
-	if r.readerView.Position.IsZero() {
+	if r.readerView.Position.IsZero() || r.isIndependent() {
 		return nil
 	}
 	if _, all := r.Reader.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document); len(all) < 2 {
@@ -60,7 +60,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 		return nil
 	}
 	all, label := r.doc.Signatures(), r.saveFileLabel()
-	if r.documentRules.IsConfidential() { // a watermarked copy has no signatures
+	if r.documentRules.IsConfidential() || r.isIndependent() { // a watermarked copy has no signatures
 		return pane.SignatureDetails(all)
 	}
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
@@ -85,6 +85,9 @@ func (r *Page) showToolsMenu() {
 	inToolbar := pen.toolbarTools(r.toolbarLayout().toolCount)
 	others := slices.DeleteFunc(slices.Clone(penTools), func(t penTool) bool { return slices.Contains(inToolbar, t) })
 	top := []fyne.CanvasObject{bar.NewGrid(penToolWidth, pen.toolButtons(others...)...), widget.Divider()}
+	if r.readerView.IsReadOnly {
+		top = nil
+	}
 	pen.sheet = widget.ShowMenuBelow(r.Shell.Window.Canvas(), top, r.toolsMenu()...)
 }
 
@@ -97,11 +100,14 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	}
 	open := func(p sidePanelKind) func() { return func() { r.togglePanel(p) } }
 	v, pen, isShort := r.readerView, r.annotator, !r.toolbarLayout().hasSearch
-	items = append(pen.undoMenu(), r.pageActions()...)
+	if r.options.Menu != nil {
+		items = r.options.Menu()
+	}
+	items = slices.Concat(items, pen.undoMenu(), r.pageActions())
 	items = append(items, menuItems(r.reflow.toggleButton(), r.bookmarkButton())...)
 	items = append(items, pen.paperMenu()...)
-	add(true, icons.NotebookPen, "ink.my_notes", open(notesPanel))
-	add(!v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
+	add(!r.isIndependent(), icons.NotebookPen, "ink.my_notes", open(notesPanel))
+	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)
 	add(isShort || pen.inkState.CanWriteSharedLayer, icons.List, "reader.contents", open(pagesPanel))
@@ -141,12 +147,14 @@ func (r *Page) bookmarkButton() fyne.CanvasObject {
 		key = "reader.unmark_page"
 	}
 	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.ButtonTinted, r.toggleBookmark).WithIcon(icons.Bookmark)
-	b.SetEnabled(!r.readerView.Position.IsZero())
+	b.SetEnabled(!r.readerView.Position.IsZero() && !r.readerView.IsReadOnly)
 	return b
 }
 
 func (r *Page) toggleBookmark() {
-	r.Shell.ShowCommandResult(r.Reader.ToggleBookmark(r.meetingID))
+	if !r.readerView.IsReadOnly {
+		r.Shell.ShowCommandResult(r.Reader.ToggleBookmark(r.meetingID, r.readerView.Position))
+	}
 	r.Shell.Redraw()
 }
 

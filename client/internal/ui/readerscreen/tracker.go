@@ -18,6 +18,9 @@ type meetingChangeTracker struct {
 // observe records the current meeting state. It shows a toast if the chair has just moved all participants back to the
 // presented page, or has just required them to stay on that page.
 func (c *meetingChangeTracker) observe(r *Page) {
+	if r.isIndependent() {
+		return
+	}
 	v := r.readerView
 	item := v.Presenting.Position.Item
 	if c.initialized && item == c.item && v.ReturnToPresenterCount > c.returnToPresenterCallCount && item != "" && !v.Presenting.UserIsPresenter && !v.CanReturnAllToPresenter {

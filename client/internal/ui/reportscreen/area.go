@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
@@ -26,6 +27,8 @@ type Area struct {
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenConclusion func(meetingID string, item meeting.ItemID)
+	OpenReader     func(display.ReaderOptions)
+	EmbedReader    func(display.ReaderOptions) display.Reader
 	AddToLibrary   func(t officialdocs.Target)
 	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
 	LoadDesk func(meetingID string)
@@ -49,13 +52,12 @@ func (a *Area) newReportsPage(meetingID string) *reportsPage {
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
-	Commands     device.Submitter
-	Device       DeviceService
-	Agenda       AgendaService
-	Templates    TemplateService
-	Official     OfficialService
-	LoadDocument display.DocumentLoader
-	Corrections  CorrectionService
+	Commands    device.Submitter
+	Device      DeviceService
+	Agenda      AgendaService
+	Templates   TemplateService
+	Official    OfficialService
+	Corrections CorrectionService
 }
 
 // DeviceService is the part of device.Device that this package uses.
@@ -82,7 +84,7 @@ type OfficialService interface {
 	RequestComments(t officialdocs.Target, until time.Time) error
 	Comment(t officialdocs.Target, text string) error
 	Approve(t officialdocs.Target, done func(error))
-	Return(t officialdocs.Target, reason string) error
+	Return(t officialdocs.Target, reason string, marks ...ink.Stroke) error
 	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
 	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
 	SetNumber(t officialdocs.Target, n official.Number, done func(error))

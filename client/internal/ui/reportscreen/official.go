@@ -1,18 +1,23 @@
 package reportscreen
 
 import (
+	"cmp"
+	"slices"
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/fileviewer"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
@@ -42,7 +47,7 @@ type officialPage struct {
 	view      officialdocs.View
 	vacancies []officialdocs.Vacancy // of the whole meeting
 	scroll    *widget.Scroll
-	pages     *fileviewer.Pages // of view.Hash, or nil if there is no file
+	pages     display.Reader // nil if there is no file
 	officialPageState
 	hasSubscribed   bool // see OpenFromList
 	reloadWhenShown bool // a screen that can change the text was opened on top
@@ -65,7 +70,8 @@ func (v *officialPage) Model() any {
 		})
 	}
 	before := v.view
-	if v.view = v.Official.Document(v.meetingID, v.ref); v.view.Hash != before.Hash {
+	v.view = v.Official.Document(v.meetingID, v.ref)
+	if v.view.Hash != before.Hash || v.view.MarkedHash != before.MarkedHash || !slices.Equal(v.view.Marks, before.Marks) {
 		v.replaceFile(before)
 	}
 	if v.view.State != before.State { // the state and the next step are at the top
@@ -84,16 +90,27 @@ func (v *officialPage) replaceFile(before officialdocs.View) {
 	v.closePages()
 	v.pages = nil
 	v.fileReplaced = before.State == official.Submitted && v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
-	if v.view.Hash == "" {
+	if v.view.Hash == "" && v.view.MarkedHash == "" {
 		return
 	}
-	v.pages = fileviewer.NewPages(v.Shell, v.firstPage, v.fileLoader(v.view.Target))
-	v.pages.FitWidth()
+	v.pages = v.EmbedReader(v.readerOptions(v.firstPage))
 	v.showsPDF, v.firstPage = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove, 0
 }
 
-func (a *Area) fileLoader(t officialdocs.Target) func() (display.Document, error) {
-	return func() (display.Document, error) { return a.LoadDocument(t.Meeting, t.Ref.RouteItem(), t.Hash) }
+func fileOf(t officialdocs.Target, title string) reader.File {
+	return reader.File{DocumentRef: session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}, Title: title}
+}
+
+// readerOptions describes the current file, or else the one that was returned with marks.
+func (v *officialPage) readerOptions(page int) display.ReaderOptions {
+	o := display.ReaderOptions{File: fileOf(v.view.Target, v.Title()), FirstPage: page}
+	for _, s := range v.view.Marks {
+		o.Marks = o.Marks.Apply(ink.StrokeAdded{Stroke: s}, "", time.Time{})
+	}
+	if pages := v.view.MarkedPages(); len(pages) > 0 {
+		o.File.Hash, o.FirstPage = v.view.MarkedHash, cmp.Or(page, pages[0])
+	}
+	return o
 }
 
 func (v *officialPage) Title() string { return display.OfficialName(v.view.Row) }
@@ -122,6 +139,21 @@ func (v *officialPage) TypedRune(r rune) {
 	}
 }
 
+func (v *officialPage) Back() bool { return v.pages != nil && v.pages.Back() }
+
+func (v *officialPage) StartSearch() {
+	if v.pages != nil {
+		v.showsPDF = true
+		v.pages.StartSearch()
+	}
+}
+
+func (v *officialPage) CopySelection() {
+	if v.pages != nil {
+		v.pages.CopySelection()
+	}
+}
+
 func (v *officialPage) Draw() fyne.CanvasObject {
 	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	if !v.view.Visible {
@@ -130,9 +162,12 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, v.Shell.WithStatus(pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		switch {
 		case v.pages != nil && wide:
-			return pane.WithSidebar(v.pages.DrawBelow(nil), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...), officialSidebarWidth)
+			area, toolbar := v.pages.DrawParts(false)
+			details := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...)
+			return widget.NewTopMiddleBottomLayout(nil, pane.WithSidebar(area, details, officialSidebarWidth), toolbar)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
-			return widget.NewTopMiddleBottomLayout(nil, v.pages.DrawBelow(pane.BannerStack(v.buildNotices())), v.buildFooter())
+			area, toolbar := v.pages.DrawParts(false)
+			return widget.NewTopMiddleBottomLayout(pane.BannerStack(v.buildNotices()), area, widget.Column(0, toolbar, v.buildFooter()))
 		}
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
 	}), v.view.Status), nil)
@@ -169,12 +204,15 @@ func (v *officialPage) showPDF(show bool) {
 }
 
 // read shows the PDF on a narrow screen. On a tiny screen the footer would leave no space, so it gets its own screen.
-func (v *officialPage) read() {
+// page is 0 to stay on the current one.
+func (v *officialPage) read(page int) {
 	if v.Shell.IsTinyWidth() {
-		fileviewer.Open(v.Shell, v.Title(), v.fileLoader(v.view.Target))
+		v.OpenReader(v.readerOptions(page))
 		return
 	}
-	v.showPDF(true)
+	if v.showPDF(true); page > 0 && v.pages != nil {
+		v.pages.ShowPage(page)
+	}
 }
 
 // buildNotices returns the banners that the user must see before acting.
@@ -244,7 +282,7 @@ func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
 	urgent := v.view.Step.NeedsAction() || v.view.Outdated
 	buttons := v.buildButtons(v.view.MainActions, urgent)
 	if withReadButton {
-		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, v.read).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, func() { v.read(0) }).WithIcon(icons.BookOpen))
 	}
 	if len(buttons) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, buttons...))
@@ -265,7 +303,16 @@ func (v *officialPage) buildRemarks() (out []fyne.CanvasObject) {
 			v.Shell.Update()
 		}))
 	}
+	var marked []fyne.CanvasObject
+	for _, page := range v.view.MarkedPages() {
+		marked = append(marked, widget.NewButton(i18n.T("issuing.marked_page", page), widget.ButtonTinted, func() { v.read(page) }))
+	}
+	if len(marked) > 0 {
+		heading := widget.NewText(i18n.T("issuing.marks"), widget.StyleStrong)
+		out = append(out, widget.NewPanel(widget.Column(6, heading, widget.NewWrappingRow(8, marked...))))
+	}
 	for _, r := range v.view.Remarks {
+		r.Text = cmp.Or(r.Text, i18n.T("issuing.see_marks"))
 		var objects []fyne.CanvasObject
 		if key, isReason := remarkKeyByPurpose[r.Purpose]; isReason {
 			objects = append(objects, widget.NewText(i18n.T(key), widget.StyleStrong))
@@ -308,7 +355,7 @@ func (v *officialPage) buildOtherVersions() (out []fyne.CanvasObject) {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := stateLabel(row)
-			fileviewer.Open(v.Shell, display.JoinWithDots(label, display.OfficialName(row)), v.fileLoader(row.Target))
+			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})
 		}))
 	}
 	return out

@@ -456,7 +456,7 @@ func TestMemberKeepsTheIssuedVersionDuringACorrection(t *testing.T) {
 func TestSearchHitOpensTheIssuedDocumentAtItsPage(t *testing.T) {
 	s := screentest.New(t, fakeAfter(memberID, issuedOnPaper...)(), screentest.VietnameseOptions(1), portraitSize)
 	screentest.ScreensOf[*homescreen.Area](s).OpenOfficial("m", minutesRef, 2, false)
-	expectText(s, i18n.T("approving.page", 2, 3))
+	expectText(s, i18n.T("reader.page_short", 2, 3))
 }
 
 // officialCases returns the states of the path from draft to issued that have golden files.

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
 )
 
@@ -27,6 +28,8 @@ type stepForm struct {
 	shell                    *shell.Shell
 	title, help, submitLabel string
 	fields                   []*input.TextField
+	choice                   fyne.CanvasObject // above the fields, or nil
+	isTextOptional           bool
 	otherButtons             []fyne.CanvasObject
 	// send validates the fields. If they are valid, it takes the step and passes the result to done, on any goroutine.
 	// Otherwise it sets an error on a field and returns false.
@@ -43,7 +46,9 @@ func (v *stepForm) open(s *shell.Shell) {
 		f.OnSubmitted, f.OnCancelled = func(string) { v.submit() }, s.Pop
 	}
 	s.Push(v)
-	s.Window.Canvas().Focus(v.fields[0].Focusable())
+	if !v.isTextOptional {
+		s.Window.Canvas().Focus(v.fields[0].Focusable())
+	}
 }
 
 func (v *stepForm) Title() string { return v.title }
@@ -52,6 +57,9 @@ func (v *stepForm) Model() any { return []any{v.busy, v.failure} }
 
 func (v *stepForm) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.help, widget.StyleBody)}
+	if v.choice != nil {
+		objects = append(objects, v.choice)
+	}
 	for _, f := range v.fields {
 		objects = append(objects, f)
 	}
@@ -100,11 +108,22 @@ func require(ok bool, field *input.TextField, message string) bool {
 }
 
 func (v *officialPage) openCommentForm() {
-	v.openRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment)
+	v.newRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment).open(v.Shell)
 }
 
+// openReturnForm asks for the reason. If the user has annotated the file, it offers to send those marks, which need no other reason.
 func (v *officialPage) openReturnForm() {
-	v.openRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return", v.Official.Return)
+	marks := v.pages.PrivateStrokes()
+	sent := marks
+	f := v.newRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return",
+		func(t officialdocs.Target, reason string) error { return v.Official.Return(t, reason, sent...) })
+	if f.isTextOptional = len(marks) > 0; f.isTextOptional {
+		f.help = i18n.T("issuing.return_marks_help")
+		f.choice = input.NewChoice([]string{i18n.T("issuing.send_marks"), i18n.T("issuing.keep_marks")}, 0, func(i int) {
+			sent, f.isTextOptional = [][]ink.Stroke{marks, nil}[i], i == 0
+		})
+	}
+	f.open(v.Shell)
 }
 
 func (v *officialPage) openCorrectionForm() {
@@ -112,17 +131,18 @@ func (v *officialPage) openCorrectionForm() {
 	if v.view.State == official.Issued {
 		help = "issuing.correct_help_issued"
 	}
-	v.openRemarkForm("issuing.correct", "issuing.correction_reason", help, "issuing.correct", v.Official.StartCorrection)
+	v.newRemarkForm("issuing.correct", "issuing.correction_reason", help, "issuing.correct", v.Official.StartCorrection).open(v.Shell)
 }
 
-// openRemarkForm asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
-func (v *officialPage) openRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) {
+// newRemarkForm returns a form that asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
+func (v *officialPage) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) *stepForm {
 	t, field := v.view.Target, input.NewTextArea(i18n.T(labelKey), "", 5)
 	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
 	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
 	f.send = func(done func(error)) bool {
 		text := strings.TrimSpace(field.Text())
-		if !require(text != "", field, i18n.T("desk.needed")) || !require(len([]rune(text)) <= official.MaxRemarkText, field, i18n.Refusal("too_long")) {
+		if !require(text != "" || f.isTextOptional, field, i18n.T("desk.needed")) ||
+			!require(len([]rune(text)) <= official.MaxRemarkText, field, i18n.Refusal("too_long")) {
 			return false
 		}
 		err := send(t, text)
@@ -132,7 +152,7 @@ func (v *officialPage) openRemarkForm(titleKey, labelKey, helpKey, submitKey str
 		done(err)
 		return true
 	}
-	f.open(v.Shell)
+	return f
 }
 
 // The deadline that the form proposes is the end of the office hours, this many days from today.

@@ -265,7 +265,7 @@ func (f *Fake) RotateDocument(string) { f.DocumentQuarterTurns++ }
 
 func (f *Fake) LeaveReader(string) { f.record("left") }
 
-func (f *Fake) ToggleBookmark(string) error { return f.recordCommand("bookmark") }
+func (f *Fake) ToggleBookmark(string, agenda.Position) error { return f.recordCommand("bookmark") }
 
 func (f *Fake) Bookmarks(string) []reader.Bookmark { return f.BookmarkRows }
 
@@ -306,10 +306,31 @@ func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Docume
 
 func (f *Fake) OpenLatestVersion(string) error { return f.recordCommand("newest") }
 
-func (f *Fake) Ink(string) annotations.InkView { return f.InkView }
+func (f *Fake) InkAt(_ string, at agenda.Position) annotations.InkView {
+	v := f.InkView
+	if at != f.ReaderView.Position {
+		v.Target = annotations.StrokeDestination{Layer: agenda.LayerAt(at), Version: at.Place.Version, Page: at.Place.Page}
+	}
+	return v
+}
 
-func (f *Fake) InkAt(string, agenda.Position) annotations.InkView {
-	return annotations.InkView{}
+func (f *Fake) FileView(file reader.File, page int) reader.View {
+	v := file.View(page)
+	v.Status.ConnState, v.IsReadOnly = session.ConnLive, file.Meeting == ""
+	return v
+}
+
+// ViewAt gives every document the versions in VersionRows.
+func (f *Fake) ViewAt(_ string, at agenda.Position) (v reader.View) {
+	title, all := f.Versions("", "", "")
+	for _, row := range all {
+		if row.Number == at.Place.Version && !at.IsZero() {
+			v = reader.File{Title: title, PageCount: row.PageCount}.View(at.Place.Page)
+			v.Position, v.DocumentHash = at, row.Hash
+		}
+	}
+	v.Phase, v.LastAllowedPage = f.ReaderView.Phase, f.ReaderView.LastAllowedPage
+	return v
 }
 
 func (f *Fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reader.VersionRow) {
@@ -324,7 +345,7 @@ func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
 
 func (f *Fake) SetPenSettings(settings annotations.PenSettings) { f.InkView.Pen = settings }
 
-func (f *Fake) UndoInk(string) (annotations.InkChange, error) {
+func (f *Fake) UndoInk(string, agenda.Position) (annotations.InkChange, error) {
 	return annotations.InkChange{}, f.recordCommand("undo")
 }
 
@@ -332,7 +353,7 @@ func (f *Fake) HoldPosition(string, agenda.Position) {}
 
 func (f *Fake) ReleasePosition(string) {}
 
-func (f *Fake) RedoInk(string) (annotations.InkChange, error) {
+func (f *Fake) RedoInk(string, agenda.Position) (annotations.InkChange, error) {
 	return annotations.InkChange{}, f.recordCommand("redo")
 }
 

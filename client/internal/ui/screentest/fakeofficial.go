@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -106,8 +107,8 @@ func (f *FakeOfficial) Comment(t officialdocs.Target, text string) error {
 	return f.Execute(f.User, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: fakeFile(text, 1).Hash[:8], Text: text})
 }
 
-func (f *FakeOfficial) Return(t officialdocs.Target, reason string) error {
-	return f.Execute(f.User, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason})
+func (f *FakeOfficial) Return(t officialdocs.Target, reason string, marks ...ink.Stroke) error {
+	return f.Execute(f.User, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason, Marks: marks})
 }
 
 func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) error {

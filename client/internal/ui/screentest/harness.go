@@ -119,7 +119,7 @@ func (s *Harness) TypeText(text string) {
 // TapIcon taps the icon button with the given label and reports whether it exists.
 func (s *Harness) TapIcon(label string) bool {
 	for _, b := range FindAll[*widget.IconButton](s) {
-		if b.LabelText() == label {
+		if b.LabelText() == label || b.Name() == label {
 			b.Tapped(nil)
 			return true
 		}

@@ -238,7 +238,7 @@ func FakeWithSubmissions() *Fake {
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
 	f.Submissions = []admin.SubmissionDueRow{
 		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
+			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Hash: "s1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
 		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
 			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: SampleMeetingTime, State: "accepted"}}}},
 	}

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -75,6 +76,8 @@ type NavigationCallbacks struct {
 	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's
 	// document list.
 	OpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OpenFile opens a single file in the reader.
+	OpenFile func(title string, file session.DocumentRef)
 }
 
 // ConsoleConstructors holds the console constructors. A nil function means that the console is not available.

@@ -23,6 +23,7 @@ type Area struct {
 	Services
 
 	// These callbacks open screens that other packages implement. Package app sets the callbacks.
+	OpenFile       display.FileOpener
 	OpenTaskOrigin func(o tasks.Origin)
 }
 
@@ -41,8 +42,6 @@ type Services struct {
 	Tasks    TaskService
 	Assign   AssignService
 	Steps    TaskActionService
-	// LoadDocument is like a display.DocumentLoader for a file attached to a task.
-	LoadDocument func(id task.ID, hash string) (d display.Document, err error)
 }
 
 // AgendaService is the part of agenda.Service that this package uses.

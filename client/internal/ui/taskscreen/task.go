@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/fileviewer"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -205,7 +205,7 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 		size = i18n.N("task.pages", f.Pages)
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, ShowChevron: true}, func() {
-		fileviewer.Open(v.Shell, f.Name, func() (display.Document, error) { return v.LoadDocument(v.id, f.Hash) })
+		v.OpenFile(f.Name, session.DocumentRef{Task: v.id, Hash: f.Hash})
 	})
 }
 

@@ -44,7 +44,6 @@ type Fake struct {
 	Identity         protocol.IdentityProvider
 	MailTest         protocol.MailTestResult
 	Health           protocol.HealthReport
-	PageImage        []byte // page image of a submission
 	InvitationEmails protocol.Invitations
 	Erasures         protocol.Erasures
 	ErasableFiles    protocol.ErasableFiles
@@ -184,11 +183,6 @@ func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f a
 
 func (r *Fake) AcceptSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) error {
 	return r.recordCommand("accept %s of %s: %s|%s", p, i, title, kind)
-}
-
-func (r *Fake) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, error)) {
-	r.record("page %d of %s of %s", page, hash, i)
-	done(r.PageImage, r.ErrToReturn)
 }
 
 func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error)) {

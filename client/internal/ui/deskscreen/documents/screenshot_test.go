@@ -17,7 +17,6 @@ func TestScreenshots(t *testing.T) {
 		b.UI.openDocument("i2", "b")
 	})
 	suite.TakeScreenshot(t, "handin-ask", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocumentRequestForm(b.UI.meeting.View.Items[1]) })
-	suite.TakeScreenshot(t, "handin-look", desktest.FakeFactoryForView(desktest.ViewWithDocumentSubmissions), desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showSubmissionPreview)
 	suite.TakeScreenshot(t, "document", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDocument("i2", "b") })
 	suite.TakeScreenshot(t, "conversion-warnings", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showConversionWarnings)
 	suite.TakeScreenshot(t, "turn", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/letterhead"
@@ -40,7 +41,6 @@ type MeetingAdmin interface {
 	CancelUpload(uploadID string)
 	RetryUpload(uploadID string)
 	AcceptSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
-	SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
 	FindDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
 	RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
 	RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
@@ -65,6 +65,8 @@ type Options struct {
 	OnSelectItem func(meeting.ItemID)
 	// OnOpenDocument opens a document in the reader. It may be nil.
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnOpenFile opens a submission in the reader.
+	OnOpenFile func(title string, file session.DocumentRef)
 }
 
 // Section shows the documents of a meeting's selected item. Use it only on the main goroutine.

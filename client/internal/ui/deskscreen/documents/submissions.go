@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -96,7 +97,9 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
+			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() {
+				d.options.OnOpenFile(submission.FileName, session.DocumentRef{Meeting: d.meeting.ID, Item: item, Hash: submission.Hash})
+			}).WithIcon(icons.BookOpen),
 			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
 	}
 	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/invitations"
@@ -42,6 +43,8 @@ type Options struct {
 	OnImportPeople func()
 	// OnOpenDocument opens a document in the reader. It may be nil.
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnOpenFile opens a submission in the reader.
+	OnOpenFile func(title string, file session.DocumentRef)
 }
 
 // Editor shows one meeting in up to three columns. Use it only on the main goroutine.
@@ -73,7 +76,8 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
 		participantPages: participants.New(m, services.Participants), invitationPages: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), summary: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
-	ed.documentsSection = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, SelectedItemScroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
+	ed.documentsSection = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, SelectedItemScroll: ed.itemScroll, OnSelectItem: ed.selectItem,
+		OnOpenDocument: options.OnOpenDocument, OnOpenFile: options.OnOpenFile})
 	ed.readiness.editor = ed
 	ed.participantPages.OnImportPeople = options.OnImportPeople
 	ed.taskReview, ed.agendaList, ed.agendaTable = &taskReviewControl{editor: ed}, ed.newAgendaList(), ed.newAgendaTable()

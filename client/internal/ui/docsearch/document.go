@@ -1,0 +1,86 @@
+package docsearch
+
+import (
+	"context"
+	"strings"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// NewForDocument returns a panel that searches only the document that shown returns, which is nil while it loads. It reads
+// the text page by page, so it also works for drafts and attachments, which the server does not index.
+func NewForDocument(s *shell.Shell, shown func() (display.Document, reader.View), open func(int, reader.SearchHit)) *SearchPanel {
+	return New(s, &documentSearch{shell: s, shown: shown, cancel: func() {}}, "", func() string { return "" }, open)
+}
+
+// documentSearch implements Service for one document. Its fields belong to the main goroutine.
+type documentSearch struct {
+	shell    *shell.Shell
+	shown    func() (display.Document, reader.View)
+	cancel   context.CancelFunc
+	searched display.Document
+	results  reader.SearchView
+}
+
+func (d *documentSearch) SearchResults(string) reader.SearchView {
+	if doc, _ := d.shown(); doc != d.searched {
+		return reader.SearchView{}
+	}
+	return d.results
+}
+
+func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) error {
+	d.cancel()
+	doc, view := d.shown()
+	if d.searched, d.results = doc, (reader.SearchView{}); doc == nil || strings.TrimSpace(phrase) == "" {
+		return nil
+	}
+	query, ok := text.ParseQuery(phrase)
+	if !ok {
+		return device.NewError(protocol.CodeInvalid)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	d.cancel, d.results = cancel, reader.SearchView{Phrase: phrase, IsSearching: true}
+	go func() {
+		found := searchPages(ctx, doc, view, query)
+		found.Phrase = phrase
+		mainthread.DoAfterTap(func() {
+			if ctx.Err() == nil {
+				d.results = found
+				d.shell.Refresh()
+			}
+		})
+	}()
+	return nil
+}
+
+func searchPages(ctx context.Context, doc display.Document, v reader.View, query text.Query) (out reader.SearchView) {
+	var hits []reader.SearchHit
+	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: v.Document.Handling.IsConfidential()}
+	at := v.Position
+	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && len(hits) <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
+		t, err := doc.Text(ctx, at.Place.Page)
+		if err != nil {
+			out.SearchedCacheOnly, out.UncachedPageCount = true, out.UncachedPageCount+1
+		} else if t.Pending || !t.HasLegibleText() {
+			unread.ScannedPageCount++
+		}
+		for _, m := range t.Find(query, protocol.MaxHits) {
+			hits = append(hits, reader.SearchHit{Position: at, Hash: v.DocumentHash, TextBefore: m.Before, MatchedText: m.Match,
+				TextAfter: m.After, LineRectangles: m.Boxes, IsMachineRead: m.Recognized})
+		}
+	}
+	if out.HitCount, out.HasMore = min(len(hits), reader.MaxSearchHits), len(hits) > reader.MaxSearchHits; len(hits) > 0 {
+		out.Groups = []reader.DocumentSearchHits{{Title: v.Document.Title, Hash: v.DocumentHash, Hits: hits[:out.HitCount]}}
+	}
+	if unread.AllPagesAreScans = unread.ScannedPageCount == doc.Pages(); unread.ScannedPageCount > 0 {
+		out.UnsearchableDocuments = []reader.UnsearchableDocument{unread}
+	}
+	return out
+}
