@@ -23,7 +23,7 @@ const (
 // areaPackages are the parts of the participant's UI. Only package app may import them, and connects them.
 var areaPackages = []string{
 	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "exportscreen", "homescreen", "libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
-	"reportscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen", "taskscreen",
+	"notescreen", "reportscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen", "taskscreen",
 }
 
 func TestOnlyAppImportsAreasAndController(t *testing.T) {

@@ -3,11 +3,14 @@ package protocol
 // ListNotes lists the caller's private notes. See [H24b].
 const ListNotes Endpoint[None, NoteList] = "GET /v1/notes{?from}"
 
+// GetNoteSummary returns the caller's private notes in one meeting as a PDF. See [H24b].
+const GetNoteSummary Endpoint[None, File] = "GET /v1/meetings/{meeting}/notes.pdf"
+
 // Limits of GET /v1/notes.
 const (
-	// NotedPagesPerResponse is the number of pages after which a response ends with the current meeting.
-	NotedPagesPerResponse = 200
-	// MaxNoteExcerpt is the length in runes to which the text of a page's notes is shortened.
+	// NotedMeetingsPerResponse is the most meetings in one response.
+	NotedMeetingsPerResponse = 20
+	// MaxNoteExcerpt is the length in runes to which the text of a meeting's notes is shortened.
 	MaxNoteExcerpt = 300
 )
 
@@ -19,28 +22,20 @@ type (
 		Next int `json:"next,omitempty"`
 	}
 
-	// MeetingNotes lists the pages of one meeting or shelf on which a person has notes, in agenda and page order.
+	// MeetingNotes describes a person's notes in one meeting or shelf.
 	MeetingNotes struct {
 		Meeting MeetingSummary `json:"meeting"`
-		Pages   []NotedPage    `json:"pages"`
-	}
-
-	// NotedPage is a page with private annotations or a bookmark.
-	NotedPage struct {
-		Item     string `json:"item"`
-		Document string `json:"document"`
-		Title    string `json:"title"` // of the document
-		Version  int    `json:"version"`
-		Page     int    `json:"page"`              // 1-based
-		Strokes  int    `json:"strokes,omitempty"` // annotations without text
-		// Text is the text of the typed notes, one per line.
-		Text       string `json:"text,omitempty"`
-		Bookmarked bool   `json:"bookmarked,omitempty"`
+		Pages   int            `json:"pages"` // with annotations or a bookmark
+		// Text is the start of the speaking notes and typed notes, one per line.
+		Text string `json:"text,omitempty"`
 	}
 )
 
 // AddText appends a typed note to Text, which stays within MaxNoteExcerpt.
-func (p *NotedPage) AddText(note string) {
+func (p *MeetingNotes) AddText(note string) {
+	if note == "" {
+		return
+	}
 	if p.Text != "" {
 		note = p.Text + "\n" + note
 	}

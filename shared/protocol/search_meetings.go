@@ -28,7 +28,7 @@ const (
 	HitInConclusion = "conclusion" // an item's current conclusion
 	HitInDocument   = "document"   // the document's title
 	HitInPage       = "page"       // a page of a document
-	HitInNote       = "note"       // the caller's typed note on a page, or a note that the caller took as secretary
+	HitInNote       = "note"       // the caller's typed note or speaking note, or a note that the caller took as secretary
 	HitInQuestion   = "question"   // the caller's formal question
 	HitInOpinion    = "opinion"    // the comment on the caller's ballot
 	HitInPoll       = "poll"       // a question or the note of a consultation

@@ -320,7 +320,7 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 	}
 	switch {
 	case name.Kind == protocol.StreamPrivateNotes:
-		if len(sub.notes.confirmedNotes.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
+		if sub.notes.confirmedNotes.HasWriting() { // a server that has the notes serves them even to former participants
 			effects.LostByServerRestore = append(effects.LostByServerRestore, r.MeetingTitle(sub.id))
 		}
 		r.evictNotes(sub, effects)

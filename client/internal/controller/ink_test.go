@@ -106,10 +106,10 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	// stroke was never sent to them, rather than delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
-	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.meeting.id)) != 0 {
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
-	if rows := b.reader.Annotations.MyNotes(b.meeting.id); len(rows) != 1 || rows[0].StrokeCount != 1 || rows[0].Position.Place.Page != 1 || rows[0].ItemNumber != "1" {
+	if rows := b.reader.annotatedPages(b.meeting.id); len(rows) != 1 || len(rows[0].Strokes) != 1 || rows[0].Page != 1 {
 		t.Errorf("my notes: %+v", rows)
 	}
 }
@@ -246,7 +246,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	again := startDevice(t, killed)
 	again.Device.OpenMeeting(b.meeting.id)
 	again.waitFor("there without the network", func() bool {
-		return len(again.Annotations.MyNotes(b.meeting.id)) == 1 && again.Annotations.MyNotes(b.meeting.id)[0].StrokeCount == 7
+		return len(again.annotatedPages(b.meeting.id)) == 1 && len(again.annotatedPages(b.meeting.id)[0].Strokes) == 7
 	})
 	if h := again.Annotations.PenSettings(); h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.HighlighterColour != 1 || h.HighlighterWidth != 0 || h.Width != 2 {
 		t.Errorf("the pen settings were lost: %+v", h)
@@ -261,8 +261,8 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	twin := startDevice(t, copyDir(t, b.readerCacheDir))
 	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {
-		rows := twin.Annotations.MyNotes(b.meeting.id)
-		return twin.Agenda.Meetings().Status.ConnState == session.ConnLive && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
+		rows := twin.annotatedPages(b.meeting.id)
+		return twin.Agenda.Meetings().Status.ConnState == session.ConnLive && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && len(rows[0].Strokes) == 7
 	})
 }
 
@@ -438,7 +438,7 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 	d.signIn(b.room, servertest.Chair, true)
 	d.Device.OpenMeeting(b.meeting.id)
 	d.waitFor("sent", func() bool {
-		return len(d.Annotations.MyNotes(b.meeting.id)) == 1 && d.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
+		return len(d.annotatedPages(b.meeting.id)) == 1 && d.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 }
 

@@ -86,7 +86,7 @@ func TestLibraryWorksOffline(t *testing.T) {
 		if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "quy che 2"); len(v.Meetings) != 1 || v.Meetings[0].Hits[0].Page != 2 || v.SearchedCacheOnly != isOffline {
 			t.Errorf("search: %+v", v)
 		}
-		if list := d.listNotes(); len(list.Meetings) != 1 || !list.Meetings[0].Pages[0].Bookmarked || list.CachedOnly != isOffline {
+		if list := d.listNotes(); len(list.Meetings) != 1 || list.Meetings[0].Pages != 1 || list.CachedOnly != isOffline {
 			t.Errorf("notes: %+v", list)
 		}
 	}

@@ -77,8 +77,8 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 		t.Errorf("on the first version, what came later: %s", got)
 	}
 	var rows, marks string
-	for _, r := range d.Annotations.MyNotes(id) {
-		rows += fmt.Sprintf("%d of %d %t;", r.Position.Place.Page, r.Position.Place.Version, r.OnOldVersion)
+	for _, r := range d.annotatedPages(id) {
+		rows += fmt.Sprintf("%d of %d %t;", r.Page, r.Version, r.IsOnOldVersion && r.IsBookmarked)
 	}
 	for _, m := range d.Reader.Bookmarks(id) {
 		marks += fmt.Sprintf("%d of %d %t;", m.Position.Place.Page, m.Position.Place.Version, m.OnOldVersion)

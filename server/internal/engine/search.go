@@ -12,6 +12,7 @@ import (
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/search"
+	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -102,9 +103,9 @@ func (m SearchableMeeting) FindOwn(author search.Author, q text.Query, limit int
 	return m.indexedMeeting.index.WithErased(m.erased).FindOwn(m.indexedMeeting.state, author, q, limit)
 }
 
-// NotedPages lists the pages on which the searching person has the given private notes.
-func (m SearchableMeeting) NotedPages(own notes.State) []protocol.NotedPage {
-	return search.NotedPages(m.indexedMeeting.state, m.viewer, own)
+// NoteSource returns what a summary of the searching person's private notes is made from.
+func (m SearchableMeeting) NoteSource(own notes.State) notesummary.Source {
+	return notesummary.Source{State: m.indexedMeeting.state, Person: m.viewer, Notes: own, Erased: m.erased}
 }
 
 // Documents lists the documents that the person may read.

@@ -104,7 +104,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 
 func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
 	notes, err := d.Notebooks.Notes(ctx, string(d.Person.ID), id)
-	if err != nil || !notes.HasAnnotationsOrBookmarks() {
+	if err != nil || !notes.HasWritingOrBookmarks() {
 		return err
 	}
 	snapshot, err := notes.Snapshot()

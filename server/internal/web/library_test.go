@@ -127,16 +127,15 @@ func TestNoteListHasOnlyOwnNotesOnReadableDocuments(t *testing.T) { // [H24b]
 	socket.sendCommand(stream, "c1", privateStrokeCommand(t, "folder", "file", "a", 3))
 	socket.sendCommand(stream, "c2", privateStrokeCommand(t, "folder", "file", "b", 3))
 	socket.sendCommand(stream, "c3", meeting.BookmarkPage{Item: "folder", PageRef: meeting.PageRef{Document: "file", Version: 1, Page: 1}, On: true})
-	pagesOf := func(d *testDevice) (out []protocol.NotedPage) {
+	pagesOf := func(d *testDevice) (out []any) {
 		var list protocol.NoteList
 		d.callJSON("GET", "/v1/notes", nil, &list)
 		for _, m := range list.Meetings {
-			out = append(out, m.Pages...)
+			out = append(out, m.Pages, m.Text)
 		}
 		return out
 	}
-	want := []protocol.NotedPage{{Item: "folder", Document: "file", Title: "rules", Version: 1, Page: 1, Bookmarked: true},
-		{Item: "folder", Document: "file", Title: "rules", Version: 1, Page: 3, Text: "bí mật a\nbí mật b"}}
+	want := []any{2, "bí mật a\nbí mật b"}
 	if got := pagesOf(reader); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -179,6 +179,7 @@ var privateNoteCommandsByKind = map[string]struct{ rule, data string }{
 	"layer.clear":           {"W7", `"page":1`},
 	"reading_position.save": {"W9", `"version":1,"page":1`},
 	"page.bookmark":         {"W9", `"version":1,"page":1,"on":true`},
+	"speaking_note.set":     {"W9", `"text":"a"`},
 	"meeting.mark_seen":     {"W9", `"page":0`},
 }
 

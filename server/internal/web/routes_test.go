@@ -203,6 +203,7 @@ var routeCases = []routeCase{
 	route(protocol.GetCalendarFeed, "Z9", denyAsNotFound), // nobody has the key
 	route(protocol.SearchMeeting, "H23", allowParticipants).withQuery("q=open"),
 	route(protocol.SearchAllMeetings, "H24a", allowAnySignedIn).withQuery("q=open"),
+	route(protocol.GetNoteSummary, "H24b", allowParticipants),
 	route(protocol.ListNotes, "H24b", allowAnySignedIn),
 	route(protocol.ListConnectedPeople, "C20", allowChairOrSecretary),
 	route(protocol.GetAttendanceList, "H29", allowChairOrSecretary),

@@ -159,6 +159,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"question.mark_answered":        {personAn, "open", []string{"p-vp EXAMPLE questions.enable", "p-binh EXAMPLE question.ask"}},
 	"reading_position.save":         {personBinh, "published", []string{replaceDocumentStep}},
 	"page.bookmark":                 {personBinh, "published", []string{replaceDocumentStep}},
+	"speaking_note.set":             {personBinh, "published", nil},
 	"meeting.mark_seen":             {personBinh, "published", nil},
 	"ink.open":                      {personAn, "open", nil},
 	"ink.close":                     {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
@@ -295,7 +296,7 @@ func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Me
 	}
 	s.sentCountByPerson[person]++
 	stream := protocol.MeetingStream(id)
-	for _, own := range []string{"reading_position.save", "page.bookmark", "meeting.mark_seen"} { // [W9]
+	for _, own := range []string{"reading_position.save", "page.bookmark", "speaking_note.set", "meeting.mark_seen"} { // [W9]
 		if strings.Contains(body, own) {
 			stream = protocol.PrivateStream(id)
 		}

@@ -37,7 +37,7 @@ var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secret
 	GiveRSVP{}, RemindInvited{}, InviteUnit{}, NameAttendees{}, RecordPresence{}, SetGuestPresence{}, ArrangeSeats{}, AssignSeat{}, SetProjectorView{},
 	AddStroke{}, EraseStrokes{}, ReplaceStrokes{}, ClearLayer{}, LockLayer{}, HideLayer{}, OpenInk{}, CloseInk{},
 	DeclareRecusal{}, WithdrawRecusal{},
-	SaveReadingPosition{}, BookmarkPage{}, MarkMeetingSeen{},
+	SaveReadingPosition{}, BookmarkPage{}, SetSpeakingNote{}, MarkMeetingSeen{},
 	PrepareVote{}, RemoveVote{}, PoseVote{}, OpenVote{}, CastVote{}, TakeBallot{}, RemindVoters{}, ExtendVote{}, CloseVote{},
 	CancelVote{}, RepeatVote{}, EnterManualTally{}, CorrectManualTally{}, AnnounceVote{}, AnnulVote{}, AppointTellers{},
 ))

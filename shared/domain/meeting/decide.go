@@ -124,7 +124,7 @@ func (d *decision) decideByCommandType(c Command) error {
 		return d.decideOfficialCommand(c.(officialCommand))
 	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
 		return d.decideSubmission(c)
-	case SaveReadingPosition, BookmarkPage, MarkMeetingSeen: // only valid on the private notes stream
+	case SaveReadingPosition, BookmarkPage, SetSpeakingNote, MarkMeetingSeen: // only valid on the private notes stream
 		return newRefusal(UnknownKind, c.Kind())
 	default:
 		return d.decidePreparationCommand(c)

@@ -30,6 +30,7 @@ func sampleInkCommands() []meeting.Command {
 		meeting.CloseInk{Item: "alpha"},
 		meeting.SaveReadingPosition{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 2}},
 		meeting.BookmarkPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 2}, On: true},
+		meeting.SetSpeakingNote{Item: "alpha", Text: "Đề nghị làm rõ"},
 		meeting.MarkMeetingSeen{},
 	}
 }

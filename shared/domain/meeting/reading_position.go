@@ -2,8 +2,8 @@ package meeting
 
 import "time"
 
-// These commands save a person's reading position, bookmarks and last visit. They are sent to that person's private
-// notes stream and never to the shared meeting stream, so nobody else learns what the person reads.
+// These commands save a person's reading position, bookmarks, speaking notes and last visit. They are sent to that
+// person's private notes stream and never to the shared meeting stream, so nobody else learns what the person reads.
 type (
 	// SaveReadingPosition saves the reading position in a document for all of the person's devices.
 	SaveReadingPosition struct {
@@ -16,6 +16,11 @@ type (
 		PageRef
 		On bool `json:"on"`
 	}
+	// SetSpeakingNote replaces what the person plans to say on an agenda item. An empty Text deletes it.
+	SetSpeakingNote struct {
+		Item ItemID `json:"item"`
+		Text string `json:"text"`
+	}
 	// MarkMeetingSeen records that the person has viewed the meeting. Later changes appear as new on all their devices.
 	MarkMeetingSeen struct {
 		// Through is the time up to which the device showed all changes. Zero means the time of arrival of a first view.
@@ -26,6 +31,7 @@ type (
 // Kind implements Command.
 func (SaveReadingPosition) Kind() string { return "reading_position.save" }
 func (BookmarkPage) Kind() string        { return "page.bookmark" }
+func (SetSpeakingNote) Kind() string     { return "speaking_note.set" }
 
 // Kind implements Command.
 func (MarkMeetingSeen) Kind() string { return "meeting.mark_seen" }

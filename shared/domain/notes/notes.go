@@ -1,8 +1,8 @@
-// Package notes holds one person's private annotations, bookmarks and reading positions in one meeting. It is a
-// separate state machine, in a stream that only its owner's devices read; none of it enters the meeting's event log.
+// Package notes holds one person's private annotations, bookmarks, speaking notes and reading positions in one meeting.
+// It is a separate state machine, in a stream that only its owner's devices read; none of it enters the meeting's event log.
 //
 // It accepts the annotation commands of package meeting (AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer) and the
-// reading commands meeting.SaveReadingPosition, meeting.BookmarkPage and meeting.MarkMeetingSeen. It has no clock,
+// commands SaveReadingPosition, BookmarkPage, SetSpeakingNote and MarkMeetingSeen. It has no clock,
 // randomness or I/O.
 package notes
 
@@ -29,13 +29,14 @@ const (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot that was made with a different version is
 // ignored.
-const ReducerVersion = 4
+const ReducerVersion = 5
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
 	layers                  map[meeting.LayerID]ink.Layer
 	readingPositionByLayer  map[meeting.LayerID]Position // last reading positions
 	bookmarks               map[meeting.LayerID]map[pageKey]Position
+	speakingNotes           map[meeting.ItemID]speakingNote
 	firstSeenAt, lastSeenAt time.Time // when the meeting was viewed
 }
 
@@ -67,10 +68,11 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	var id meeting.LayerID
 	var body ink.Body
 	var err error
-	if c, ok := c.(meeting.MarkMeetingSeen); ok {
-		return s.decideMarkMeetingSeen(c, at), nil
-	}
 	switch c := c.(type) {
+	case meeting.MarkMeetingSeen:
+		return s.decideMarkMeetingSeen(c, at), nil
+	case meeting.SetSpeakingNote:
+		return s.decideSetSpeakingNote(c, at)
 	case meeting.AddStroke:
 		id = meeting.LayerID{Item: c.Item, Document: c.Document}
 		body, err = s.Layer(id).Add(bounds, c.Stroke, "")
@@ -103,7 +105,11 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	case body == nil:
 		return nil, nil //nolint:nilnil // already satisfied
 	}
-	e := Event{Layer: id, At: at, Body: body}
+	return s.checkLimits(Event{Layer: id, At: at, Body: body})
+}
+
+// checkLimits returns the event, or a refusal if it makes the notes exceed a limit.
+func (s State) checkLimits(e Event) (*Event, error) {
 	if what := Apply(s, e).exceededLimit(); what != "" && s.exceededLimit() == "" {
 		return nil, &meeting.Refusal{Code: meeting.TooMany, What: what}
 	}
@@ -117,7 +123,12 @@ func (s State) exceededLimit() string {
 		strokes += l.Len()
 		weight += l.SizeBytes()
 	}
+	for _, n := range s.speakingNotes {
+		weight += len(n.Text)
+	}
 	switch {
+	case len(s.speakingNotes) > MaxSpeakingNotes:
+		return "speaking notes"
 	case len(s.layers) > MaxDocuments:
 		return "documents"
 	case strokes > MaxStrokes:
@@ -135,6 +146,9 @@ func Apply(s State, e Event) State {
 			s.firstSeenAt = s.lastSeenAt
 		}
 		return s
+	}
+	if b, ok := e.Body.(SpeakingNoteSet); ok {
+		return s.withSpeakingNote(e.Layer.Item, speakingNote{b.Text, e.At})
 	}
 	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
 		return s
@@ -198,6 +212,8 @@ func decodeBody(in encodedEvent, data []byte) (ink.Body, error) {
 		return decodeBodyAs[PositionSaved](in)
 	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
 		return decodeBodyAs[BookmarkSet](in)
+	case in.V == 1 && in.Kind == SpeakingNoteSet{}.Kind():
+		return decodeBodyAs[SpeakingNoteSet](in)
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
 		return decodeBodyAs[MeetingSeen](in)
 	}
@@ -221,6 +237,8 @@ type savedState struct {
 	Bookmarks []savedPosition `json:"bookmarks,omitempty"`
 	Seen      time.Time       `json:"seen,omitzero"`
 	FirstSeen time.Time       `json:"first_seen,omitzero"`
+
+	SpeakingNotes map[meeting.ItemID]speakingNote `json:"speaking_notes,omitempty"`
 }
 
 type savedLayer struct {
@@ -231,7 +249,7 @@ type savedLayer struct {
 
 // Snapshot encodes the notes.
 func (s State) Snapshot() ([]byte, error) {
-	out := savedState{Layers: []savedLayer{}}
+	out := savedState{Layers: []savedLayer{}, SpeakingNotes: s.speakingNotes}
 	for _, id := range s.LayerIDs() {
 		out.Layers = append(out.Layers, savedLayer{id.Item, id.Document, s.layers[id]})
 	}
@@ -246,7 +264,7 @@ func Restore(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &in); err != nil {
 		return State{}, fmt.Errorf("notes: %w", err)
 	}
-	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers))}
+	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers)), speakingNotes: in.SpeakingNotes}
 	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}

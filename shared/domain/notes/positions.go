@@ -63,8 +63,11 @@ func (s State) Bookmarks(id meeting.LayerID) []Position {
 	})
 }
 
-// HasAnnotationsOrBookmarks reports whether there is anything besides reading positions.
-func (s State) HasAnnotationsOrBookmarks() bool { return len(s.layers) > 0 || s.bookmarkCount() > 0 }
+// HasWriting reports whether there are annotations or speaking notes.
+func (s State) HasWriting() bool { return len(s.LayerIDs()) > 0 || len(s.itemsWithSpeakingNotes()) > 0 }
+
+// HasWritingOrBookmarks reports whether there is anything besides reading positions.
+func (s State) HasWritingOrBookmarks() bool { return s.HasWriting() || s.bookmarkCount() > 0 }
 
 // IsBookmarked reports whether the page of that version is bookmarked.
 func (s State) IsBookmarked(id meeting.LayerID, version, page int) bool {

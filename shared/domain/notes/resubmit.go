@@ -5,7 +5,8 @@ import (
 )
 
 // CommandsToRestoreLostNotes compares s with an earlier state. It returns the commands that restore the strokes,
-// bookmarks and reading positions that s has lost. The commands remove nothing from s.
+// speaking notes, bookmarks and reading positions that s has lost. The commands remove nothing from s, except that a
+// speaking note replaces an older one.
 func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
 		was, now := earlier.Layer(id), s.Layer(id)
@@ -16,6 +17,11 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 					out = append(out, meeting.AddStroke{Item: id.Item, Document: id.Document, Stroke: stroke})
 				}
 			}
+		}
+	}
+	for _, item := range earlier.itemsWithSpeakingNotes() {
+		if was, now := earlier.speakingNotes[item], s.speakingNotes[item]; was.Text != now.Text && !was.At.Before(now.At) {
+			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text})
 		}
 	}
 	places, marks := earlier.savedPositions()

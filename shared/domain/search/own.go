@@ -27,6 +27,10 @@ type Author struct {
 func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) []protocol.MeetingHit {
 	var entries []entry
 	for _, n := range author.Notes {
+		if item := n.Layer.Item; n.Layer.Document == "" && author.Hash == "" && slices.Contains(s.Agenda, item) {
+			hit := protocol.MeetingHit{In: protocol.HitInNote, Item: string(item), Number: s.ItemNumber(item), Title: s.ItemDetails(item).Title}
+			entries = append(entries, newEntry(hit, n.Text))
+		}
 		d, ok := s.Contents[n.Layer.Item].Document(n.Layer.Document)
 		if ok && (author.Hash == "" || slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == author.Hash })) {
 			entries = append(entries, newEntry(protocol.MeetingHit{In: protocol.HitInNote, Item: string(n.Layer.Item), Number: s.ItemNumber(n.Layer.Item),

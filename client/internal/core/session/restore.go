@@ -47,7 +47,7 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 		}
 		for id := range s.knownMeetingIDs {
 			// The meeting's state may already be gone, if the server denied its stream before the list arrived.
-			if written, _ := s.replica.Notes(id); !exists[id] && len(written.LayerIDs()) > 0 {
+			if written, _ := s.replica.Notes(id); !exists[id] && written.HasWriting() {
 				s.recordLostTitles(s.replica.MeetingTitle(id))
 			}
 		}

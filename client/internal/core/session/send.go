@@ -26,8 +26,8 @@ const (
 	maxCallRetryDelay = 2 * time.Second
 )
 
-// rotateTimeout is how long the server may take to rotate a large scan.
-const rotateTimeout = 5 * time.Minute
+// exportTimeout is how long the server may take to rotate a large scan, or to summarise many notes.
+const exportTimeout = 5 * time.Minute
 
 // Fetch sends a request and returns its reply; see Server.Send.
 func Fetch[Reply any](ctx context.Context, s *Server, request protocol.Request[Reply]) (Reply, error) {
@@ -55,10 +55,10 @@ func CommandWithID(meetingID, id string, c meeting.Command) protocol.Call {
 func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error {
 	client, timeout := s.client, callTimeout
 	_, sendsFile := call.Body.(protocol.File)
-	if _, getsFile := reply.(*protocol.File); sendsFile || getsFile {
+	if call.Template == protocol.Template(protocol.RotatePages) || call.Template == protocol.Template(protocol.GetNoteSummary) {
+		client, timeout = s.transferClient, exportTimeout
+	} else if _, getsFile := reply.(*protocol.File); sendsFile || getsFile {
 		timeout *= 2
-	} else if call.Template == protocol.Template(protocol.RotatePages) {
-		client, timeout = s.transferClient, rotateTimeout
 	}
 	reqCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/protocol"
 )
 
@@ -60,21 +59,20 @@ func (svc *Service) DownloadAll(meetingID string, folder DownloadFolder, onProgr
 // each earlier version whose annotations could not be moved to the latest one.
 func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 	var out []documentToDownload
-	m := svc.device.SessionView().Meetings[meetingID]
-	seen := map[string]bool{}
-	for _, row := range svc.MyNotes(meetingID) {
-		layerID := agenda.LayerAt(row.Position)
-		d, _ := m.Contents[layerID.Item].Document(layerID.Document)
-		v, ok := d.Version(row.Position.Place.Version)
-		if !ok || seen[string(layerID.Item)+"/"+v.Hash] {
-			continue
+	seen := map[session.DocumentRef]bool{}
+	for _, item := range svc.Summary(meetingID).Items {
+		for _, d := range item.Documents {
+			for _, p := range d.Pages {
+				ref, name := session.DocumentRef{Meeting: meetingID, Item: item.ID, Hash: p.Hash}, d.Title
+				if seen[ref] || len(p.Strokes) == 0 {
+					continue
+				}
+				if seen[ref] = true; p.IsOnOldVersion {
+					name += fmt.Sprintf(" (bản %d)", p.Version)
+				}
+				out = append(out, documentToDownload{ref, name, annotatedCopyFileName(item.Number, name)})
+			}
 		}
-		seen[string(layerID.Item)+"/"+v.Hash] = true
-		name := d.Title
-		if row.OnOldVersion {
-			name += fmt.Sprintf(" (bản %d)", v.Number)
-		}
-		out = append(out, documentToDownload{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, annotatedCopyFileName(row.ItemNumber, name)})
 	}
 	return out
 }

@@ -261,31 +261,3 @@ func newEraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.Eras
 	}
 	return out
 }
-
-// MyNotes lists the pages with the user's private annotations, in agenda order. Each row refers to the matching page in
-// the document's latest version. If the latest version has no matching page, the row refers to the earlier version that
-// was annotated.
-func (svc *Service) MyNotes(meetingID string) []AnnotatedPageRow {
-	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	all := s.View.Notes[meetingID]
-	var out []AnnotatedPageRow
-	for _, item := range s.State.Agenda {
-		for _, d := range s.State.Contents[item].Documents {
-			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.LatestVersion().Number
-			layer, left := svc.remapLayerToVersion(meetingID, layerID, newest, false, all.Layer(layerID))
-			row := AnnotatedPageRow{ItemNumber: s.State.ItemNumber(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
-			for _, page := range layer.PagesWithStrokes() {
-				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.CountOnPage(page), ""
-				for _, s := range layer.StrokesOnPage(page) {
-					row.Text = cmp.Or(row.Text, s.Text)
-				}
-				out = append(out, row)
-			}
-			for _, l := range left {
-				row.Position, row.StrokeCount, row.Text, row.OnOldVersion = l.Position, l.StrokeCount, l.Text, true
-				out = append(out, row)
-			}
-		}
-	}
-	return out
-}

@@ -2,7 +2,6 @@ package annotations
 
 import (
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 )
@@ -135,17 +134,6 @@ func (v InkView) SharedStrokeCount() int { return v.Shared.CountOnPage(v.Target.
 type StrokeAuthor struct {
 	Name        string
 	StrokeCount int
-}
-
-// AnnotatedPageRow is a page with private annotations.
-type AnnotatedPageRow struct {
-	Position      agenda.Position
-	ItemNumber    string
-	ItemTitle     string
-	DocumentTitle string
-	StrokeCount   int
-	Text          string // text of the first text note on the page
-	OnOldVersion  bool   // the strokes could not be re-anchored to the latest version
 }
 
 // WithoutSharing returns the view for a reader in which the user writes only privately.

@@ -24,6 +24,7 @@ type Service struct {
 	sharedLayerPageByMeeting map[string]agenda.Position
 	undoHistories            map[undoHistoryKey]*undoHistory
 	remappedLayers           map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
+	notedPages               map[remappedLayerKey]notedPages     // cache for Summary
 }
 
 // New creates the service and registers its hooks with d.
@@ -36,6 +37,7 @@ func New(d device.Host, agendaService *agenda.Service, readerService *reader.Ser
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+	svc.notedPages = map[remappedLayerKey]notedPages{}
 	svc.sharedLayerPageByMeeting, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/shared/domain/search"
+	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 )
 
@@ -37,18 +37,13 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 	})
 }
 
-// MeetingNotes lists the pages with the user's private notes in a meeting that is open on this device.
-func (svc *Service) MeetingNotes(meetingID string) []protocol.NotedPage {
-	v := svc.device.SessionView()
-	return search.NotedPages(v.Meetings[meetingID], v.Me.ID, v.Notes[meetingID])
-}
-
 func cachedNotes(s *session.Session) NoteList {
 	v, out := s.View(), NoteList{CachedOnly: true}
 	for _, summary := range slices.Concat(v.NonMeetings, v.MeetingList) {
 		m, _ := s.CachedMeeting(summary.ID)
-		if pages := search.NotedPages(m, v.Me.ID, s.CachedNotes(summary.ID)); len(pages) > 0 {
-			out.Meetings = append(out.Meetings, protocol.MeetingNotes{Meeting: summary, Pages: pages})
+		source := notesummary.Source{State: m, Person: v.Me.ID, Notes: s.CachedNotes(summary.ID), Erased: v.Roster.ErasedFiles}
+		if overview, ok := source.Overview(summary); ok {
+			out.Meetings = append(out.Meetings, overview)
 		}
 	}
 	return out

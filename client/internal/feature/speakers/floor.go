@@ -20,6 +20,8 @@ type SpeakerQueueView struct {
 	Speaker Speaker
 	// IsSpeaking is true if the user is the current speaker.
 	IsSpeaking bool
+	// SpeakingNote is the user's private note on the item. It is set only while they speak.
+	SpeakingNote string
 	// QueuePosition is the 1-based place of the user's request, or 0. RequestKind and Topic describe that request. If the
 	// user has both an ordinary request and a point of order, these fields describe the ordinary one.
 	QueuePosition   int
@@ -99,7 +101,9 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
 		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.RemainingTime(c.Now)
-		out.IsSpeaking = who == c.Me
+		if out.IsSpeaking = who == c.Me; out.IsSpeaking {
+			out.SpeakingNote = c.View.Notes[c.ID].SpeakingNote(out.Item)
+		}
 	}
 	order := f.PositionOfKind(c.Me, floor.PointOfOrder)
 	out.QueuePosition, out.HasPointOfOrder = cmp.Or(f.PositionOfKind(c.Me, floor.NewPoint), order), order > 0

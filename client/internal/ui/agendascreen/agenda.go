@@ -37,6 +37,8 @@ type Page struct {
 	// section is the content of the tab. On the agenda it is the debate of the selected item.
 	section       display.Section
 	serviceCalls  display.Section
+	speakingNote  display.Section
+	notesSection  func() display.Section // nil until that tab is shown
 	floorControls display.RequestToSpeakControls
 	list          *itemList
 	scroll        *widget.Scroll // of the selected item, or of another tab
@@ -97,13 +99,14 @@ func (v *Page) Model() any {
 		v.list.reveal(v.SelectedItem().ID)
 	}
 	v.section, v.serviceCalls = v.tabSection(), v.ServiceCallSection(v.MeetingID)
+	v.speakingNote = v.SpeakingNoteSection(v.MeetingID, v.SelectedItem().ID)
 	m := v.view
 	m.Now, m.Items = time.Time{}, make([]agenda.ItemRow, len(v.view.Items))
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
 	model := []any{m, v.tab, v.chosenItem, v.showsItem, v.section.Model, v.serviceCalls.Model, v.floorControls.Model(),
-		v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+		v.speakingNote.Model, v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
 	for _, item := range v.menu() {
 		model = append(model, item.Label)
 	}

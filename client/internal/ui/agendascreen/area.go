@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
@@ -40,7 +41,8 @@ type Area struct {
 	ConclusionCard       func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
 	DebateSection        func(meetingID string, item meeting.ItemID) display.Section
 	PeopleSection        func(meetingID string) display.Section
-	NotesSection         func(meetingID string) display.Section
+	NewNotesSection      func(meetingID string, scroll *widget.Scroll) func() display.Section
+	SpeakingNoteSection  func(meetingID string, item meeting.ItemID) display.Section
 	ServiceCallSection   func(meetingID string) display.Section
 	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
 	NewFloorControls     func(meetingID string) display.RequestToSpeakControls

@@ -30,6 +30,7 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.Join(": ", i18n.T(i.StateTranslationKey), i.ReasonPostponedOrWithdrawn), widget.StyleBody))
 	}
 	objects = append(objects, v.buildDocuments(i)...)
+	objects = append(objects, v.speakingNote.Draw()...)
 	for _, vote := range i.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}

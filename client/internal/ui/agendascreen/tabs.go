@@ -69,7 +69,10 @@ func (v *Page) tabSection() display.Section {
 	case TabPeople:
 		return v.peopleTab()
 	case TabNotes:
-		return v.NotesSection(v.MeetingID)
+		if v.notesSection == nil {
+			v.notesSection = v.NewNotesSection(v.MeetingID, v.scroll)
+		}
+		return v.notesSection()
 	case TabDocuments:
 		return v.documentsTab()
 	default:

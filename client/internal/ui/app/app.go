@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
+	"phonghop/client/internal/ui/notescreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/reportscreen"
@@ -51,6 +52,7 @@ type App struct {
 	Tasks             taskscreen.Area
 	Signing           signscreen.Area
 	Library           libraryscreen.Area
+	Notes             notescreen.Area
 	Consultations     consultationscreen.Area
 
 	openServerConsole, openStatistics func() // nil if the program lacks them
@@ -103,7 +105,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 		OpenRecusals:   a.Attendance.OpenRecusals,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
 		OfficialSection: a.Reports.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
-		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection, NotesSection: a.Library.MeetingNotesSection,
+		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection,
+		NewNotesSection: a.Notes.NewSection, SpeakingNoteSection: a.Notes.SpeakingNoteSection,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls,
 		DebateSection: a.SpeakingScreens.DebateSection, PeopleSection: a.SpeakingScreens.PeopleSection}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
@@ -115,8 +118,10 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,
+		OpenNotes: a.Notes.Open, EditSpeakingNote: a.Notes.EditSpeakingNote,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
-	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch, OpenPage: a.openPage}
+	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch}
+	a.Notes = notescreen.Area{Shell: s, Services: services.Notes, ShowInReader: a.showInReader}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {

@@ -13,7 +13,9 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
@@ -127,6 +129,20 @@ func (a *App) openPage(meetingID string, at protocol.MeetingHit) {
 	a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
 	a.openMeetingOrShelf(meetingID)
 	a.openPendingSearchHit()
+}
+
+// showInReader shows a box on a page, in the reader that is on top or else in a new one.
+func (a *App) showInReader(meetingID string, at agenda.Position, box ink.Box) {
+	if _, isOpen := a.Shell.TopView().(*readerscreen.Page); !isOpen {
+		if err := a.reader.OpenDocument(meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page); err != nil {
+			a.Shell.ShowCommandResult(err)
+			return
+		}
+		a.Reader.Open(meetingID)
+	}
+	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok {
+		r.ShowArea(at, box)
+	}
 }
 
 // openPendingSearchHit opens the search result that the user selected, as soon as the result's data has loaded. It

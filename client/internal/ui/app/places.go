@@ -20,7 +20,7 @@ func (a *App) Places() []shell.Place {
 		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Reports.OpenIssued},
 		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
-		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Library.OpenNotes},
+		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Notes.OpenAll},
 		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search", Open: a.Home.OpenSearch},
 	}, a.placesOfRoles(v)...)
 }

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
+	"phonghop/client/internal/ui/notescreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/reportscreen"
@@ -50,6 +51,7 @@ type Services struct {
 	Tasks             taskscreen.Services
 	Signing           signscreen.Services
 	Library           libraryscreen.Services
+	Notes             notescreen.Services
 	Consultations     consultationscreen.Services
 
 	Console *chairscreen.Services // without it, the chair gets the members' reader
@@ -111,6 +113,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		Projector:         projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
 		Library:           libraryscreen.Services{Commands: c.Device, Library: c.Library, Documents: c.MeetingAdmin},
 		Consultations:     consultationscreen.Services{Commands: c.Device, Device: c.Device, Consultations: c.Consultations, Uploads: c.MeetingAdmin},
+		Notes:             notescreen.Services{Device: c.Device, Notes: c.Annotations, Library: c.Library, LoadDocument: loadDocument},
 		Signing:           signscreen.Services{Signing: c.Signing},
 		Tasks: taskscreen.Services{Commands: c.Device, Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
 			Steps: c.Tasks},

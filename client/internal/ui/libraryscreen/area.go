@@ -1,5 +1,5 @@
-// Package libraryscreen implements the screens of the library: the shared and the private shelf (Page), their folders,
-// and the list of all the user's notes. Documents open in the ordinary reader.
+// Package libraryscreen implements the screens of the library: the shared and the private shelf (Page), and their
+// folders. Documents open in the ordinary reader.
 package libraryscreen
 
 import (
@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -24,7 +23,6 @@ type Area struct {
 	// These callbacks lead to the screens of other packages. Package app sets them.
 	OpenDocument func(shelfID string, d agenda.DocumentRow)
 	OpenSearch   func(shelfID string)
-	OpenPage     func(meetingID string, at protocol.MeetingHit)
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network.
@@ -43,8 +41,6 @@ type LibraryService interface {
 	AudienceChoices() (people []device.PersonRow, groups []library.PeopleGroup)
 	Exposure(from library.Source, to library.Place) library.Exposure
 	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
-	MeetingNotes(meetingID string) []protocol.NotedPage
-	Notes(offset int, done func(library.NoteList, error))
 }
 
 // DocumentService is the part of admin.MeetingService that this package uses.

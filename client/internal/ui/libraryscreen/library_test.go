@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 const lawsFolder = "Văn bản pháp luật"
@@ -73,7 +72,6 @@ func cases() []screentest.Case {
 		{"audience", sampleFake, vi, small, taps("Công tác cán bộ", "common.edit", "library.edit_folder")},
 		{"quota-phone", sampleFake, withPickedFiles(), screentest.PhoneSize, taps("library.private", "Bài phát biểu", "desk.add_documents")},
 		{"copy-phone", sampleFake, vi, screentest.PhoneSize, taps(lawsFolder, "common.edit", "library.copy")},
-		{"notes", sampleFake, vi, small, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceNotes) }},
 	}
 }
 
@@ -147,20 +145,4 @@ func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
 	}
 	s.TapDialogButton(i18n.T("library.add_anyway"))
 	expectActions(s, "copy plan to laws")
-}
-
-func TestNotesAreLoadedInBatchesAndOpenTheirPage(t *testing.T) {
-	f := sampleFake()
-	first := f.Library.NotesByOffset[0]
-	first.Next = 5
-	f.Library.NotesByOffset = map[int]library.NoteList{0: first, 5: {NoteList: protocol.NoteList{Meetings: []protocol.MeetingNotes{
-		{Meeting: protocol.MeetingSummary{ID: "older", Title: "Phiên họp cũ"}, Pages: first.Meetings[1].Pages}}}}}
-	s := start(t, f, "place.notes", "library.more_notes")
-	if !s.ShowsText("Phiên họp cũ") || s.ShowsText(i18n.T("library.more_notes")) {
-		t.Error("the second batch is not the last one listed")
-	}
-	tap(s, first.Meetings[0].Pages[0].Title+" · trang 12")
-	if shelf, ok := s.Views()[2].(*Page); !ok || shelf.ShelfID != meeting.SharedShelfID || s.TopViewTypeName() != "*readerscreen.Page" || !s.ShowsText(i18n.T("library.title")) {
-		t.Errorf("a note in the library opened %s", s.TopViewTypeName())
-	}
 }

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -40,9 +41,8 @@ type annotator struct {
 	editor    *widget.Dialog // the last editor of a typed note
 	sheet     *widget.Dialog // the last menu with tools
 
-	exportProgress *annotations.DownloadProgress // progress of the running export, or nil
-	cancel         context.CancelFunc
-	ctx            context.Context
+	cancel context.CancelFunc
+	ctx    context.Context
 }
 
 // documentPageID identifies a page by document hash and page number.
@@ -256,7 +256,8 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 		}
 		return
 	}
-	r.fileDialogs().SaveStream(exportFileName(r.readerView.Document.Title, variant), func(to io.WriteCloser, written func(error)) {
+	dialogs := filepicker.FileDialogs{Window: r.Shell.Window, Messages: r.Shell}
+	dialogs.SaveStream(exportFileName(r.readerView.Document.Title, variant), func(to io.WriteCloser, written func(error)) {
 		r.Ink.Download(r.meetingID, variant, to, written)
 	}, r.Shell.ShowCommandResult)
 }

@@ -47,10 +47,6 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
 	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.SampleMeetingTime)
-	f.NoteRows = []annotations.AnnotatedPageRow{
-		{Position: f.ReaderView.Position, ItemNumber: "2", DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", StrokeCount: 12, Text: "Hỏi lại số liệu thu nội địa"},
-		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, ItemNumber: "2", DocumentTitle: "Phụ lục 1: Biểu thu, chi ngân sách", StrokeCount: 1, OnOldVersion: true},
-	}
 	return f
 }
 
@@ -115,11 +111,6 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"pen-vi-phone", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { write(s) }},
 		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).annotator.showStyleMenu() }},
 		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).showToolsMenu() }},
-		{"notes-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			r.togglePanel(notesPanel)
-		}},
 		{"notes-left-vi", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *screentest.Harness) { s.OpenReader("m") }},
 		{"notes-left-vi-phone", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { s.OpenReader("m") }},
 		{"notes-pages-vi", func() *screentest.Fake {

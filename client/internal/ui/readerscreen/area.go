@@ -33,6 +33,8 @@ type Area struct {
 	OpenSideBySide        func(meetingID string, position agenda.Position)
 	OpenServiceCalls      func(meetingID string)
 	OpenOfficial          func(meetingID string, ref meeting.OfficialRef, page int)
+	OpenNotes             func(meetingID string)
+	EditSpeakingNote      func(meetingID string, item meeting.ItemID)
 	OpenHelp              func()
 	NewConsole            func(meetingID string) Console // nil if there is no console
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
@@ -119,8 +121,7 @@ type InkService interface {
 	LockInk(meetingID string, enabled bool) error
 	HideInk(meetingID string, enabled bool) error
 	ClearInk(meetingID string) error
-	MyNotes(meetingID string) []annotations.AnnotatedPageRow
-	DownloadAll(meetingID string, folder annotations.DownloadFolder, onProgress func(annotations.DownloadProgress))
+	SpeakingNote(meetingID string, item meeting.ItemID) annotations.SpeakingNote
 	AddStroke(meetingID string, target annotations.StrokeDestination, s ink.Stroke) error
 	EraseStrokes(meetingID string, target annotations.StrokeDestination, results []annotations.EraseResult) error
 	UndoInk(meetingID string, at agenda.Position) (annotations.InkChange, error)

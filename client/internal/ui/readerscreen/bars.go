@@ -289,7 +289,7 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.shared_title", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.openSidePanel]
+	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.shared_title", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
@@ -306,8 +306,6 @@ func (r *Page) panelBody() fyne.CanvasObject {
 		objects = r.documentFinder.Draw()
 	case inkPanel:
 		objects = r.annotator.panelContent()
-	case notesPanel:
-		objects = r.annotator.buildAnnotatedPageList()
 	case presentPanel:
 		objects = r.presenterPanelContent()
 	case morePanel:

@@ -41,7 +41,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 		"following": {following, noPanel}, "alone": {alone, noPanel}, "presenting": {presenter, noPanel},
 		"asked": {asked, noPanel}, "ended": {reader.View{Phase: meeting.Closed}, noPanel},
 		"pages": {alone, pagesPanel}, "present": {presenter, presentPanel}, "more": {alone, morePanel},
-		"find": {alone, searchPanel}, "ink": {alone, inkPanel}, "notes": {alone, notesPanel},
+		"find": {alone, searchPanel}, "ink": {alone, inkPanel},
 	} {
 		screentest.AssertFitsSmallPhone(t, name, screentest.SignedInFake, func(s *screentest.Harness) {
 			s.Fake.ReaderView = c.view

@@ -229,39 +229,11 @@ func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	return out
 }
 
-// buildAnnotatedPageList lists the pages of the meeting that have the user's annotations, with the export buttons.
-func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
-	r := p.reader
-	rows := r.Ink.MyNotes(r.meetingID)
-	out := []fyne.CanvasObject{}
-	if r.doc != nil && !r.documentRules.NoDownload {
-		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.ButtonTinted, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_shared"), widget.ButtonTinted, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(r.saveFileLabel(), widget.ButtonTinted, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
+// showSaveMenu offers the ways to save the open document.
+func (p *annotator) showSaveMenu() {
+	item := func(label string, variant session.DownloadVariant) widget.MenuItem {
+		return widget.MenuItem{Icon: icons.Download, Label: label, Run: func() { p.exportPDF(variant) }}
 	}
-	if len(rows) == 0 {
-		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))
-	}
-	if b := p.exportAllButton(); b != nil {
-		out = append(out, b)
-	}
-	for _, n := range rows {
-		at := n.Position.Place
-		sub := display.JoinWithDots(display.ItemLabel(n.ItemNumber), i18n.N("ink.strokes", n.StrokeCount))
-		if n.Text != "" {
-			sub = display.JoinWithDots(sub, n.Text)
-		}
-		if n.OnOldVersion {
-			sub = display.JoinWithDots(sub, i18n.T("ink.of_old", at.Version))
-		}
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.readerView.Position}
-		out = append(out, widget.NewCard(data, func() {
-			if r.panelCoversPage() {
-				r.openSidePanel = noPanel
-			}
-			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))
-			r.Shell.Redraw()
-		}))
-	}
-	return out
+	widget.ShowMenu(p.reader.Shell.Window.Canvas(), item(i18n.T("ink.take_mine"), session.WithPrivateNotes),
+		item(i18n.T("ink.take_shared"), session.WithSharedNotes), item(p.reader.saveFileLabel(), session.OriginalDocument))
 }

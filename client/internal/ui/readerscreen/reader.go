@@ -59,7 +59,6 @@ const (
 	morePanel
 	searchPanel
 	inkPanel
-	notesPanel
 	signaturesPanel
 )
 

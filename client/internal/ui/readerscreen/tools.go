@@ -106,7 +106,12 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	items = slices.Concat(items, pen.undoMenu(), r.pageActions())
 	items = append(items, menuItems(r.reflow.toggleButton(), r.bookmarkButton())...)
 	items = append(items, pen.paperMenu()...)
-	add(!r.isIndependent(), icons.NotebookPen, "ink.my_notes", open(notesPanel))
+	if !r.isIndependent() {
+		add(true, icons.NotebookPen, "ink.my_notes", func() { r.OpenNotes(r.meetingID) })
+		add(r.Ink.SpeakingNote(r.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
+			func() { r.EditSpeakingNote(r.meetingID, v.Position.Item) })
+		add(r.doc != nil && !r.documentRules.NoDownload, icons.Download, "ink.save", pen.showSaveMenu)
+	}
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)

@@ -67,7 +67,7 @@ type Fake struct {
 	DocumentLoadErr       error
 	CommandErr            error // returned by commands
 	InkView               annotations.InkView
-	NoteRows              []annotations.AnnotatedPageRow
+	NoteSummary           annotations.Summary
 	VersionRows           []reader.VersionRow
 	PageMappingToReturn   []int // result of PageMapping
 	RecordedCommands      []string
@@ -371,7 +371,20 @@ func (f *Fake) CopyInk(_ string, toShared bool, _ ink.Paper) error {
 	return f.recordCommand("copy %t", toShared)
 }
 
-func (f *Fake) MyNotes(string) []annotations.AnnotatedPageRow { return f.NoteRows }
+func (f *Fake) Summary(string) annotations.Summary { return f.NoteSummary }
+
+func (f *Fake) SpeakingNote(_ string, item meeting.ItemID) annotations.SpeakingNote {
+	for _, i := range f.NoteSummary.Items {
+		if i.ID == item {
+			return annotations.SpeakingNote{IsOffered: true, ItemTitle: i.Title, Text: i.SpeakingNote}
+		}
+	}
+	return annotations.SpeakingNote{}
+}
+
+func (f *Fake) SetSpeakingNote(_ string, item meeting.ItemID, text string) error {
+	return f.recordCommand("speaking note %s %q", item, text)
+}
 
 func (f *Fake) MoveLaser(_ string, x, y float64, hidden bool) {
 	f.record("point %.0f %.0f %t", x, y, hidden)

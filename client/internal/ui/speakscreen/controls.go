@@ -23,6 +23,7 @@ type floorControls struct {
 	*Area
 	meetingID string
 	floorView speakers.SpeakerQueueView
+	note      *noteView // nil unless the user speaks and has a speaking note
 }
 
 // floorControlsModel is the state that the request-to-speak controls show. The remaining speaking time is shown in
@@ -32,13 +33,18 @@ type floorControlsModel struct {
 	CanQueueOtherSpeakers                         bool
 	QueuePosition                                 int
 	Kind                                          floor.Kind
-	SpeakingTurnText                              string
+	SpeakingTurnText, SpeakingNote                string
 }
 
 func (s *floorControls) Model() any {
 	s.floorView = s.Speakers.Floor(s.meetingID)
 	s.announceSpeaker()
-	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind, SpeakingTurnText: s.speakingTurnText()}
+	if s.floorView.SpeakingNote == "" {
+		s.note = nil
+	}
+	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(),
+		IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
+		SpeakingNote: s.floorView.SpeakingNote, SpeakingTurnText: s.speakingTurnText()}
 }
 
 // announceSpeaker has a screen reader name each new speaker.
@@ -85,13 +91,18 @@ func (s *floorControls) speakingTurnText() string {
 	return i18n.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
 }
 
-// Banner returns a banner with a finish button during the user's turn to speak, and nil at other times.
+// Banner returns a banner with a finish button, and the speaking note, during the user's turn to speak, and nil at other times.
 func (s *floorControls) Banner() fyne.CanvasObject {
 	mine := s.speakingTurnText()
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)), i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
+	banner := widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)),
+		i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
+	if s.floorView.SpeakingNote == "" {
+		return banner
+	}
+	return s.withSpeakingNote(banner)
 }
 
 // Button implements display.RequestToSpeakControls.

@@ -1,8 +1,19 @@
 package api
 
 import (
+	"bytes"
+	"cmp"
+	"context"
+	"image"
+	"io"
 	"slices"
 
+	"phonghop/server/internal/confidential"
+	"phonghop/server/internal/docgen/notespdf"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/notesummary"
+
+	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -10,6 +21,8 @@ import (
 
 func (h *DocumentHandler) registerNotes(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListNotes, h.listNotes, httpx.Route{Summary: "List the caller's private notes"})
+	httpx.Handle(r, protocol.GetNoteSummary, h.exportNoteSummary,
+		httpx.Route{Summary: "Download a summary of the caller's private notes", Produces: "pdf"})
 }
 
 // listNotes lists the caller's private notes in the library and in all meetings.
@@ -19,9 +32,9 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 		return out, err
 	}
 	all := slices.Concat(h.Registry.Shelves(r.Caller.ID()), h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions))
-	out, count := protocol.NoteList{Meetings: []protocol.MeetingNotes{}}, 0
+	out.Meetings = []protocol.MeetingNotes{}
 	for i := offset; i < len(all); i++ {
-		if count >= protocol.NotedPagesPerResponse {
+		if len(out.Meetings) == protocol.NotedMeetingsPerResponse {
 			out.Next = i
 			break
 		}
@@ -29,16 +42,124 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 		if err != nil {
 			return out, err
 		}
-		if !own.HasAnnotationsOrBookmarks() {
+		if !own.HasWritingOrBookmarks() {
 			continue
 		}
 		m, err := h.Registry.Searchable(r.Context(), r.Caller.ID(), all[i].ID)
 		if err != nil {
 			return out, err
 		}
-		if pages := m.NotedPages(own); len(pages) > 0 {
-			out.Meetings, count = append(out.Meetings, protocol.MeetingNotes{Meeting: all[i], Pages: pages}), count+len(pages)
+		if overview, ok := m.NoteSource(own).Overview(all[i]); ok {
+			out.Meetings = append(out.Meetings, overview)
 		}
 	}
 	return out, nil
+}
+
+// exportNoteSummary sends the caller's private notes in a meeting as a PDF.
+func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
+	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
+	defer cancel()
+	summary, err := h.collectNotes(ctx, r)
+	if err != nil {
+		return err
+	}
+	select {
+	case h.exportSemaphore <- struct{}{}:
+		defer func() { <-h.exportSemaphore }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	files := &notedFiles{h, r, map[audittrail.File]notespdf.Access{}}
+	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
+		if err := summary.Write(ctx, w, files); err != nil {
+			return err
+		}
+		return files.confirmAndRecord(ctx)
+	})
+}
+
+func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (out notespdf.Summary, err error) {
+	id, person := r.PathValue("meeting"), r.Caller.ID()
+	if _, ok, err := h.Registry.VisibleState(ctx, person, id); err != nil || !ok {
+		return out, cmp.Or(err, error(httpx.ErrNotFound))
+	}
+	m, err := h.Registry.Searchable(ctx, person, id)
+	if err != nil {
+		return out, err
+	}
+	own, err := h.Notes.Notes(ctx, person, id)
+	source := m.NoteSource(own)
+	items := source.Collect(func(layer meeting.LayerID, d meeting.Document) []notesummary.Page {
+		return source.Pages(layer, d, func(old meeting.Version) reanchor.Map {
+			anchors, _ := h.Documents.ReanchorMap(ctx, old.Hash, d.LatestVersion().Hash) // without it, notes keep their version
+			return anchors
+		})
+	})
+	return notespdf.Summary{Title: source.State.Title, Author: r.Caller.Person.Name, At: h.Now(), Items: items}, err
+}
+
+// notedFiles implements notespdf.Files for one request.
+type notedFiles struct {
+	*DocumentHandler
+	request httpx.Request
+	granted map[audittrail.File]notespdf.Access
+}
+
+func (f *notedFiles) Access(ctx context.Context, item meeting.ItemID, hash string) notespdf.Access {
+	file := audittrail.File{Meeting: f.request.PathValue("meeting"), Item: string(item), Hash: hash}
+	if _, ok := f.granted[file]; !ok {
+		f.granted[file] = f.currentAccess(ctx, file)
+	}
+	return f.granted[file]
+}
+
+func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) notespdf.Access {
+	found, ok, err := f.Registry.FindFile(ctx, f.request.Caller.ID(), file.Meeting, file.Item, file.Hash)
+	rules, refusal := f.Confidential.Check(confidential.Request{Meeting: file.Meeting, Item: meeting.ItemID(file.Item), Hash: file.Hash,
+		Form: confidential.FormCopy, HasRules: found.HasRules})
+	switch {
+	case !ok || cmp.Or(err, refusal, f.Documents.CheckNotErased(file.Hash)) != nil:
+		return notespdf.Nothing
+	case rules.IsConfidential():
+		return notespdf.NotesOnly
+	}
+	return notespdf.NotesAndPages
+}
+
+// confirmAndRecord checks that the caller has lost no access during the export, and audits the quoted files.
+func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
+	if _, err := f.Auth.Authenticate(f.request.Request); err != nil {
+		return err
+	}
+	for file, access := range f.granted {
+		if f.currentAccess(ctx, file) != access {
+			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
+		}
+		if access == notespdf.NotesAndPages {
+			f.Audit.RecordExcerpt(f.request.Request, file)
+		}
+	}
+	return ctx.Err()
+}
+
+func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesummary.Content, error) {
+	record, err := f.Documents.Document(ctx, p.Hash)
+	if err != nil || p.Page > record.Info.PageCount() {
+		return notesummary.Content{}, err
+	}
+	size := record.Info.PageSizes[p.Page-1]
+	words, err := f.Documents.Text(ctx, p.Hash, p.Page)
+	return notesummary.Content{Width: float64(size.W), Height: float64(size.H), Text: toPageText(p.Page, words),
+		NoCopy: record.Info.NoCopy}, err
+}
+
+func (f *notedFiles) Image(ctx context.Context, p notesummary.Page) (image.Image, error) {
+	rendered, err := f.Documents.Page(ctx, p.Hash, p.Page, protocol.WidthLarge)
+	if err != nil {
+		return nil, err
+	}
+	img, _, err := image.Decode(bytes.NewReader(rendered.Data))
+	return img, err
 }

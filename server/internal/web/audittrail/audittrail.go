@@ -60,8 +60,8 @@ func (t *Trail) RecordOpened(r *http.Request, f File) {
 	t.enqueueUnlessRepeated(r, protocol.AuditOpened, f, openRepeatWindow)
 }
 
-// RecordExcerpt records that the results of the caller's search quote a document. The phrase is not recorded, because it
-// is part of the document's content.
+// RecordExcerpt records that search results or a summary of notes quote a document. The phrase is not recorded, because
+// it is part of the document's content.
 func (t *Trail) RecordExcerpt(r *http.Request, f File) {
 	t.enqueueUnlessRepeated(r, protocol.AuditExcerptShown, f, deliveryRepeatWindow)
 }

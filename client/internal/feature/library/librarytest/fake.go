@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/library"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
-	"phonghop/shared/protocol"
 )
 
 // Fake returns the models that a test has set, and records each action in Actions.
@@ -45,10 +44,6 @@ func Sample() Fake {
 		People: []device.PersonRow{{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"}, {ID: "binh", Name: "Trần Thị Bình", Position: "Phó Chủ tịch"},
 			{ID: "dung", Name: "Phạm Văn Dũng", Position: "Trưởng Công an xã"}, {ID: "van", Name: "Lê Thị Vân", Unit: "Văn phòng"}},
 		Groups: []library.PeopleGroup{{Name: "Lãnh đạo", People: []meeting.PersonID{"an", "binh"}}},
-		NotesByOffset: map[int]library.NoteList{0: {NoteList: protocol.NoteList{Meetings: []protocol.MeetingNotes{
-			{Meeting: protocol.MeetingSummary{ID: meeting.SharedShelfID}, Pages: []protocol.NotedPage{{Item: "laws", Document: "law", Title: law.Title, Version: 1, Page: 12, Bookmarked: true}}},
-			{Meeting: protocol.MeetingSummary{ID: "m", Title: "Phiên họp thường kỳ tháng 11"}, Pages: []protocol.NotedPage{
-				{Item: "i", Document: "d", Title: "Tờ trình 112", Version: 1, Page: 4, Strokes: 3, Text: "Hỏi lại số liệu giải ngân\nSo với quý trước"}}}}}}},
 	}
 }
 
@@ -77,16 +72,6 @@ func (f *Fake) Exposure(library.Source, library.Place) library.Exposure { return
 // Notes returns an entry of NotesByOffset.
 func (f *Fake) Notes(offset int, done func(library.NoteList, error)) {
 	done(f.NotesByOffset[offset], f.Err)
-}
-
-// MeetingNotes returns a meeting's part of the first batch of notes.
-func (f *Fake) MeetingNotes(meetingID string) []protocol.NotedPage {
-	for _, m := range f.NotesByOffset[0].Meetings {
-		if m.Meeting.ID == meetingID {
-			return m.Pages
-		}
-	}
-	return nil
 }
 
 // AddFolder records the action.

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
+	"phonghop/client/internal/ui/notescreen"
 	"phonghop/client/internal/ui/projectorscreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/reportscreen"
@@ -43,7 +44,7 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	}
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
-		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks}
+		&a.Consultations, &a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks, &a.Notes}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
@@ -65,6 +66,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
 		Library:           libraryscreen.Services{Commands: &f.Library, Library: &f.Library, Documents: &f.Library},
 		Consultations:     consultationscreen.Services{Commands: &f.Consultation, Device: f, Consultations: polls, Uploads: f},
+		Notes:             notescreen.Services{Device: f, Notes: f, Library: &f.Library, LoadDocument: f.Document},
 		Signing:           signscreen.Services{Signing: f},
 		Tasks:             taskscreen.Services{Commands: f, Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f},
 		Device:            f, Meetings: f, Documents: f, Covers: screentest.FakeCovers{},

@@ -100,8 +100,8 @@ type wrapResult struct {
 	lines []string
 }
 
-// wrapLines breaks the text into lines no wider than width.
-func (t *Text) wrapLines(width float32) []string {
+// WrapLines breaks the text into lines no wider than width.
+func (t *Text) WrapLines(width float32) []string {
 	now := wrapResult{text: t.text, style: t.style, size: t.style.fontSize(), width: width}
 	for _, b := range t.wrapCache {
 		if b.lines != nil && b.text == now.text && b.style == now.style && b.size == now.size && b.width == now.width {
@@ -153,7 +153,7 @@ func (t *Text) HeightFor(width float32) float32 {
 	if t.text == "" {
 		return 0
 	}
-	return float32(len(t.wrapLines(width))) * t.style.Measure("Ặg").Height
+	return float32(len(t.WrapLines(width))) * t.style.Measure("Ặg").Height
 }
 
 // NaturalWidth returns the width needed to show the text without wrapping.
@@ -181,13 +181,13 @@ func (t *Text) longestWordWidth() float32 {
 func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: t.Size}
 	d.OnLayout = func(size fyne.Size) {
-		wrapped := t.wrapLines(size.Width)
+		wrapped := t.WrapLines(size.Width)
 		if free := size.Width - t.coveredWidth; t.text == "" || t.coveredWidth > 0 && free < 2*theme.ControlSize() {
 			wrapped = nil
 		} else if t.coveredWidth > 0 {
 			clamped := NewText(t.text, t.style)
 			clamped.style.MaxLines = len(wrapped)
-			wrapped = clamped.wrapLines(free)
+			wrapped = clamped.WrapLines(free)
 		}
 		for len(t.lines) < len(wrapped) {
 			t.lines = append(t.lines, &canvas.Text{})

@@ -1,4 +1,4 @@
-package readerscreen
+package notescreen
 
 import (
 	"io"
@@ -19,11 +19,9 @@ import (
 
 func TestExportAll(t *testing.T) {
 	uitest.RequireDesktop(t)
-	f := fakeWithAnnotations(t)
+	f := sampleFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	r.togglePanel(notesPanel)
+	r := openPanel(s)
 	if !s.ShowsText(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
 	}
@@ -32,8 +30,8 @@ func TestExportAll(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.annotator.exportAll(exportFolder{list})
-	r.annotator.exportAll(exportFolder{list})
+	r.exportAll(exportFolder{list})
+	r.exportAll(exportFolder{list})
 	if n := strings.Count(strings.Join(f.RecordedCommands, "\n"), "take all home"); n != 1 {
 		t.Fatalf("the export started %d times", n)
 	}
@@ -50,7 +48,7 @@ func TestExportAll(t *testing.T) {
 	if !s.ShowsText(i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network"))) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network")))
 	}
-	if r.annotator.exportProgress != nil {
+	if r.exportProgress != nil {
 		t.Error("the export is still marked as running")
 	}
 	s.RunOneQueuedFunc(time.Millisecond)

@@ -1,8 +1,9 @@
-package readerscreen
+package notescreen
 
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -13,21 +14,43 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/notesummary"
+	"phonghop/shared/protocol"
 )
+
+// saveActions returns the button that saves the summary as a PDF, if there are notes and the device can save files.
+func (l *list) saveActions() []fyne.CanvasObject {
+	if l.Shell.Options.SaveFile == nil || !slices.ContainsFunc(l.summary.Items, func(i notesummary.Item) bool { return !i.IsEmpty() }) {
+		return nil
+	}
+	b := widget.NewButton(i18n.T("summary.save"), widget.ButtonTinted, func() {
+		l.isSavingPDF = true
+		pane.Fetch(l.Shell.Host, protocol.GetNoteSummary.At(l.meetingID), func(file protocol.File, err error) {
+			if l.isSavingPDF = false; err == nil {
+				l.Shell.Host.Save(file.Name, file.Data, l.Shell.Host.Lifecycle.MainThreadCallback(l.Shell.ShowCommandResult))
+			}
+			l.Shell.ShowCommandResult(err)
+		})
+		l.Shell.Update()
+	}).WithIcon(icons.Download)
+	b.SetEnabled(!l.isSavingPDF)
+	return []fyne.CanvasObject{b}
+}
 
 // exportAllButton returns the button that exports all documents with the user's annotations and shows the progress. It
 // is nil on platforms without a folder picker.
-func (p *annotator) exportAllButton() fyne.CanvasObject {
+func (l *list) exportAllButton() fyne.CanvasObject {
 	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
 		return nil
 	}
 	label := i18n.T("ink.take_all")
-	if t := p.exportProgress; t != nil {
+	if t := l.exportProgress; t != nil {
 		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
 	}
-	b := widget.NewButton(label, widget.ButtonTinted, p.chooseFolder).WithIcon(icons.Download)
-	b.SetEnabled(p.exportProgress == nil)
+	b := widget.NewButton(label, widget.ButtonPlain, l.chooseFolder).WithIcon(icons.Download)
+	b.SetEnabled(l.exportProgress == nil)
 	return b
 }
 
@@ -35,24 +58,24 @@ func (a *Area) fileDialogs() filepicker.FileDialogs {
 	return filepicker.FileDialogs{Window: a.Shell.Window, Messages: a.Shell}
 }
 
-func (p *annotator) chooseFolder() {
-	p.reader.fileDialogs().PickTargetFolder(func(path string) { p.exportAll(exportFolder{storage.NewFileURI(path)}) })
+func (l *list) chooseFolder() {
+	l.fileDialogs().PickTargetFolder(func(path string) { l.exportAll(exportFolder{storage.NewFileURI(path)}) })
 }
 
-// exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
+// exportAll exports the annotated documents to a folder. It continues after the screen closes and reports the result
 // in a toast.
-func (p *annotator) exportAll(folder exportFolder) {
-	if p.exportProgress != nil {
+func (l *list) exportAll(folder exportFolder) {
+	if l.exportProgress != nil {
 		return
 	}
-	a := p.reader.Area
-	p.exportProgress = &annotations.DownloadProgress{}
+	a := l.Area
+	l.exportProgress = &annotations.DownloadProgress{}
 	a.Shell.Redraw()
-	a.Ink.DownloadAll(p.reader.meetingID, folder, func(t annotations.DownloadProgress) {
+	a.Notes.DownloadAll(l.meetingID, folder, func(t annotations.DownloadProgress) {
 		mainthread.DoAfterTap(func() {
-			p.exportProgress = &t
+			l.exportProgress = &t
 			if t.Finished {
-				p.exportProgress = nil
+				l.exportProgress = nil
 				if t.ErrorCode == "" {
 					a.fileDialogs().ShowSavedFolder(t.AttemptedCount, filepath.FromSlash(folder.Path()))
 				} else {

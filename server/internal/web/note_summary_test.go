@@ -1,0 +1,61 @@
+package web_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/test/prereq"
+)
+
+func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
+	prereq.RequirePrograms(t, "pdftotext")
+	const quote, note, speech = contentMarker, "bí mật n", "vốn → ≥ ✓"
+	setRules := func(rules meeting.Handling) func(*testDevice, string) {
+		return func(d *testDevice, _ string) {
+			d.runCommand(testMeetingID, meeting.SetDocumentHandling{Item: "open", Document: "d3", Handling: rules})
+		}
+	}
+	for name, c := range map[string]struct {
+		change func(secretary *testDevice, hash string)
+		want   []string
+	}{
+		"ordinary":    {func(*testDevice, string) {}, []string{quote, note, speech}},
+		"watermark":   {setRules(meeting.Handling{Watermark: true}), []string{note, speech}},
+		"no download": {setRules(meeting.Handling{NoDownload: true}), []string{speech}},
+		"recalled":    {setRules(meeting.Handling{Recall: meeting.RecallNow}), []string{speech}},
+		"erased":      {func(d *testDevice, hash string) { d.erase(hash, 1) }, []string{speech}},
+		"confidential elsewhere": {func(d *testDevice, hash string) {
+			d.makeConfidential(hash, meeting.Handling{Watermark: true})
+		}, []string{speech}},
+		"restricted": {func(d *testDevice, _ string) {
+			d.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary}})
+		}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			secretary, _, _ := prepareMeeting(t, r)
+			hash, reader := secretary.attachMarked(meeting.Handling{}), newSignedInDevice(t, r, servertest.Delegate)
+			socket, stream := reader.connect(), protocol.PrivateStream(testMeetingID)
+			for _, tool := range []ink.Tool{ink.TextHighlight, ink.Rect} {
+				s := ink.Stroke{ID: string(tool), Page: 1, Version: 1, Tool: tool}
+				s.Ink, _ = ink.Box{MinX: 72, MinY: 72, MaxX: 172, MaxY: 84}.Pack()
+				socket.sendCommand(stream, s.ID, meeting.AddStroke{Item: "open", Document: "d3", Stroke: s})
+			}
+			socket.sendCommand(stream, "note", privateStrokeCommand(t, "open", "d3", "n", 1))
+			socket.sendCommand(stream, "speech", meeting.SetSpeakingNote{Item: "open", Text: speech + "\nភាសាខ្មែរ 😀 " + strings.Repeat("W", 99)})
+			c.change(secretary, hash)
+			path := protocol.GetNoteSummary.At(testMeetingID).Path
+			own, others := pdfText(t, "notes "+name, reader.getPDF(path)), pdfText(t, "no notes", secretary.getPDF(path))
+			for _, text := range []string{quote, note, speech} {
+				if strings.Contains(own, text) != slices.Contains(c.want, text) || strings.Contains(others, text) {
+					t.Errorf("%q is wrong in %q or %q", text, own, others)
+				}
+			}
+		})
+	}
+}

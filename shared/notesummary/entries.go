@@ -1,0 +1,192 @@
+package notesummary
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/protocol"
+)
+
+// Kind is the kind of an Entry.
+type Kind int
+
+// Kinds of entries.
+const (
+	Bookmark Kind = iota
+	Highlight
+	TypedNote
+	Handwriting
+)
+
+// Distances in points.
+const (
+	clusterGap     = 14 // strokes with less vertical space between them are one piece of handwriting
+	contextHeight  = 10 // words this near above or below the ink are in its picture
+	picturePadding = 2
+)
+
+// Content is what is known of a document's page. The zero value is for a page that is unavailable or may not be shown.
+type Content struct {
+	Width, Height float64 // in points
+	Text          protocol.PageText
+	// NoCopy makes highlights pictures instead of quotes.
+	NoCopy bool
+}
+
+// Entry is one row of a summary. Its boxes are in the coordinates of ink.Paper.
+type Entry struct {
+	Kind Kind
+	Box  ink.Box // the place to open; zero for a bookmark
+	// Quote is the words under a highlight, and Colour is its colour. Quote is "" if the words are unknown.
+	Quote         string
+	Colour        ink.RGB
+	IsMachineRead bool
+	// Note is the text of a typed note, or of the notes that are attached to a highlight.
+	Note string
+	// Region is the area that the entry's picture shows, or zero if it has none.
+	Region        ink.Box
+	IsOnBlankPage bool
+}
+
+// HasPicture reports whether the entry is shown with the result of Draw.
+func (e Entry) HasPicture() bool { return e.Region != ink.Box{} }
+
+// Entries returns the entries of a page, from top to bottom.
+func Entries(p Page, c Content) (out []Entry) {
+	if p.IsBookmarked {
+		out = append(out, Entry{Kind: Bookmark})
+	}
+	var handwriting []ink.Box
+	highlights, isCommented := map[string]int{}, map[string]bool{}
+	for _, s := range p.Strokes {
+		isCommented[s.AttachedTo] = true
+	}
+	for _, s := range p.Strokes {
+		switch quote := c.wordsUnder(s); {
+		case s.Tool == ink.Note || s.Tool == ink.BlankPage:
+		case quote != "" || s.Tool == ink.TextHighlight || s.Tool == ink.Highlighter && isCommented[s.ID]:
+			highlights[s.ID] = len(out)
+			out = append(out, c.highlight(s, quote))
+		default:
+			handwriting = append(handwriting, s.Bounds())
+		}
+	}
+	for _, s := range p.Strokes {
+		if at, ok := highlights[s.AttachedTo]; ok {
+			out[at].Note = strings.TrimSpace(out[at].Note + "\n" + s.Text)
+		} else if s.Tool == ink.Note {
+			out = append(out, Entry{Kind: TypedNote, Box: s.Bounds(), Note: s.Text, IsOnBlankPage: c.sheetOf(s.Bounds()) > 0})
+		}
+	}
+	for _, box := range c.cluster(handwriting) {
+		out = append(out, Entry{Kind: Handwriting, Box: box, Region: c.regionAround(box), IsOnBlankPage: c.sheetOf(box) > 0})
+	}
+	slices.SortStableFunc(out, func(a, b Entry) int {
+		return cmp.Or(cmp.Compare(a.Box.MinY, b.Box.MinY), cmp.Compare(a.Box.MinX, b.Box.MinX))
+	})
+	return out
+}
+
+func (c Content) highlight(s ink.Stroke, quote string) Entry {
+	e := Entry{Kind: Highlight, Box: s.Bounds(), Colour: s.RGB()}
+	if quote != "" && !c.NoCopy {
+		e.Quote, e.IsMachineRead = quote, c.Text.Recognized
+	} else if c.Width > 0 {
+		e.Region = c.regionAround(e.Box)
+	}
+	return e
+}
+
+// wordsUnder returns the words whose centres a highlight covers, in reading order. An ellipsis stands for skipped words,
+// which could change the meaning. It returns "" for other tools, and for text that differs from what the page shows.
+func (c Content) wordsUnder(s ink.Stroke) string {
+	if !s.Tool.UsesMultiplyBlend() {
+		return ""
+	}
+	var words []string
+	covers, hasSkipped := coverageOf(s), false
+	for _, line := range c.Text.Lines {
+		for _, w := range line.Words {
+			switch {
+			case !covers(boxOf(w)):
+				hasSkipped = len(words) > 0
+			case line.CustomEncoding:
+				return ""
+			case hasSkipped:
+				words, hasSkipped = append(words, "…", w.Text), false
+			default:
+				words = append(words, w.Text)
+			}
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// coverageOf returns a function that reports whether a highlight covers a word.
+func coverageOf(s ink.Stroke) func(word ink.Box) bool {
+	if s.Tool == ink.Highlighter {
+		index := ink.NewStrokeGridIndex([]ink.Stroke{s})
+		return func(word ink.Box) bool {
+			x, y := centre(word)
+			return len(index.StrokesTouchedBy(x, y, x, y, 1)) > 0
+		}
+	}
+	p, _ := ink.Unpack(s.Ink) // an invalid stroke covers nothing
+	return func(word ink.Box) bool {
+		for i := 0; i+1 < len(p); i += 2 {
+			if (ink.Box{MinX: p[i].X, MinY: p[i].Y, MaxX: p[i+1].X, MaxY: p[i+1].Y}).Contains(centre(word)) {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// cluster joins the boxes at about the same height of one sheet, such as an underline and the remark beside it.
+func (c Content) cluster(boxes []ink.Box) (out []ink.Box) {
+	slices.SortFunc(boxes, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
+	for _, b := range boxes {
+		if n := len(out) - 1; n >= 0 && b.MinY-out[n].MaxY < clusterGap && c.sheetOf(b) == c.sheetOf(out[n]) {
+			out[n] = out[n].Union(b)
+		} else {
+			out = append(out, b)
+		}
+	}
+	return out
+}
+
+// regionAround adds the lines beside a box to it. Without words, as beside a figure, it adds the width of the page.
+func (c Content) regionAround(box ink.Box) ink.Box {
+	band := box.Grow(contextHeight)
+	if c.Width == 0 || c.sheetOf(box) > 0 {
+		return band
+	}
+	band.MinX, band.MaxX = min(band.MinX, 0), max(band.MaxX, c.Width)
+	hasWords := false
+	for _, line := range c.Text.Lines {
+		for _, w := range line.Words {
+			if band.Overlaps(boxOf(w)) {
+				box, hasWords = box.Union(boxOf(w)), true
+			}
+		}
+	}
+	if !hasWords {
+		return band.Grow(contextHeight)
+	}
+	return box.Grow(picturePadding)
+}
+
+// sheetOf returns 0 for a box on the page or in its margin, and n for one on the nth blank page.
+func (c Content) sheetOf(b ink.Box) int {
+	_, y := centre(b)
+	return int(y / cmp.Or(c.Height, math.Inf(1)))
+}
+
+func centre(b ink.Box) (x, y float64) { return (b.MinX + b.MaxX) / 2, (b.MinY + b.MaxY) / 2 }
+
+func boxOf(w protocol.TextWord) ink.Box {
+	return ink.Box{MinX: w.Box[0], MinY: w.Box[1], MaxX: w.Box[2], MaxY: w.Box[3]}
+}

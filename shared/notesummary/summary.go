@@ -1,0 +1,133 @@
+// Package notesummary derives the summary of a person's private notes, for screens and for its PDF. Collect finds the
+// pages with notes, Entries describes one page, and Entry.Draw makes a picture. The package has no clock, randomness or
+// I/O. Its results contain parts of documents, so callers must not store them.
+package notesummary
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/protocol"
+)
+
+// Item is an agenda item with the person's notes on it.
+type Item struct {
+	ID                          meeting.ItemID
+	Number, Title, SpeakingNote string
+	Documents                   []Document // those with notes
+}
+
+// IsEmpty reports whether the item has no notes.
+func (i Item) IsEmpty() bool { return i.SpeakingNote == "" && len(i.Documents) == 0 }
+
+// Document is a document with notes.
+type Document struct {
+	Title string
+	// IsConfidential means that nothing of its pages may be shown. A part of a page would lack the whole watermark.
+	IsConfidential bool
+	Pages          []Page
+}
+
+// Page is a page with annotations or a bookmark.
+type Page struct {
+	meeting.PageRef
+	Hash         string
+	Strokes      []ink.Stroke // oldest first
+	IsBookmarked bool
+	// IsOnOldVersion means that the notes could not be placed in the latest version.
+	IsOnOldVersion bool
+}
+
+// Source is one person's view of a meeting.
+type Source struct {
+	State  meeting.State
+	Person meeting.PersonID
+	Notes  notes.State
+	Erased map[string]bool // by file hash
+}
+
+// Collect returns all items that the person may see, in agenda order, without recalled documents and erased files.
+// pagesOf returns the result of Pages, which the caller may cache.
+func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) (out []Item) {
+	numbers := s.State.ItemNumbers()
+	for _, id := range s.State.Agenda {
+		if !s.State.MaySeeItem(s.Person, id) {
+			continue
+		}
+		item := Item{ID: id, Number: numbers[id], Title: s.State.ItemDetails(id).Title, SpeakingNote: s.Notes.SpeakingNote(id)}
+		for _, d := range s.State.Contents[id].Documents {
+			if s.State.IsRecalled(id, d.Handling) {
+				continue
+			}
+			pages := slices.Clone(pagesOf(meeting.LayerID{Item: id, Document: d.ID}, d))
+			if pages = slices.DeleteFunc(pages, func(p Page) bool { return s.Erased[p.Hash] }); len(pages) > 0 {
+				item.Documents = append(item.Documents, Document{d.Title, d.Handling.IsConfidential(), pages})
+			}
+		}
+		out = append(out, item)
+	}
+	return out
+}
+
+// Pages returns a document's pages with notes: those of the latest version, and then those of earlier versions. toLatest
+// returns the map from an earlier version, or the zero Map if it is unknown.
+func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meeting.Version) reanchor.Map) []Page {
+	latest, pages, mapByVersion := d.LatestVersion().Number, map[meeting.PageRef]Page{}, map[int]reanchor.Map{}
+	mapFrom := func(version int) reanchor.Map {
+		_, isKnown := mapByVersion[version]
+		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Erased[v.Hash] {
+			mapByVersion[version] = toLatest(v)
+		}
+		return mapByVersion[version]
+	}
+	add := func(version, page int, isBookmarked bool, strokes ...ink.Stroke) {
+		if v, ok := d.Version(version); ok && page <= v.Pages {
+			at := meeting.PageRef{Document: d.ID, Version: version, Page: page}
+			pages[at] = Page{at, v.Hash, append(pages[at].Strokes, strokes...), isBookmarked, version != latest}
+		}
+	}
+	strokes := s.Notes.Layer(id).StrokesOnPage(0)
+	for _, stroke := range strokes {
+		mapFrom(stroke.Version)
+	}
+	placed := reanchor.Place(strokes, latest, mapByVersion)
+	for _, stroke := range strokes {
+		if moved, ok := placed[stroke.ID]; ok {
+			stroke = moved
+		}
+		if stroke.Tool != ink.BlankPage {
+			add(stroke.Version, stroke.Page, false, stroke)
+		}
+	}
+	for _, b := range s.Notes.Bookmarks(id) {
+		if page := mapFrom(b.Version).MapPage(b.Page); page > 0 {
+			b.Version, b.Page = latest, page
+		}
+		add(b.Version, b.Page, true)
+	}
+	return slices.SortedFunc(maps.Values(pages), func(a, b Page) int { return cmp.Or(b.Version-a.Version, a.Page-b.Page) })
+}
+
+// Overview describes the notes for a list of meetings. ok is false if there are none.
+func (s Source) Overview(m protocol.MeetingSummary) (out protocol.MeetingNotes, ok bool) {
+	out.Meeting = m
+	for _, item := range s.Collect(func(id meeting.LayerID, d meeting.Document) []Page {
+		return s.Pages(id, d, func(meeting.Version) reanchor.Map { return reanchor.Map{} })
+	}) {
+		out.AddText(item.SpeakingNote)
+		for _, d := range item.Documents {
+			out.Pages += len(d.Pages)
+			for _, p := range d.Pages {
+				for _, stroke := range p.Strokes {
+					out.AddText(stroke.Text)
+				}
+			}
+		}
+	}
+	return out, out.Pages > 0 || out.Text != ""
+}
