@@ -158,3 +158,16 @@ func TestExportRechecksAccess(t *testing.T) {
 	}
 	guest.expectError("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 }
+
+func TestOnlyThePrivateExportHasTheSpeakingNote(t *testing.T) { // [W8]
+	r := servertest.New(t)
+	_, open, _ := prepareMeeting(t, r)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	delegate.connect(protocol.Position{Stream: notesStream}).sendCommand(notesStream, "k1", meeting.SetSpeakingNote{Item: "open", Text: "Ba ý"})
+	if _, got := delegate.exportAnnotated("open", open, "private"); len(got) != 1 || !got[0].IsIcon || got[0].Text != "Ba ý" {
+		t.Errorf("private: %+v", got)
+	}
+	if _, got := delegate.exportAnnotated("open", open, "shared"); len(got) != 0 {
+		t.Errorf("shared: %+v", got)
+	}
+}

@@ -155,7 +155,7 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 	default:
 		return nil, httpx.NewBadRequestError("layer")
 	}
-	var out []annotate.Stroke
+	out := speakingNoteIcon(privateNotes.SpeakingNote(meeting.ItemID(item)), caller.Person.Name, h.Now())
 	for _, documentID := range annotations.Documents {
 		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
@@ -176,6 +176,16 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 		return nil, nil
 	}
 	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote("copy", 1, 12, 200, "Bản sao có ghi chú, không thay bản gốc")), nil
+}
+
+// speakingNoteIcon returns the icon on the first page that holds a speaking note, or nothing if text is empty.
+func speakingNoteIcon(text, author string, now time.Time) []annotate.Stroke {
+	if text == "" {
+		return nil
+	}
+	s := ink.Stroke{ID: "speaking-note", Page: 1, Version: 1, Tool: ink.Note, Text: text, At: now.UnixMilli()}
+	s.Ink, _ = ink.Box{MinX: 12, MinY: 36, MaxX: 36, MaxY: 60}.Pack() // the box is valid
+	return []annotate.Stroke{{Stroke: s, AuthorName: author, Subject: "Ý kiến tôi dự định phát biểu", StaysOnPage: true, IsIcon: true}}
 }
 
 // newMarginNote returns a server-generated note at the top of the first page. x and width are in points.
