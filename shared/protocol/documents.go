@@ -73,6 +73,8 @@ type (
 		Pages   int            `json:"pages"`
 		Sizes   [][2]float64   `json:"sizes"` // width and height in points, as displayed
 		Outline []OutlineEntry `json:"outline,omitempty"`
+		// Provisional is true if Outline may change, because the text has not been extracted or recognised yet.
+		Provisional bool `json:"provisional,omitempty"`
 		// NoCopy is true if the document's permissions forbid copying text.
 		NoCopy bool `json:"no_copy,omitempty"`
 		// Signatures lists up to 32 digital signatures, earliest first.
@@ -98,7 +100,7 @@ type (
 		RevocationListDate time.Time `json:"revocation_list_date,omitzero"`
 	}
 
-	// OutlineEntry is an entry in the document's own table of contents.
+	// OutlineEntry is an entry in the document's own table of contents, or a heading in its text.
 	OutlineEntry struct {
 		Title string `json:"title"`
 		Page  int    `json:"page"`  // 1-based

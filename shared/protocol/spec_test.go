@@ -158,6 +158,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"UploadPart":           reflect.TypeFor[protocol.UploadProgress](),
 	"DocumentInfo":         reflect.TypeFor[protocol.DocumentInfo](),
 	"Carried":              reflect.TypeFor[reanchor.Map](),
+	"Changes":              reflect.TypeFor[protocol.Changes](),
 	"Recognition":          reflect.TypeFor[protocol.Recognition](),
 	"PageText":             reflect.TypeFor[protocol.PageText](),
 	"NoteList":             reflect.TypeFor[protocol.NoteList](),

@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 }
 
 // newPdfiumService creates a Service that renders with pdfium.
-func newPdfiumService(t testing.TB) *document.Service {
+func newPdfiumService(t testing.TB, options ...func(*document.Config)) *document.Service {
 	t.Helper()
 	blobs, err := blob.Open(t.TempDir())
 	if err != nil {
@@ -44,7 +44,11 @@ func newPdfiumService(t testing.TB) *document.Service {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := document.New(document.Config{Store: sqlitetest.New(t).Documents(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()})
+	config := document.Config{Store: sqlitetest.New(t).Documents(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()}
+	for _, apply := range options {
+		apply(&config)
+	}
+	s, err := document.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}

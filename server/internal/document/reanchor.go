@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"strings"
-	"sync"
 
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/reanchor"
@@ -17,66 +15,17 @@ import (
 // takes about 50 kB.
 const maxCachedPageMaps = 100
 
-// pageMapCache caches the maps that translate positions from one document version to another. When a document is
-// replaced, all clients request the same map at once. The cache computes one map at a time, so that this map is
-// computed only once.
-type pageMapCache struct {
-	sem chan struct{}
-
-	mu             sync.Mutex
-	mapsByHashPair map[[2]string]reanchor.Map
-}
-
-func newPageMapCache() *pageMapCache {
-	return &pageMapCache{sem: make(chan struct{}, 1), mapsByHashPair: map[[2]string]reanchor.Map{}}
-}
-
-func (c *pageMapCache) get(key [2]string) (reanchor.Map, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	m, ok := c.mapsByHashPair[key]
-	return m, ok
-}
-
-func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for other := range c.mapsByHashPair {
-		if len(c.mapsByHashPair) < maxCachedPageMaps {
-			break
-		}
-		delete(c.mapsByHashPair, other)
-	}
-	c.mapsByHashPair[key] = m
-}
-
-func (c *pageMapCache) removeDocument(hash string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	maps.DeleteFunc(c.mapsByHashPair, func(key [2]string, _ reanchor.Map) bool { return key[0] == hash || key[1] == hash })
-}
-
 // ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts
 // missing text first. The map is provisional while scanned pages of either document are being recognised. It returns a
 // *Refusal if either document does not exist.
 func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (reanchor.Map, error) {
-	key := [2]string{oldHash, newHash}
-	cached := func() (reanchor.Map, bool) {
-		m, ok := s.pageMaps.get(key)
-		return m, ok && (!m.Provisional || s.IsRecognizing(oldHash) || s.IsRecognizing(newHash))
-	}
-	if m, ok := cached(); ok {
-		return m, nil
-	}
-	select {
-	case s.pageMaps.sem <- struct{}{}:
-		defer func() { <-s.pageMaps.sem }()
-	case <-ctx.Done():
-		return reanchor.Map{}, context.Cause(ctx)
-	}
-	if m, ok := cached(); ok { // computed while this call waited
-		return m, nil
-	}
+	return s.pageMaps.load(ctx, oldHash, newHash, func() (reanchor.Map, bool, error) {
+		m, err := s.computeReanchorMap(ctx, oldHash, newHash)
+		return m, m.Provisional, err
+	})
+}
+
+func (s *Service) computeReanchorMap(ctx context.Context, oldHash, newHash string) (reanchor.Map, error) {
 	from, err := s.loadPageLayouts(ctx, oldHash)
 	if err != nil {
 		return reanchor.Map{}, err
@@ -90,7 +39,6 @@ func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (rea
 		m = reanchor.MapBetweenVersions(from.pages, to.pages)
 		m.Provisional = from.hasPendingScans || to.hasPendingScans
 	}
-	s.pageMaps.put(key, m)
 	return m, nil
 }
 

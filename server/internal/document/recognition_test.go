@@ -44,7 +44,7 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	if string(img.Data) == "panic1" {
 		panic("index out of range")
 	}
-	return textOf(100, "Dự toán ngân sách nhà nước của thành phố năm sau", "được Hội đồng nhân dân quyết định tại kỳ họp cuối năm").Lines, nil
+	return textOf(100, "Điều 1. Dự toán ngân sách nhà nước của thành phố năm sau", "được Hội đồng nhân dân quyết định tại kỳ họp cuối năm.").Lines, nil
 }
 
 func newScanService(t *testing.T, from *fixture) (fixture, *fakeRecognizer) {
@@ -178,6 +178,39 @@ func TestReanchorMapIsProvisionalUntilScansAreRecognized(t *testing.T) {
 		f.recognizeFor(t, 10)
 		if m, err := f.ReanchorMap(t.Context(), first, rescanned); err != nil || m.Provisional || m.MapPage(1) != 1 {
 			t.Errorf("after recognition: %+v, %v", m, err)
+		}
+	})
+}
+
+func TestOutlineAndChangesAreProvisionalUntilScansAreRecognized(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		first, second := f.uploadScan(t, "1 pages first"), f.uploadScan(t, "2 pages second")
+		for want, isProvisional := range []bool{true, false} {
+			if o := f.Outline(t.Context(), Record{Hash: first}); o.IsProvisional != isProvisional || len(o.Entries) != want {
+				t.Errorf("outline: %+v, want %d entries", o, want)
+			}
+			if c, err := f.Changes(t.Context(), first, second); err != nil || c.Provisional != isProvisional || len(c.Changes) != want {
+				t.Errorf("changes: %+v, %v, want %d", c, err, want)
+			}
+			f.recognizeFor(t, 10)
+		}
+		f.MarkErased(first)
+		if _, err := f.Changes(t.Context(), first, second); !errors.Is(err, &Refusal{Code: CodeErased}) {
+			t.Errorf("after erasure: %v", err)
+		}
+	})
+}
+
+func TestHeadingsReplaceAnAccidentalOutline(t *testing.T) { // [H19]
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		hash := f.uploadScan(t, "4 pages first")
+		f.recognizeFor(t, 10)
+		for own, want := range map[int]int{1: 4, 2: 2} {
+			if o := f.Outline(t.Context(), Record{Hash: hash, Info: Info{Outline: make([]OutlineEntry, own)}}); len(o.Entries) != want {
+				t.Errorf("with %d entries of its own: %+v, want %d", own, o, want)
+			}
 		}
 	})
 }

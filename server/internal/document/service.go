@@ -14,6 +14,8 @@ import (
 
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/store/blob"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/protocol"
 )
 
 // Config configures a Service. A zero limit selects its default.
@@ -76,7 +78,9 @@ type Service struct {
 	conversionQueue *jobQueue // runs one conversion at a time
 	prefetcher      *prefetcher
 	recognitions    recognitionQueue
-	pageMaps        *pageMapCache
+	pageMaps        *derivedCache[reanchor.Map]
+	outlines        *derivedCache[Outline]
+	comparisons     *derivedCache[protocol.Changes]
 
 	replaceMu sync.Mutex // keeps replaceRecord from restoring a record that Delete removes
 
@@ -103,10 +107,13 @@ func New(config Config) (*Service, error) {
 	if err := os.RemoveAll(tempDir); err != nil {
 		config.Log.Warn("cannot remove temporary copies of documents", "error", err)
 	}
-	s := &Service{config: config, tempDir: tempDir, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), pageMaps: newPageMapCache(), cachedRecordsByHash: map[string]Record{},
+	s := &Service{config: config, tempDir: tempDir, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), cachedRecordsByHash: map[string]Record{},
 		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
 	s.erasedHashes, s.usedHashes, s.unusedHashesBeingDeleted = map[string]bool{}, map[string]bool{}, map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)
+	s.pageMaps = newDerivedCache[reanchor.Map](s, maxCachedPageMaps)
+	s.outlines = newDerivedCache[Outline](s, maxCachedOutlines)
+	s.comparisons = newDerivedCache[protocol.Changes](s, maxCachedComparisons)
 	s.prefetcher = newPrefetcher(s)
 	return s, nil
 }

@@ -178,6 +178,7 @@ var routeCases = []routeCase{
 	route(protocol.GetOriginal, "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound)).servesContent(forPreparers),
 	route(protocol.GetAnnotatedCopy, "W8", allowItemViewers).withQuery("layer=shared").servesContent(forReaders),
 	route(protocol.GetPositionMap, "W10", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
+	route(protocol.GetChanges, "H22b", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
 	route(protocol.GetPageImage, "H20", allowItemViewers).withQuery("width=200").servesContent(forReaders),
 	route(protocol.GetPageTile, "H21", allowItemViewers).withQuery("width=3200&x=0&y=0").servesContent(forReaders),
 	route(protocol.GetPageText, "H22", allowItemViewers).servesContent(forReaders),

@@ -29,7 +29,7 @@ const (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot that was made with a different version is
 // ignored.
-const ReducerVersion = 5
+const ReducerVersion = 6
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {

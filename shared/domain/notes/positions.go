@@ -22,6 +22,8 @@ type (
 	PositionSaved struct {
 		Version int `json:"version"`
 		Page    int `json:"page"`
+		// OtherVersions is as in Position. Each event repeats it, because earlier events are deleted from the log.
+		OtherVersions [2]int `json:"other_versions,omitzero"`
 	}
 	// BookmarkSet sets or clears a bookmark on a page of the version being read.
 	BookmarkSet struct {
@@ -42,6 +44,23 @@ func (BookmarkSet) Kind() string { return "bookmark.set" }
 type Position struct {
 	Version, Page int
 	At            time.Time
+	// OtherVersions has the two highest other versions that the person has read, descending, with 0 for none.
+	// A bookmark has none.
+	OtherVersions [2]int
+}
+
+// VersionReadBefore returns the highest version below the given one that the person is known to have read, or 0.
+func (p Position) VersionReadBefore(version int) int {
+	return p.highestVersions(func(v int) bool { return v < version })[0]
+}
+
+func (p Position) highestVersions(include func(int) bool) (out [2]int) {
+	for _, v := range []int{p.Version, p.OtherVersions[0], p.OtherVersions[1]} {
+		if include(v) {
+			out = [2]int{max(out[0], v), max(out[1], min(out[0], v))}
+		}
+	}
+	return out
 }
 
 // pageKey identifies a page in one version of a document. It includes the version because a page number can refer to
@@ -93,7 +112,8 @@ func (s State) savePosition(c meeting.SaveReadingPosition, bounds ink.PageBounds
 	if was.Version == c.Version && was.Page == c.Page {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
-	return PositionSaved{Version: c.Version, Page: c.Page}, nil
+	others := was.highestVersions(func(v int) bool { return v != c.Version })
+	return PositionSaved{Version: c.Version, Page: c.Page, OtherVersions: others}, nil
 }
 
 func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.Body, error) {
@@ -134,13 +154,13 @@ func (s State) applyReadingEvent(e Event) State {
 	switch b := e.Body.(type) {
 	case PositionSaved:
 		if isValidPageNumber(b.Page) {
-			return s.withPosition(e.Layer, Position{b.Version, b.Page, e.At})
+			return s.withPosition(e.Layer, Position{b.Version, b.Page, e.At, b.OtherVersions})
 		}
 	case BookmarkSet:
 		switch {
 		case !isValidPageNumber(b.Page):
 		case b.On:
-			return s.withBookmark(e.Layer, Position{b.Version, b.Page, e.At})
+			return s.withBookmark(e.Layer, Position{Version: b.Version, Page: b.Page, At: e.At})
 		case len(s.bookmarks[e.Layer]) > 0:
 			return s.withoutBookmark(e.Layer, pageKey{b.Version, b.Page})
 		}
@@ -194,6 +214,8 @@ type savedPosition struct {
 	Version  int                `json:"version"`
 	Page     int                `json:"page"`
 	At       time.Time          `json:"at"`
+
+	OtherVersions [2]int `json:"other_versions,omitzero"`
 }
 
 func (k savedPosition) layerID() meeting.LayerID {
@@ -203,11 +225,11 @@ func (k savedPosition) layerID() meeting.LayerID {
 func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 	for _, id := range slices.SortedFunc(maps.Keys(s.readingPositionByLayer), compareLayerIDs) {
 		p := s.readingPositionByLayer[id]
-		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 	}
 	for _, id := range slices.SortedFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
 		for _, p := range s.Bookmarks(id) {
-			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 		}
 	}
 	return positions, bookmarks
@@ -218,7 +240,7 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 	s.readingPositionByLayer, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
 	for _, k := range positions[:min(len(positions), MaxReadingPositions)] {
 		if isValidPageNumber(k.Page) {
-			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At}
+			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At, k.OtherVersions}
 		}
 	}
 	for _, k := range bookmarks[:min(len(bookmarks), MaxBookmarks)] {
@@ -228,7 +250,7 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 		if s.bookmarks[k.layerID()] == nil {
 			s.bookmarks[k.layerID()] = map[pageKey]Position{}
 		}
-		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{k.Version, k.Page, k.At}
+		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{k.Version, k.Page, k.At, k.OtherVersions}
 	}
 	return s
 }

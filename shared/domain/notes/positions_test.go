@@ -183,3 +183,24 @@ func TestInvalidPositionEventsChangeNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestVersionsThatWereReadSurviveLaterPositions(t *testing.T) { // [W9]
+	var s notes.State
+	for _, version := range []int{2, 4, 1, 4} {
+		save := meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: version, Page: 1}}
+		e, err := notes.Decide(s, save, ink.PageBounds{}, time.Time{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		snapshot, _ := notes.Apply(notes.State{}, *e).Snapshot() // the log keeps only the last event
+		if s, err = notes.Restore(snapshot); err != nil {
+			t.Fatal(err)
+		}
+	}
+	p, _ := s.ReadingPosition(meeting.LayerID{Item: "i", Document: "d"})
+	for version, want := range map[int]int{1: 0, 2: 1, 4: 2, 5: 4} {
+		if got := p.VersionReadBefore(version); got != want {
+			t.Errorf("before version %d: %d, want %d", version, got, want)
+		}
+	}
+}

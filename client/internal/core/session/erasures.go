@@ -1,7 +1,7 @@
 package session
 
-// codeErased is the server's error code for a file that was erased.
-const codeErased = "document_erased"
+// CodeErased is the server's error code for a file that was erased.
+const CodeErased = "document_erased"
 
 // isErased reports whether a file was erased. The caller holds s.mu.
 func (s *Session) isErased(hash string) bool { return s.replica.Roster().ErasedFiles[hash] }

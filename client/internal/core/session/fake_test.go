@@ -379,7 +379,7 @@ func (f *fakeServer) documentInfo(path string) []byte {
 	for _, c := range f.state.Contents {
 		for _, d := range c.Documents {
 			if v := d.LatestVersion(); strings.Contains(path, v.Hash) {
-				info := protocol.DocumentInfo{Hash: v.Hash, Pages: v.Pages}
+				info := protocol.DocumentInfo{Hash: v.Hash, Pages: v.Pages, Provisional: f.recognition != nil && f.recognition.Running}
 				for range v.Pages {
 					info.Sizes = append(info.Sizes, [2]float64{595, 842})
 				}

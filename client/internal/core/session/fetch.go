@@ -51,7 +51,7 @@ type documentPart struct {
 	validate      func([]byte) error
 	// byteRange is the Range header for a piece of the PDF. Such a part does not depend on the renderer version.
 	byteRange string
-	// mayBeProvisional is set for page texts and anchor maps; see recognitionLoop. page is set for page texts.
+	// mayBeProvisional is set for infos, page texts and anchor maps; see recognitionLoop. page is set for page texts.
 	mayBeProvisional bool
 	page             int
 	// rules is set when the download starts. It decides the request and how the response is cached.
@@ -66,7 +66,7 @@ const maxImageSidePixels = 20000
 
 func documentInfoPart(r DocumentRef) documentPart {
 	call := documentRequest(r, protocol.GetDocumentInfo, protocol.GetTaskFileInfo).Call
-	return documentPart{ref: r, cacheBaseName: "info", call: call, validate: func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "info", mayBeProvisional: true, call: call, validate: func(data []byte) error {
 		var info protocol.DocumentInfo
 		if err := json.Unmarshal(data, &info); err != nil {
 			return err
@@ -150,6 +150,11 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 		return info, false
 	}
 	ok = documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
+	if info.Provisional {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.trackProvisionalPart(documentInfoPart(r))
+	}
 	return info, ok
 }
 
@@ -302,7 +307,7 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 	}
 	if s.isErased(p.ref.Hash) {
 		s.mu.Unlock()
-		return nil, &Error{Code: codeErased}
+		return nil, &Error{Code: CodeErased}
 	}
 	f, ok := s.documentDownloads.runningFetchByKey[key]
 	if !ok {

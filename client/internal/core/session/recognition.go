@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The server recognises the text of scanned pages in the background. Until then, page texts and anchor maps are
+// The server recognises the text of scanned pages in the background. Until then, outlines, page texts and anchor maps are
 // provisional. A provisional part is cached under its own name, so that it can be used offline and is never mistaken
 // for the final one. recognitionLoop replaces it.
 
@@ -25,7 +25,7 @@ type provisionalDocument struct {
 
 // isProvisional reports whether data is a provisional response for p.
 func (p documentPart) isProvisional(data []byte) bool {
-	// The first is a field of a page text, and the second of an anchor map. Within a string, quotes are escaped.
+	// The first is a field of a page text, and the second of the other parts. Within a string, quotes are escaped.
 	return p.mayBeProvisional && (bytes.Contains(data, []byte(`"pending":true`)) || bytes.Contains(data, []byte(`"provisional":true`)))
 }
 
@@ -94,6 +94,11 @@ func (s *Session) WasPageTextReplaced(r DocumentRef, page int) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.documentDownloads.replacedParts[pageTextPart(r, page).key()]
+}
+
+// HasFinalDocumentInfo reports whether the cache has an info that is not provisional. It does not block.
+func (s *Session) HasFinalDocumentInfo(r DocumentRef) bool {
+	return s.isDocumentPartCached(documentInfoPart(r))
 }
 
 // HasFinalAnchorMap reports whether the cache has an anchor map that is not provisional. It does not block.

@@ -79,3 +79,19 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 		}
 	})
 }
+
+func TestProvisionalOutlineIsReplacedInTheCache(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, ref := newFakeServer(3), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+		f.recognition = &protocol.Recognition{Running: true}
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeetingID)
+		for _, isRunning := range []bool{true, false} {
+			f.configure(func() { f.recognition.Running = isRunning })
+			time.Sleep(time.Minute + time.Second)
+			if info, ok := s.CachedDocumentInfo(ref); !ok || info.Provisional != isRunning || s.HasFinalDocumentInfo(ref) == isRunning {
+				t.Errorf("running %v: cached %v, provisional %v", isRunning, ok, info.Provisional)
+			}
+		}
+	})
+}

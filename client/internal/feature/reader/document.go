@@ -23,7 +23,7 @@ import (
 type Document struct {
 	session *session.Session
 	ref     session.DocumentRef
-	info    protocol.DocumentInfo // Signatures is guarded by mu
+	info    protocol.DocumentInfo // Signatures, Outline and Provisional are guarded by mu
 	device  device.Host
 	login   *device.Login
 
@@ -168,8 +168,17 @@ func (d *Document) PageSize(page int) (width, height float32) {
 	return float32(s[0]), float32(s[1])
 }
 
-// Outline returns the document's table of contents, or nil.
-func (d *Document) Outline() []protocol.OutlineEntry { return d.info.Outline }
+// Outline returns the document's table of contents, or nil. It may change once, when the server has read all pages.
+func (d *Document) Outline() []protocol.OutlineEntry {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.info.Provisional && d.session.HasFinalDocumentInfo(d.ref) {
+		if info, ok := d.session.CachedDocumentInfo(d.ref); ok {
+			d.info.Outline, d.info.Provisional = info.Outline, info.Provisional
+		}
+	}
+	return d.info.Outline
+}
 
 // AllowsCopyingText reports whether the PDF's permissions allow copying text.
 func (d *Document) AllowsCopyingText() bool { return !d.info.NoCopy }

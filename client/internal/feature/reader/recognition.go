@@ -46,14 +46,8 @@ func (svc *Service) Recognition(meetingID string, item meeting.ItemID, hash stri
 }
 
 func (svc *Service) onRecognitionLoaded(load *recognitionLoad, progress protocol.Recognition, err error) {
-	update := func(change func()) {
-		svc.mu.Lock()
-		change()
-		svc.mu.Unlock()
-		svc.device.MarkChanged()
-	}
 	if err == nil {
-		update(func() { load.progress = progress })
+		svc.update(func() { load.progress = progress })
 	}
 	delay := recognitionStoppedDelay
 	// A document that was just attached is not found until the server has the command.
@@ -62,5 +56,5 @@ func (svc *Service) onRecognitionLoaded(load *recognitionLoad, progress protocol
 	} else if err == nil && len(progress.Pending) == 0 {
 		return
 	}
-	time.AfterFunc(delay, func() { update(func() { load.isDue = true }) })
+	time.AfterFunc(delay, func() { svc.update(func() { load.isDue = true }) })
 }

@@ -25,6 +25,7 @@ type Service struct {
 	recognitionsByHash       map[string]*recognitionLoad
 	searchByMeeting          map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
+	changes                  *changesLoad               // nil if there is none
 	navigationByMeeting      map[string]*navigationState
 	quarterTurnsByHash       map[string]int // by document hash; nil until loaded
 }
@@ -43,7 +44,7 @@ func (svc *Service) onLoginStart(login *device.Login) {
 	svc.login = login
 	svc.followStateByMeeting, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]PresenterFollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
 	svc.meetingSearch, svc.letterheadsByHash = nil, map[string]*letterheadLoad{}
-	svc.recognitionsByHash = map[string]*recognitionLoad{}
+	svc.recognitionsByHash, svc.changes = map[string]*recognitionLoad{}, nil
 	svc.searchByMeeting, svc.navigationByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}
 }
 
@@ -63,6 +64,9 @@ func (svc *Service) onChange(login *device.Login) {
 		return
 	}
 	v := svc.device.SessionView()
+	if svc.changes != nil && svc.changes.refusal(v) != nil {
+		svc.changes = nil
+	}
 	for id, m := range v.Meetings {
 		f := svc.updateFollowState(id)
 		if at := agenda.LayerAt(f.Position()); svc.subscribedLayerByMeeting[id] != at {

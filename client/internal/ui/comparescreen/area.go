@@ -2,6 +2,8 @@
 package comparescreen
 
 import (
+	"slices"
+
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
@@ -18,10 +20,14 @@ type Area struct {
 	EmbedReader func(display.ReaderOptions) display.Reader
 }
 
-// Open compares two versions of a document: the version that position refers to and the previous version. The
+// Open compares two versions of a document: the version that position refers to and oldVersion. The
 // comparison starts at the page given in position.
-func (a *Area) Open(meetingID string, position agenda.Position) {
-	a.Shell.Push(newComparePage(a, meetingID, position))
+func (a *Area) Open(meetingID string, position agenda.Position, oldVersion int) {
+	c := newComparePage(a, meetingID, position)
+	if i := slices.IndexFunc(c.versions, func(v reader.VersionRow) bool { return v.Number == oldVersion }); i >= 0 {
+		c.older = c.versions[i]
+	}
+	a.Shell.Push(c)
 }
 
 // OpenSideBySide shows the page at position beside another document of the meeting, which the user chooses first.

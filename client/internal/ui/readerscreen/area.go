@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/shell"
@@ -29,7 +30,7 @@ type Area struct {
 	OpenItem func(meetingID string, item meeting.ItemID)
 
 	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
-	OpenVersionComparison func(meetingID string, position agenda.Position)
+	OpenVersionComparison func(meetingID string, position agenda.Position, oldVersion int)
 	OpenSideBySide        func(meetingID string, position agenda.Position)
 	OpenServiceCalls      func(meetingID string)
 	OpenOfficial          func(meetingID string, ref meeting.OfficialRef, page int)
@@ -65,6 +66,7 @@ type Services struct {
 	Commands     device.Submitter
 	Agenda       AgendaService
 	Search       docsearch.Service
+	Changes      changelist.Service
 	Reader       ReaderService
 	Chair        ChairService
 	Ink          InkService
@@ -92,7 +94,6 @@ type ReaderService interface {
 	PresentCurrentPage(meetingID string) error
 	PresentLatestVersion(meetingID string) error
 	ShareViewport(meetingID string, top, height float64)
-	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	DocumentRotation(hash string) int
 	RotateDocument(hash string)
 	LeaveReader(meetingID string)

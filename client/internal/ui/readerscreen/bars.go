@@ -78,6 +78,9 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 	if r.showsJumpToPresenterButton && r.readerView.Viewport != nil && r.readerView.IsFollowingPresenter {
 		items = append(items, widget.MenuItem{Icon: icons.Eye, Label: i18n.T("reader.presenter_part"), Run: r.jumpToPresenterViewport})
 	}
+	if r.changes.Count() > 0 && r.openSidePanel != changesPanel {
+		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: r.changes.Title(), Run: func() { r.togglePanel(changesPanel) }})
+	}
 	return items
 }
 
@@ -149,7 +152,7 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 	if r.readerView.CanTurnPageForAll {
 		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowCommandResult(r.Reader.PresentLatestVersion(r.meetingID)) })
 	}
-	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
+	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openChanges)
 }
 
 func (r *Page) footer() fyne.CanvasObject {
@@ -273,10 +276,6 @@ func presenterStatusText(v reader.View) string {
 	return i18n.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
 }
 
-func (r *Page) openNewestVersion() {
-	r.Shell.ShowCommandResult(r.Reader.OpenLatestVersion(r.meetingID))
-}
-
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.
 func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 	side := widget.NewTopMiddleBottomLayout(r.panelHeader(), r.panelBody(), nil)
@@ -293,8 +292,12 @@ func (r *Page) panelHeader() fyne.CanvasObject {
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
+	title := r.changes.Title()
+	if key != "" {
+		title = i18n.T(key)
+	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
-	return widget.WithPadding(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), closeButton))
+	return widget.WithPadding(12, 6, widget.Row(8, 0, widget.NewText(title, widget.StyleHeading), closeButton))
 }
 
 func (r *Page) panelBody() fyne.CanvasObject {
@@ -302,6 +305,8 @@ func (r *Page) panelBody() fyne.CanvasObject {
 	switch r.openSidePanel {
 	case pagesPanel:
 		return r.pages.draw()
+	case changesPanel:
+		objects = r.changes.Draw()
 	case searchPanel:
 		objects = r.documentFinder.Draw()
 	case inkPanel:

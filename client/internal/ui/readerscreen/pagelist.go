@@ -1,6 +1,7 @@
 package readerscreen
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/thumbgrid"
+	"phonghop/shared/protocol"
 )
 
 // outlinePageSize is how many outline entries are listed initially, and how many the "show more" button adds.
@@ -180,7 +182,8 @@ func (l *pageList) buildThumbnails() fyne.CanvasObject {
 }
 
 func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
-	entries := l.reader.doc.Outline()
+	last := l.reader.readerView.LastAllowedPage
+	entries := slices.DeleteFunc(slices.Clone(l.reader.doc.Outline()), func(e protocol.OutlineEntry) bool { return last > 0 && e.Page > last })
 	var out []fyne.CanvasObject
 	at := -1 // the entry that contains the current page
 	for i, e := range entries {

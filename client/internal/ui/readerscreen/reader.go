@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -38,7 +39,12 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	} else {
 		a.Open(meetingID)
 	}
-	if d.HasUnreadVersion() {
+	r, ok := a.Shell.TopView().(*Page)
+	switch {
+	case !d.HasUnreadVersion():
+	case ok && r.hasVersions() && !r.readerView.HasNewerVersion && !d.Handling.IsConfidential() && !r.IsConsole():
+		r.openChanges()
+	default:
 		a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
 	}
 }
@@ -60,6 +66,7 @@ const (
 	searchPanel
 	inkPanel
 	signaturesPanel
+	changesPanel
 )
 
 // shortWindowHeight is the height at 100 % scale below which the bars omit optional content.
@@ -97,6 +104,7 @@ type Page struct {
 	openSidePanel   sidePanelKind
 	pages           *pageList
 	documentFinder  *docsearch.SearchPanel
+	changes         *changelist.Panel
 	isFitModeChosen bool // the initial fit mode has been chosen
 	adjacentInk     adjacentInkViews
 	// scrolledByUser is true if the user has scrolled the page by hand. showsJumpToPresenterButton is true while the
@@ -123,7 +131,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	if r.options, r.cursor = o, o.Cursor; r.cursor == nil {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
-	r.pages = newPageList(r)
+	r.pages, r.changes = newPageList(r), newChangeList(r)
 	r.documentFinder = r.newFinder()
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
@@ -160,6 +168,8 @@ type readerModel struct {
 	Announcements                  []requests.Announcement
 	ShowsSignature                 bool // the signers are shown
 	Signatures                     []protocol.Signature
+	Outline                        []protocol.OutlineEntry
+	Changes                        changelist.State
 	IsConsole                      bool
 }
 
@@ -186,12 +196,12 @@ func (r *Page) Model() any {
 		Search: r.documentFinder.Model(), CurrentHitIndex: r.documentFinder.CurrentHitIndex, MaxListedHits: r.documentFinder.MaxListedHits,
 		Annotator: r.annotator.model(), Reflow: r.reflow.Load(), TextLayer: r.textLayer.snapshot(),
 		SpeakerControlsState: r.speakerControls.Model(), SpeakerName: r.speakerControls.SpeakerName(),
-		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole()}
+		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole(), Changes: r.changes.Load(r.readerView, r.openSidePanel == changesPanel)}
 	if r.lastModel.Announcements = announcements; !r.annotator.isHolding { // a new one must not appear under the pen
 		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)
 	}
 	if r.doc != nil {
-		r.lastModel.Signatures = r.doc.Signatures()
+		r.lastModel.Signatures, r.lastModel.Outline = r.doc.Signatures(), r.doc.Outline()
 	}
 	return r.lastModel
 }

@@ -195,11 +195,11 @@ func TestSingleVersionOffersNoComparison(t *testing.T) {
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if r.compareVersionsButton() != nil {
+	if r.hasVersions() {
 		t.Error("a document with one version has a compare button")
 	}
 	s.Fake.VersionRows = screentest.SampleVersions()
-	if r.compareVersionsButton() == nil {
+	if !r.hasVersions() {
 		t.Error("a document with three versions has no compare button")
 	}
 }
@@ -213,5 +213,15 @@ func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
 	}
 	if r.togglePanel(noPanel); r.pages.grid != nil {
 		t.Error("the thumbnails remain after their panel is closed")
+	}
+}
+
+func TestUnreadVersionOpensWithItsChanges(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Fake.VersionRows, s.Fake.ReaderView.Position.Place.Version = screentest.SampleVersions(), 3
+	d := s.Fake.ReaderView.Document
+	d.Version, d.LastReadVersion, d.LastReadPage = 3, 1, 2
+	if screensUnderTest(s).OpenDocument("m", d); !s.ShowsText(i18n.T("changes.loading")) {
+		t.Error("the list of changes is not open")
 	}
 }

@@ -114,10 +114,10 @@ func (r *Page) updateHighlights() {
 	}
 }
 
-// highlightsOnPage returns the highlights for a page: the search hits, and the marker that shows the presenter which
+// highlightsOnPage returns the highlights for a page: changes, search hits, and the marker that shows the presenter which
 // part of the page is on the projector.
 func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
-	marks := r.projectedAreaHighlight(page)
+	marks := append(r.projectedAreaHighlight(page), r.changes.Highlights(page)...)
 	for i, h := range r.documentFinder.View.Hits() {
 		if h.Hash != r.documentHash || h.Position.Place.Page != page {
 			continue

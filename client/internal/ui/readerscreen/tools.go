@@ -17,21 +17,6 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// compareVersionsButton returns the button that compares versions of the document, or nil if there is only one
-// version.
-func (r *Page) compareVersionsButton() fyne.CanvasObject {
-	if r.readerView.Position.IsZero() || r.isIndependent() {
-		return nil
-	}
-	if _, all := r.Reader.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document); len(all) < 2 {
-		return nil
-	}
-	return widget.NewButton(i18n.T("compare.open"), widget.ButtonTinted, func() {
-		r.openSidePanel = noPanel
-		r.OpenVersionComparison(r.meetingID, r.readerView.Position)
-	}).WithIcon(icons.PanelLeft)
-}
-
 // showsSignatureLine reports whether the bars show the signers. They appear only on the first page, to save
 // space on the others.
 func (r *Page) showsSignatureLine() bool {
@@ -114,7 +99,8 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	}
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
-	items = append(items, menuItems(r.compareVersionsButton(), r.signatureButton())...)
+	add(r.hasVersions() && r.changes.Count() == 0, icons.FileDiff, "changes.open", r.openChanges)
+	items = append(items, menuItems(r.signatureButton())...)
 	add(isShort || pen.inkState.CanWriteSharedLayer, icons.List, "reader.contents", open(pagesPanel))
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))

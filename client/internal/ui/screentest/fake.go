@@ -68,6 +68,9 @@ type Fake struct {
 	CommandErr            error // returned by commands
 	InkView               annotations.InkView
 	NoteSummary           annotations.Summary
+	ReadVersion           int
+	ChangesByOldHash      map[string]*protocol.Changes
+	ChangesError          error
 	VersionRows           []reader.VersionRow
 	PageMappingToReturn   []int // result of PageMapping
 	RecordedCommands      []string
@@ -335,6 +338,12 @@ func (f *Fake) ViewAt(_ string, at agenda.Position) (v reader.View) {
 
 func (f *Fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reader.VersionRow) {
 	return "Tờ trình về dự toán ngân sách năm 2027", f.VersionRows
+}
+
+func (f *Fake) VersionReadBefore(string, meeting.LayerID, int) int { return f.ReadVersion }
+
+func (f *Fake) Changes(_ string, _ meeting.ItemID, oldHash, _ string) (*protocol.Changes, error) {
+	return f.ChangesByOldHash[oldHash], f.ChangesError
 }
 
 func (f *Fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {

@@ -69,6 +69,7 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetOriginal, h.serveOriginalFile,
 		httpx.Route{Summary: "Download the file before its conversion", Allow: h.mayPrepareMeetings, Produces: "binary"})
 	httpx.Handle(r, protocol.GetPositionMap, h.servePositionMap, httpx.Route{Summary: "Map positions from another version"})
+	httpx.Handle(r, protocol.GetChanges, h.serveChanges, httpx.Route{Summary: "List the changes since another version"})
 	httpx.Handle(r, protocol.GetPageImage, h.servePageImage, httpx.Route{Summary: "Get a page image", Produces: "image/*"})
 	httpx.Handle(r, protocol.GetPageTile, h.servePageTile, httpx.Route{Summary: "Get a tile of a page image", Produces: "image/*"})
 	httpx.Handle(r, protocol.GetTaskFile, h.serveDocumentFile, httpx.Route{Summary: "Download a task's file", Produces: "pdf"})
@@ -86,8 +87,13 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 
 // authorizeDocument returns the file that the URL path identifies. It returns ErrNotFound if the caller may not read it,
 // and a refusal if it is confidential and not available in this form. It records the delivery of a confidential file.
-func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.Form) (f readableFile, err error) {
-	f.hash = r.PathValue("hash")
+func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.Form) (readableFile, error) {
+	return h.authorizeFile(r, r.PathValue("hash"), form)
+}
+
+// authorizeFile is like authorizeDocument for any file of the item or task in the URL path.
+func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confidential.Form) (f readableFile, err error) {
+	f.hash = hash
 	var found engine.FoundFile
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
@@ -187,10 +193,9 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 		out.NoCopy = true
 		return out, nil
 	}
-	for _, o := range record.Info.Outline {
-		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
-	}
-	if len(signatures) == 0 { // whether a signer is trusted can change
+	outline := h.Documents.Outline(r.Context(), record)
+	out.Outline, out.Provisional = outline.Entries, outline.IsProvisional
+	if len(signatures) == 0 && !out.Provisional { // whether a signer is trusted can change
 		setImmutableCacheHeaders(r)
 	}
 	return out, nil
@@ -300,9 +305,9 @@ func intParam(r httpx.Request, name string) (int, error) {
 // roundToHundredthOfPoint rounds a length to a hundredth of a point.
 func roundToHundredthOfPoint(v float32) float64 { return math.Round(float64(v)*100) / 100 }
 
-// positionMapTimeout is how long a request waits while the server maps positions between two versions of a document.
+// comparisonTimeout is how long a request waits while the server compares two versions of a document.
 // Partial results are cached, so a retry continues the work.
-const positionMapTimeout = 10 * time.Second
+const comparisonTimeout = 10 * time.Second
 
 // servePositionMap returns the data that converts positions in one version of a document to positions in the version
 // that the URL path identifies.
@@ -319,10 +324,29 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 	if err != nil {
 		return out, err
 	}
-	httpx.SetDeadlines(r.Writer, positionMapTimeout+httpx.ResponseTimeout, 0)
-	ctx, cancel := context.WithTimeout(r.Context(), positionMapTimeout)
+	return compareVersions(r, from, file.hash, h.Documents.ReanchorMap)
+}
+
+// serveChanges quotes both versions, so the caller must be allowed to get the text of both.
+func (h *DocumentHandler) serveChanges(r httpx.Request) (out protocol.Changes, err error) {
+	authorize := func() error {
+		_, errNew := h.authorizeDocument(r, confidential.FormExact)
+		_, errOld := h.authorizeFile(r, r.Query("from"), confidential.FormExact)
+		return cmp.Or(errNew, errOld)
+	}
+	if err := authorize(); err != nil {
+		return out, err
+	}
+	out, err = compareVersions(r, r.Query("from"), r.PathValue("hash"), h.Documents.Changes)
+	return out, cmp.Or(err, authorize()) // access may have ended meanwhile
+}
+
+// compareVersions calls compare with two hashes. After comparisonTimeout, it tells the client to try again.
+func compareVersions[V any](r httpx.Request, from, to string, compare func(context.Context, string, string) (V, error)) (out V, err error) {
+	httpx.SetDeadlines(r.Writer, comparisonTimeout+httpx.ResponseTimeout, 0)
+	ctx, cancel := context.WithTimeout(r.Context(), comparisonTimeout)
 	defer cancel()
-	m, err := h.Documents.ReanchorMap(ctx, from, file.hash)
+	m, err := compare(ctx, from, to)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
 		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
 		p.RetryAfter = 5

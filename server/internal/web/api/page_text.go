@@ -40,10 +40,10 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 		setImmutableCacheHeaders(r)
 	}
 	if !acceptsGzip(r) {
-		r.WriteJSON(http.StatusOK, toPageText(page, found))
+		r.WriteJSON(http.StatusOK, found.PageText(page))
 		return nil
 	}
-	body, err := compressJSON(toPageText(page, found))
+	body, err := compressJSON(found.PageText(page))
 	if err != nil {
 		return err
 	}

@@ -105,7 +105,7 @@ func (h *DocumentHandler) addHits(ctx context.Context, out *protocol.SearchRespo
 
 // findOnPage returns either the near misses or the exact matches on a page.
 func findOnPage(page int, pageText document.Text, q text.Query, near bool) []protocol.PageMatch {
-	return slices.DeleteFunc(toPageText(page, pageText).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Near != near })
+	return slices.DeleteFunc(pageText.PageText(page).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Near != near })
 }
 
 func hashesOf(files []engine.ReadableFile) []string {
@@ -173,30 +173,6 @@ func (h *DocumentHandler) listUnsearchableDocuments(r httpx.Request, files []eng
 		}
 	}
 	return out, nil
-}
-
-// toPageText converts a page's text to its wire format.
-func toPageText(page int, pageText document.Text) protocol.PageText {
-	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(pageText.Lines)),
-		Pending: pageText.Scan == document.ScanPending, Recognized: pageText.Scan == document.ScanRecognized}
-	for _, line := range pageText.Lines {
-		words := make([]protocol.TextWord, 0, len(line.Words))
-		for _, word := range line.Words {
-			b := word.Box
-			if !line.LegacyEncoded {
-				word.Text = text.RepairLetters(word.Text)
-			}
-			words = append(words, protocol.TextWord{Text: word.Text,
-				Box: [4]float64{roundToHundredthOfPoint(b.X), roundToHundredthOfPoint(b.Y), roundToHundredthOfPoint(b.X + b.W), roundToHundredthOfPoint(b.Y + b.H)}})
-		}
-		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
-	}
-	for _, l := range pageText.Links {
-		b := l.Box
-		out.Links = append(out.Links, protocol.PageLink{Page: l.Page, URI: l.URI,
-			Box: [4]float64{roundToHundredthOfPoint(b.X), roundToHundredthOfPoint(b.Y), roundToHundredthOfPoint(b.X + b.W), roundToHundredthOfPoint(b.Y + b.H)}})
-	}
-	return out
 }
 
 // searchAllMeetings searches all meetings that the caller may see.
@@ -308,7 +284,7 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
 	add := func(q text.Query, near bool) error {
 		return h.Documents.Search(r.Context(), hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
-			if best := toPageText(page, pageText).Find(q, 1); len(best) > 0 && best[0].Near == near {
+			if best := pageText.PageText(page).Find(q, 1); len(best) > 0 && best[0].Near == near {
 				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
 				hit.Before, hit.Match, hit.After, hit.Near = best[0].Before, best[0].Match, best[0].After, near
 				hits = append(hits, hit)

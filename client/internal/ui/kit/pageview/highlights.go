@@ -15,6 +15,8 @@ type Highlight struct {
 	Rect             PageRect
 	IsCurrent        bool
 	DrawAsMarginLine bool
+	// IsAdded marks new words, and IsRemoved the place of deleted ones.
+	IsAdded, IsRemoved bool
 }
 
 // maxHighlights limits the highlights drawn on a page.
@@ -78,6 +80,8 @@ func (v *PageView) placeHighlights(pageShown bool) {
 	}
 }
 
+var addedTextColor, removedTextColor = color.NRGBA{R: 0x2E, G: 0xA0, B: 0x43, A: 0x50}, color.NRGBA{R: 0xC6, G: 0x28, B: 0x28, A: 0xB0}
+
 func styleHighlight(box *canvas.Rectangle, m Highlight) {
 	box.FillColor, box.StrokeColor, box.StrokeWidth = highlightColor, nil, 0
 	switch {
@@ -85,6 +89,11 @@ func styleHighlight(box *canvas.Rectangle, m Highlight) {
 		box.FillColor = currentHighlightBorder
 	case m.IsCurrent:
 		box.FillColor, box.StrokeColor, box.StrokeWidth = currentHighlightColor, currentHighlightBorder, 2
+	}
+	if m.IsAdded {
+		box.FillColor = addedTextColor
+	} else if m.IsRemoved {
+		box.FillColor = removedTextColor
 	}
 	box.CornerRadius = theme.Scaled(3)
 }

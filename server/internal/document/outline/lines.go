@@ -1,0 +1,147 @@
+package outline
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"phonghop/shared/protocol"
+)
+
+type line struct {
+	text        string
+	box         [4]float64
+	page, index int
+
+	isBold, isRecognized bool
+	isFull               bool // it reaches the right margin
+	isInContents         bool // it belongs to a table of contents
+	hasCells             bool // it ends with a number that is set apart
+}
+
+func (l line) height() float64 { return l.box[3] - l.box[1] }
+
+func (l line) isBeside(o line) bool {
+	return l.page == o.page && min(l.box[3], o.box[3])-max(l.box[1], o.box[1]) > min(l.height(), o.height())/3 &&
+		(l.box[2] <= o.box[0] || o.box[2] <= l.box[0])
+}
+
+var (
+	leaderPattern = regexp.MustCompile(`[.…_ ]{5}\d{1,3}$`)
+	labelPattern  = regexp.MustCompile(`^(\pL+ )?[\dIVX.]+\.$`)
+)
+
+// linesOf returns the lines of all pages, without page numbers. A label is joined with the title after its tab.
+func linesOf(pages []Page) (out []line) {
+	for n, p := range pages {
+		var lines []line
+		right, lastLeader, leaders := 0.8*p.Width, 0, 0
+		for i, source := range p.Lines {
+			l := newLine(source.Words, p.Recognized)
+			l.page, l.index, l.isBold = n+1, i, source.Bold
+			last := len(lines) - 1
+			switch {
+			case l.text == "", strings.Trim(l.text, "0123456789") == "" && (l.box[3] < 0.08*p.Height || l.box[1] > 0.92*p.Height):
+				continue
+			case last >= 0 && lines[last].isBeside(l) && labelPattern.MatchString(lines[last].text):
+				lines[last].text, lines[last].box[2] = lines[last].text+" "+l.text, l.box[2]
+			default:
+				lines = append(lines, l)
+			}
+			if right = max(right, l.box[2]); leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
+				lastLeader, leaders = len(lines)-1, leaders+1
+				lines[lastLeader].isInContents = true
+			}
+		}
+		for i := range lines {
+			lines[i].isFull = lines[i].box[2] > min(right, 0.92*p.Width)-0.07*p.Width
+			lines[i].isInContents = lines[i].isInContents || leaders >= 3 && i < lastLeader
+		}
+		out = append(out, lines...)
+	}
+	return out
+}
+
+func newLine(words []protocol.TextWord, isRecognized bool) line {
+	for isRecognized && len(words) > 0 && strings.Trim(words[0].Text, ".,:;'`_|¬~‹›·") == "" { // specks in the margin
+		words = words[1:]
+	}
+	if len(words) == 0 {
+		return line{}
+	}
+	l, last := line{box: words[0].Box, isRecognized: isRecognized}, words[len(words)-1]
+	texts := make([]string, len(words))
+	for i, w := range words {
+		texts[i] = w.Text
+	}
+	l.text, l.box[2] = strings.Join(texts, " "), last.Box[2]
+	l.hasCells = len(words) > 2 && last.Box[0]-words[len(words)-2].Box[2] > l.height() && !strings.ContainsFunc(last.Text, unicode.IsLetter)
+	return l
+}
+
+// isInTable reports whether line i has other text beside it.
+func isInTable(lines []line, i int) bool {
+	const reach = 12 // lines; the cells of a row follow each other
+	return lines[i].hasCells || slices.ContainsFunc(lines[max(i-reach, 0):min(i+reach, len(lines))], func(o line) bool {
+		isSpeck := o.isRecognized && utf8.RuneCountInString(o.text) < 4 && !strings.ContainsFunc(o.text, unicode.IsDigit)
+		return o.isBeside(lines[i]) && !isSpeck
+	})
+}
+
+// referenceWords precede a reference to a part of a document.
+var referenceWords = strings.Fields("tại theo của và hoặc ở đến cứ")
+
+// continuesSentence reports whether line i starts only because the line before it was full.
+func continuesSentence(lines []line, i int) bool {
+	if i == 0 {
+		return false
+	}
+	last, l := lines[i-1], lines[i]
+	if endsSentence(last.text) || l.isBold && !last.isBold || isCapitals(last.text) || last.isInContents {
+		return false
+	}
+	if slices.Contains(referenceWords, last.text[strings.LastIndex(last.text, " ")+1:]) {
+		return true
+	}
+	return last.isFull && !l.isBold && l.box[0] < last.box[0]+l.height()/2 && l.box[1]-last.box[3] < l.height()/3
+}
+
+// endOfQuotation returns the last line of the quoted provisions that start on line i, as in an amendment, or -1.
+func endOfQuotation(lines []line, i int) int {
+	const maxLines = 200
+	if !strings.HasPrefix(lines[i].text, "“") || lines[i].isRecognized { // recognition loses quotation marks
+		return -1
+	}
+	depth := 0
+	for n := i; n < min(i+maxLines, len(lines)); n++ {
+		if depth += strings.Count(lines[n].text, "“") - strings.Count(lines[n].text, "”"); depth <= 0 {
+			return n
+		}
+	}
+	return -1
+}
+
+func endsSentence(s string) bool {
+	r, _ := utf8.DecodeLastRuneInString(strings.TrimRight(s, `”")`))
+	return strings.ContainsRune(".:;!?…", r)
+}
+
+func startsUpper(s string) bool {
+	r, _ := utf8.DecodeRuneInString(s)
+	return unicode.IsUpper(r)
+}
+
+// isCapitals reports whether s is written in capitals, apart from a few misread letters.
+func isCapitals(s string) bool {
+	upper, lower := 0, 0
+	for _, r := range s {
+		if unicode.IsUpper(r) {
+			upper++
+		} else if unicode.IsLower(r) {
+			lower++
+		}
+	}
+	return upper > 2+5*lower
+}

@@ -1,0 +1,135 @@
+package versiondiff
+
+import (
+	"cmp"
+	"slices"
+)
+
+// headCells is how many cells at the start of a table may belong to its head.
+const headCells = 30
+
+// cellPair is a cell that has the same text in both versions.
+type cellPair struct {
+	older, newer *span
+	words        hunk
+	isLabel      bool // text, or a number that may name a column
+}
+
+// movedValues returns the values that are in another column. Empty cells have no words, so such a move does not change
+// the order of the words.
+func movedValues(hunks []hunk, older, newer []word) (out []hunk) {
+	const reach = 40 // cells
+	for _, table := range unchangedCells(hunks, older, newer) {
+		for n, p := range table {
+			from := max(n-reach, 0)
+			if p.older.isValue && p.hasMoved(table[:min(from, headCells)], table[from:min(n+reach, len(table))]) {
+				out = append(out, p.words)
+			}
+		}
+	}
+	return out
+}
+
+// unchangedCells returns the cells outside the hunks, by table. A heading or a wide line of text ends a table.
+func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
+	const maxCellWidth = 300 // points
+	var table []cellPair
+	i, j := 0, 0
+	for _, h := range append(slices.Clip(hunks), hunk{a0: len(older)}) {
+		for ; i < h.a0; i, j = i+1, j+1 {
+			a, b := older[i].span, newer[j].span
+			if len(table) > 0 && (b.article != table[0].newer.article || !b.isCell && b.box[2]-b.box[0] > maxCellWidth) {
+				tables, table = append(tables, table), nil
+			}
+			if n := len(a.words); older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text &&
+				(a.isValue || a.isCell && b.isCell) {
+				isLabel := !a.isValue || len(table) < headCells && headValuePattern.MatchString(a.text)
+				table = append(table, cellPair{a, b, hunk{i, i + n, j, j + n, true}, isLabel})
+			}
+		}
+		i, j = h.a1, h.b1
+	}
+	return append(tables, table)
+}
+
+// hasMoved tells a move to another column from a change of the columns' widths, by the cells around the value.
+func (p cellPair) hasMoved(head, around []cellPair) bool {
+	var isResized, passesText, leavesText, joinsText bool
+	votes := 0 // the values that are above or below it in one version, less those that are in both
+	for _, o := range slices.Concat(head, around) {
+		was, is := side(p.older.box, o.older.box), side(p.newer.box, o.newer.box)
+		switch {
+		case o == p:
+		case o.isLabel:
+			isResized = isResized || !o.older.box.isAlignedWith(o.newer.box)
+			passesText = passesText || was*is < 0
+			if was != is {
+				leavesText, joinsText = leavesText || was == 0, joinsText || is == 0
+			}
+		case was == 0 && is == 0:
+			votes--
+		case was == 0 || is == 0:
+			votes++
+		}
+	}
+	if isResized {
+		return passesText || leavesText && joinsText || votes > 0
+	}
+	return p.older.box.offset(p.newer.box) > p.newer.box.height()/2
+}
+
+// side returns -1 if a is left of b, 1 if it is right of it, and 0 if they are aligned.
+func side(a, b box) int {
+	if a.isAlignedWith(b) {
+		return 0
+	}
+	return cmp.Compare(a.centre(), b.centre())
+}
+
+// withoutSplitRows removes the hunks that arise when a page break divides a table's row, which puts the ends of its cells
+// after all their beginnings. It keeps every hunk that has a value.
+func withoutSplitRows(hunks []hunk, older, newer []word) (out []hunk) {
+	for len(hunks) > 0 {
+		n := splitRowLength(hunks, older, newer)
+		if n == 0 {
+			out = append(out, hunks[0])
+		}
+		hunks = hunks[max(n, 1):]
+	}
+	return out
+}
+
+// splitRowLength returns the number of leading hunks that together leave the text of each column as it was, or 0.
+func splitRowLength(hunks []hunk, older, newer []word) int {
+	const maxHunks, maxRowWords = 12, 400
+	isValue := func(w word) bool { return w.span.isValue }
+	hasBreak := func(words []word) bool { return words[0].span.page != words[len(words)-1].span.page }
+	for n, h := range hunks[:min(len(hunks), maxHunks)] {
+		a, b := older[hunks[0].a0:h.a1], newer[hunks[0].b0:h.b1]
+		if len(a) > maxRowWords || slices.ContainsFunc(older[h.a0:h.a1], isValue) || slices.ContainsFunc(newer[h.b0:h.b1], isValue) {
+			break
+		}
+		if len(a) == len(b) && (hasBreak(a) || hasBreak(b)) && slices.Equal(columnTexts(a), columnTexts(b)) {
+			return n + 1
+		}
+	}
+	return 0
+}
+
+// columnTexts returns the text of each column, from the left.
+func columnTexts(words []word) []string {
+	var rightEdges []float64
+	for _, w := range slices.SortedFunc(slices.Values(words), func(a, b word) int { return cmp.Compare(a.span.box[0], b.span.box[0]) }) {
+		if last := len(rightEdges) - 1; last >= 0 && w.span.box[0] < rightEdges[last] {
+			rightEdges[last] = max(rightEdges[last], w.span.box[2])
+		} else {
+			rightEdges = append(rightEdges, w.span.box[2])
+		}
+	}
+	out := make([]string, len(rightEdges)+1)
+	for _, w := range words {
+		column, _ := slices.BinarySearch(rightEdges, w.span.box[2])
+		out[column] += w.Text + " "
+	}
+	return out
+}

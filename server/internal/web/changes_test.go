@@ -1,0 +1,36 @@
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+func TestChangesNeedTheTextOfBothVersions(t *testing.T) { // [H22b]
+	r := servertest.New(t)
+	secretary, first, closed := prepareMeeting(t, r)
+	second := secretary.upload("bao-cao.pdf", servertest.PDF("amended", 1)).Hash
+	secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: second, Name: "bao-cao.pdf"})
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	path := func(from, to string) string { return filePath(testMeetingID, "open", to) + "/changes?from=" + from }
+	var got protocol.Changes
+	if delegate.callJSON("GET", path(first, second), nil, &got) != 200 || len(got.Changes) == 0 {
+		t.Errorf("changes: %+v", got)
+	}
+	expectRefused := func(other, code string) {
+		t.Helper()
+		for _, p := range []string{path(other, second), path(second, other)} {
+			if body := delegate.rawGet(p); !strings.Contains(string(body), code) {
+				t.Errorf("%s, want %s", body, code)
+			}
+		}
+	}
+	expectRefused(closed, protocol.CodeNotFound)
+	secretary.makeConfidential(first, meeting.Handling{NoDownload: true})
+	expectRefused(first, string(meeting.ConfidentialElsewhere))
+	r.Services().Documents.MarkErased(first)
+	expectRefused(first, "document_erased")
+}

@@ -1,0 +1,33 @@
+package protocol
+
+// GetChanges compares the words of a document with those of the version whose hash is in "from". See [H22b].
+const GetChanges Endpoint[None, Changes] = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/changes{?from}"
+
+// Changes is the difference between the words of two versions of a document.
+type Changes struct {
+	Changes []Change `json:"changes,omitempty"` // by page
+	Omitted int      `json:"omitted,omitempty"` // the number of changes after the first 2,000
+	// OldUnread and NewUnread list the pages of each version whose text is missing or incomplete, ascending.
+	OldUnread []int `json:"old_unread,omitempty"`
+	NewUnread []int `json:"new_unread,omitempty"`
+	// Recognized is true if a machine read some pages. Accents and punctuation outside numbers are ignored on those.
+	Recognized bool `json:"recognized,omitempty"`
+	// Provisional is true while scanned pages of either version are being recognised.
+	Provisional bool `json:"provisional,omitempty"`
+}
+
+// Change is one place where words were removed, added or replaced. "…" stands for words that are left out of a text,
+// and "|" separates the cells of a table.
+type Change struct {
+	Article string `json:"article,omitempty"` // the heading above it, such as "Điều 3" or "II.1"
+	Before  string `json:"before,omitempty"`
+	Old     string `json:"old,omitempty"`
+	New     string `json:"new,omitempty"`
+	After   string `json:"after,omitempty"`
+	Page    int    `json:"page"` // of the new version, 1-based
+	// Boxes has a box as in TextWord for each line of New, or a narrow one where words were only removed.
+	Boxes      [][4]float64 `json:"boxes"`
+	Minor      bool         `json:"minor,omitempty"`      // only punctuation or capitals differ
+	Moved      bool         `json:"moved,omitempty"`      // the same value is in another column of a table
+	Recognized bool         `json:"recognized,omitempty"` // a machine read either version of this place
+}
