@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -34,7 +35,6 @@ func replacedDraft() *screentest.Fake {
 func openList(t *testing.T, o shell.Options, size fyne.Size) *screentest.Harness {
 	s := screentest.New(t, replacedDraft(), o, size)
 	s.OpenReader("m")
-	s.RunQueuedWork()
 	for _, b := range screentest.FindAll[*widget.IconButton](s) {
 		if b.Name() == i18n.T("common.more") {
 			b.Tapped(nil)
@@ -56,14 +56,21 @@ func expectTexts(t *testing.T, s *screentest.Harness, rows int, texts ...string)
 	}
 }
 
+type documentOpener interface {
+	OpenDocument(meetingID string, d agenda.DocumentRow)
+}
+
 func TestTapShowsTheChange(t *testing.T) {
 	for name, size := range map[string]fyne.Size{"changes-vi": screentest.TabletSize, "changes-vi-phone": screentest.PhoneSize} {
 		t.Run(name, func(t *testing.T) {
-			s := openList(t, screentest.VietnameseOptions(1), size)
-			expectTexts(t, s, 3, "3 chỗ thay đổi")
+			s := screentest.New(t, replacedDraft(), screentest.VietnameseOptions(1), size)
+			d := s.Fake.ReaderView.Document
+			d.Version, d.LastReadVersion, d.LastReadPage = 3, 1, 6
+			screentest.ScreensOf[documentOpener](s).OpenDocument("m", d)
 			s.AssertScreenshot(name)
+			expectTexts(t, s, 3, "3 chỗ thay đổi")
 			screentest.FindAll[*row](s)[1].Tapped(nil)
-			s.ExpectCommands("document i2 d1 3 8")
+			s.ExpectCommands("back to presenter", "document i2 d1 3 8")
 			if isListed := len(screentest.FindAll[*row](s)) > 0; isListed != (size == screentest.TabletSize) {
 				t.Errorf("the list stays open: %v", isListed)
 			}
