@@ -151,7 +151,7 @@ func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesumma
 	}
 	size := record.Info.PageSizes[p.Page-1]
 	words, err := f.Documents.Text(ctx, p.Hash, p.Page)
-	return notesummary.Content{Width: float64(size.W), Height: float64(size.H), Text: toPageText(p.Page, words),
+	return notesummary.Content{Width: float64(size.W), Height: float64(size.H), Text: words.PageText(p.Page),
 		NoCopy: record.Info.NoCopy}, err
 }
 
