@@ -105,9 +105,15 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	return *svc.cached, fetch
 }
 
-// isInSync reports whether the server is reachable and has answered all of the user's commands.
+// isInSync reports whether the server is reachable and has answered all of the user's commands. Private notes do not count,
+// so that writing on a draft neither disables its buttons nor fetches its status again.
 func isInSync(v session.View) bool {
-	return v.ConnState == session.ConnLive && v.PendingCommandCount == 0
+	for _, c := range v.Outbox {
+		if name, _ := protocol.ParseStream(c.Stream); !c.Settled && name.Kind != protocol.StreamPrivateNotes {
+			return false
+		}
+	}
+	return v.ConnState == session.ConnLive
 }
 
 // Reload makes the next call of Document fetch the server's facts again. Call it after the text may have been edited,

@@ -15,12 +15,14 @@ import (
 
 // NewForDocument returns a panel that searches only the document that shown returns, which is nil while it loads. It reads
 // the text page by page, so it also works for drafts and attachments, which the server does not index.
-func NewForDocument(s *shell.Shell, shown func() (display.Document, reader.View), open func(int, reader.SearchHit)) *SearchPanel {
-	return New(s, &documentSearch{shell: s, shown: shown, cancel: func() {}}, "", func() string { return "" }, open)
+func NewForDocument(ctx context.Context, s *shell.Shell, shown func() (display.Document, reader.View),
+	open func(int, reader.SearchHit)) *SearchPanel {
+	return New(s, &documentSearch{ctx: ctx, shell: s, shown: shown, cancel: func() {}}, "", func() string { return "" }, open)
 }
 
 // documentSearch implements Service for one document. Its fields belong to the main goroutine.
 type documentSearch struct {
+	ctx      context.Context // ends with the reader
 	shell    *shell.Shell
 	shown    func() (display.Document, reader.View)
 	cancel   context.CancelFunc
@@ -45,7 +47,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 	if !ok {
 		return device.NewError(protocol.CodeInvalid)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancel(d.ctx)
 	d.cancel, d.results = cancel, reader.SearchView{Phrase: phrase, IsSearching: true}
 	go func() {
 		found := searchPages(ctx, doc, view, query)

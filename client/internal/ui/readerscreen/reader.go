@@ -132,8 +132,8 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
 	r.pages, r.changes = newPageList(r), newChangeList(r)
-	r.documentFinder = r.newFinder()
 	r.annotator = newAnnotator(r)
+	r.documentFinder = r.newFinder()
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.pageView.OnTappedAt = r.handleTapAt
 	r.pageView.SetColorMode(a.Shell.Preferences().Paper)

@@ -67,7 +67,8 @@ func (v *searchScreen) Draw() fyne.CanvasObject {
 
 func (r *Page) newFinder() *docsearch.SearchPanel {
 	if r.isIndependent() {
-		return docsearch.NewForDocument(r.Shell, func() (display.Document, reader.View) { return r.doc, r.readerView }, r.openSearchHit)
+		shown := func() (display.Document, reader.View) { return r.doc, r.readerView }
+		return docsearch.NewForDocument(r.annotator.ctx, r.Shell, shown, r.openSearchHit)
 	}
 	f := docsearch.New(r.Shell, r.Search, r.meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
 	f.OpenItem = r.OpenItem

@@ -159,18 +159,19 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 	if !v.view.Visible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
-	return widget.NewTopMiddleBottomLayout(top, v.Shell.WithStatus(pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+	withStatus := func(o fyne.CanvasObject) fyne.CanvasObject { return v.Shell.WithStatus(o, v.view.Status) } // never over the toolbar
+	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		switch {
 		case v.pages != nil && wide:
 			area, toolbar := v.pages.DrawParts(false)
 			details := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...)
-			return widget.NewTopMiddleBottomLayout(nil, pane.WithSidebar(area, details, officialSidebarWidth), toolbar)
+			return widget.NewTopMiddleBottomLayout(nil, pane.WithSidebar(area, withStatus(details), officialSidebarWidth), toolbar)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
 			area, toolbar := v.pages.DrawParts(false)
-			return widget.NewTopMiddleBottomLayout(pane.BannerStack(v.buildNotices()), area, widget.Column(0, toolbar, v.buildFooter()))
+			return widget.NewTopMiddleBottomLayout(pane.BannerStack(v.buildNotices()), withStatus(area), widget.Column(0, toolbar, v.buildFooter()))
 		}
-		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...)
-	}), v.view.Status), nil)
+		return withStatus(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...))
+	}), nil)
 }
 
 func (v *officialPage) buildPlaceholder() fyne.CanvasObject {
