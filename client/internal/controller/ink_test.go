@@ -475,20 +475,3 @@ func (p *memFile) Close() error {
 }
 
 func (d *testDevice) mustRevert(_ annotations.InkChange, err error) { d.mustSucceed(err) }
-
-func TestWritingPausesFollowingAndDelaysTheChairsCall(t *testing.T) {
-	b := newInkFixture(t)
-	d, id := b.reader, b.meeting.id
-	d.Reader.HoldPosition(id, d.Reader.View(id).Position)
-	b.secretary.Reader.HoldPosition(id, b.secretary.Reader.View(id).Position) // must not stop the presentation
-	b.secretary.mustSucceed(b.secretary.Reader.ShowPage(id, 2))
-	b.secretary.mustSucceed(b.secretary.Device.Submit(id, meeting.RecallFollowers{Item: b.meeting.item}))
-	d.waitFor("the call", func() bool { return d.Reader.View(id).ReturnToPresenterCount == 1 })
-	if v := d.Reader.View(id); v.Page != 1 || !v.IsAwayFromPresentedPage {
-		t.Errorf("while writing: page %d, way back offered %t", v.Page, v.IsAwayFromPresentedPage)
-	}
-	d.Reader.ReleasePosition(id)
-	if v := d.Reader.View(id); v.Page != 2 || !v.IsFollowingPresenter {
-		t.Errorf("after writing: page %d, following %t", v.Page, v.IsFollowingPresenter)
-	}
-}

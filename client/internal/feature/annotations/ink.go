@@ -32,7 +32,9 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	svc.mu.Unlock()
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
-	out.Pen = pen
+	if out.Pen = pen; pen.Tool == ToolLaser && !out.CanUseLaser {
+		out.Pen.Tool = ToolPen
+	}
 	out.Target.IsShared = out.CanWriteSharedLayer && !shared.IsZero() && shared == pos
 	svc.mu.Lock()
 	if h := svc.undoHistories[undoHistoryKeyOf(meetingID, out.Target)]; h != nil {

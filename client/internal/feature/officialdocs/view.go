@@ -195,9 +195,10 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		}
 	}
 	out.Marks, out.MarkedHash = marksOn(v, status)
-	out.Outdated = status.Outdated && v.State == official.Submitted && status.Document.Latest().File == v.File
+	isOutdated := status.Outdated && status.Document.Latest().File == v.File
+	out.Outdated = isOutdated && v.State == official.Submitted
 	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
-	out.ChangedSinceApproval = status.Outdated && canStillAct && status.Document.Latest().File == v.File
+	out.ChangedSinceApproval = isOutdated && canStillAct
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
 	_, adopted, _ := c.State.AdoptedText(ref)
 	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number

@@ -75,6 +75,9 @@ func (svc *Service) BackToPresenter(meetingID string) {
 // PresenterFollowState.Hold. It does nothing for the presenter, whose page turns must go on applying to everyone.
 func (svc *Service) HoldPosition(meetingID string, shown agenda.Position) {
 	if !shown.IsZero() && !svc.View(meetingID).CanTurnPageForAll {
+		svc.mu.Lock()
+		svc.schedulePositionSync(meetingID, shown) // writing on a version counts as reading it
+		svc.mu.Unlock()
 		svc.navigateWithoutHistory(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.Hold(shown) })
 	}
 }

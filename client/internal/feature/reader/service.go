@@ -93,6 +93,9 @@ func (svc *Service) updateFollowState(meetingID string) PresenterFollowState {
 		return svc.followStateByMeeting[meetingID]
 	}
 	f := svc.followStateByMeeting[meetingID].Update(m)
+	if f.isPaused && !f.isHeld && f.position == f.presentedPosition && m.Contents[m.Current].Presenter == v.Me.ID {
+		f = f.ResumeFollowing() // the user has become the presenter after writing
+	}
 	f = f.ClampToPage(maxAllowedPage(v, meetingID, f.Position()))
 	svc.followStateByMeeting[meetingID] = f
 	return f

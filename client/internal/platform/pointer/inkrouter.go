@@ -25,6 +25,7 @@ type InkRouter struct {
 type contact struct {
 	first, last Event
 	role        contactRole
+	reach       float32 // the greatest distance from first
 }
 
 type contactRole uint8
@@ -39,9 +40,9 @@ const (
 const (
 	// maxTwoFingerDelay is the longest time between the touches of a two-finger gesture while a pen is in use.
 	maxTwoFingerDelay = 250 * time.Millisecond
-	// A second finger cancels a finger's stroke, unless that is both older and longer than this.
-	strokeCancelWindow   = 400 * time.Millisecond
-	strokeCancelDistance = 24 // canvas units
+	// A second finger within strokeCancelWindow starts a two-finger gesture. A later one takes over from a resting hand.
+	strokeCancelWindow = 400 * time.Millisecond
+	maxRestingReach    = 24 // canvas units
 	// A touch is a palm for palmRejectionPeriod after the pen. Until penInUsePeriod, a smaller size makes it one.
 	palmRejectionPeriod = 400 * time.Millisecond
 	penInUsePeriod      = 10 * time.Second
@@ -61,7 +62,8 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	case e.Kind == KindPen:
 		return writer == nil || writer.first.Kind != KindPen
 	}
-	return r.FingerWrites && writer == nil && r.find(rolePage) == nil && !r.isPalm(e)
+	isFree := writer == nil || writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
+	return r.FingerWrites && isFree && r.find(rolePage) == nil && !r.isPalm(e)
 }
 
 // RouteEvent processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the
@@ -112,8 +114,7 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 		r.FingerWrites = r.FingerWrites && e.Kind != KindPen
 	case e.Kind == KindPen || r.isPalm(e):
 	case writer != nil:
-		isLong := e.Time-writer.first.Time > strokeCancelWindow && distance(writer.first, writer.last) > strokeCancelDistance
-		if !isLong && writer.first.Kind == KindFinger && e.Kind == KindFinger {
+		if e.Time-writer.first.Time <= strokeCancelWindow && writer.first.Kind == KindFinger && e.Kind == KindFinger {
 			inkEvents, pageEvents = []Event{writer.event(Cancel, e.Time)}, []Event{writer.event(Down, e.Time), e}
 			writer.role, c.role = rolePage, rolePage
 		}
@@ -127,7 +128,7 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 }
 
 func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
-	c.last = e
+	c.last, c.reach = e, max(c.reach, distance(c.first, e))
 	if role := c.role; r.hasSeenPen && r.isLarge(e) { // a hand touches with a small part first
 		c.role = roleIgnored
 		return role.route(c.event(Cancel, e.Time))

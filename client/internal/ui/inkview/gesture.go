@@ -34,11 +34,11 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	marks, page := v.inkRouter.RouteEvent(e)
 	for _, m := range marks {
 		if m.Phase == pointer.Down && v.callbacks.OnGesture != nil {
-			v.callbacks.OnGesture(m.Kind, true)
+			v.callbacks.OnGesture(m)
 		}
 		v.handleToolEvent(m)
 		if (m.Phase == pointer.Up || m.Phase == pointer.Cancel) && v.callbacks.OnGesture != nil {
-			v.callbacks.OnGesture(m.Kind, false)
+			v.callbacks.OnGesture(m)
 		}
 	}
 	return page

@@ -40,9 +40,9 @@ func (v *View) addCircle(kind pointerIndicator, pos fyne.Position, r float32, fi
 	v.addIndicator(kind, c)
 }
 
-func (v *View) addLine(kind pointerIndicator, a, b fyne.Position, c color.Color, width float32) {
+func (v *View) addLine(kind pointerIndicator, a, b fyne.Position, c color.Color) {
 	l := canvas.NewLine(c)
-	l.StrokeWidth, l.Position1, l.Position2 = width, a, b
+	l.StrokeWidth, l.Position1, l.Position2 = 2, a, b
 	v.addIndicator(kind, l)
 }
 
@@ -54,7 +54,7 @@ func (v *View) addIndicator(kind pointerIndicator, o fyne.CanvasObject) {
 func (v *View) addBox(kind pointerIndicator, b ink.Box) {
 	corners := [][2]float64{{b.MinX, b.MinY}, {b.MaxX, b.MinY}, {b.MaxX, b.MaxY}, {b.MinX, b.MaxY}}
 	for i := range corners {
-		v.addLine(kind, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.AccentColor), 2)
+		v.addLine(kind, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.AccentColor))
 	}
 }
 
@@ -86,7 +86,7 @@ func (v *View) drawChange() {
 		for _, path := range s.Paths(1) {
 			for i := 1; i < len(path.Vertices) && len(v.indicatorLayers[changeIndicator].Objects) < maxLiveStrokeCanvasObjects; i++ {
 				a, b := path.Vertices[i-1], path.Vertices[i]
-				v.addLine(changeIndicator, v.placement.ToView(a.X, a.Y), v.placement.ToView(b.X, b.Y), grey, 2)
+				v.addLine(changeIndicator, v.placement.ToView(a.X, a.Y), v.placement.ToView(b.X, b.Y), grey)
 			}
 		}
 	}

@@ -46,7 +46,7 @@ func (l *lassoGesture) move(p ink.Point) {
 	l.path = append(l.path, [2]float64{p.X, p.Y})
 	n := len(l.path)
 	v := l.view
-	v.addLine(lassoIndicator, v.toViewPosition(l.path[n-2]), v.toViewPosition(l.path[n-1]), theme.Color(theme.AccentColor), 2)
+	v.addLine(lassoIndicator, v.toViewPosition(l.path[n-2]), v.toViewPosition(l.path[n-1]), theme.Color(theme.AccentColor))
 }
 
 func (v *View) toViewPosition(p [2]float64) fyne.Position {
@@ -69,7 +69,7 @@ func (l *lassoGesture) reposition() {
 	v := l.view
 	v.clearIndicator(lassoIndicator)
 	for i := 1; i < len(l.path); i++ {
-		v.addLine(lassoIndicator, v.toViewPosition(l.path[i-1]), v.toViewPosition(l.path[i]), theme.Color(theme.AccentColor), 2)
+		v.addLine(lassoIndicator, v.toViewPosition(l.path[i-1]), v.toViewPosition(l.path[i]), theme.Color(theme.AccentColor))
 	}
 }
 

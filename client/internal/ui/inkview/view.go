@@ -32,8 +32,8 @@ type Callbacks struct {
 	OnErase func(target annotations.StrokeDestination, results []annotations.EraseResult)
 	// OnLaser reports the laser pointer's position in page points; hidden is true when the pointer is turned off.
 	OnLaser func(x, y float64, hidden bool)
-	// OnGesture is called before a tool starts to act, and with isActive false after it has ended.
-	OnGesture func(kind pointer.Kind, isActive bool)
+	// OnGesture gets the Down event before a tool acts on it, and the Up or Cancel event afterwards.
+	OnGesture func(e pointer.Event)
 	// OnNote asks to edit the note at a page position, or to create one there.
 	OnNote func(x, y float64)
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
@@ -147,7 +147,7 @@ func (v *View) PaperOf(target annotations.StrokeDestination) ink.Paper {
 // TargetAt returns the layer for writing at a page position. The margin and blank pages are always private.
 func (v *View) TargetAt(x, y float64) annotations.StrokeDestination {
 	to := v.inkState.Target
-	if v.Paper().Bounds().Contains(x, y) && !v.PaperOf(to).Bounds().Contains(x, y) {
+	if p := v.Paper(); p.HasMargin && x > p.Width || p.BlankPages > 0 && y > p.Height {
 		to.IsShared = false
 	}
 	return to

@@ -35,11 +35,12 @@ type annotator struct {
 	inkState                        annotations.InkView
 	lastDocumentHashCheckedForDraft string // hash of the document last checked for a note draft
 
-	paper     paperCache
-	isHolding bool // see hold
-	holdCount int
-	editor    *widget.Dialog // the last editor of a typed note
-	sheet     *widget.Dialog // the last menu with tools
+	paper          paperCache
+	isHolding      bool            // see hold
+	lowWritingPage agenda.Position // the page of the last stroke, if that began near the floating button
+	holdCount      int
+	editor         *widget.Dialog // the last editor of a typed note
+	sheet          *widget.Dialog // the last menu with tools
 
 	cancel context.CancelFunc
 	ctx    context.Context
@@ -97,10 +98,10 @@ func (p *annotator) showCommandResult(err error) { p.reader.Shell.ShowCommandRes
 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
-	Ink                                   annotations.InkView
-	Space                                 pageview.WritingSpace
-	FingerWrites, UsesPen, HasHiddenNotes bool
-	SelectedStrokeCount                   int
+	Ink                                                 annotations.InkView
+	Space                                               pageview.WritingSpace
+	FingerWrites, UsesPen, HasHiddenNotes, IsWritingLow bool
+	SelectedStrokeCount                                 int
 }
 
 // model loads and shows the current annotations, and returns the visible state.
@@ -123,15 +124,25 @@ func (p *annotator) model() annotatorState {
 	if r.openSidePanel == noPanel {
 		v.Authors, v.AnnotatedPages, v.OldestSourceVersion, v.CanClear = nil, nil, 0, false
 	}
-	return annotatorState{v, p.writingSpace(), p.view.FingerWrites(), r.usesPen, p.hasHiddenNotes(), p.view.SelectedStrokeCount()}
+	return annotatorState{v, p.writingSpace(), p.view.FingerWrites(), r.usesPen, p.hasHiddenNotes(), p.isWritingLow(), p.view.SelectedStrokeCount()}
 }
 
 // strokeGap is the longest pause between two strokes of a word. The chair's call to the page waits that long.
 const strokeGap = 1200 * time.Millisecond
 
-func (p *annotator) onGesture(kind pointer.Kind, isActive bool) {
-	if isActive {
-		p.reader.usesPen = p.reader.usesPen || kind == pointer.KindPen
+// lowWritingHeight is the part of the view, at 100 % scale, in which a floating button would get under the pen.
+const lowWritingHeight = 150
+
+func (p *annotator) isWritingLow() bool {
+	return !p.lowWritingPage.IsZero() && p.lowWritingPage == p.reader.readerView.Position
+}
+
+func (p *annotator) onGesture(e pointer.Event) {
+	if e.Phase == pointer.Down {
+		if p.lowWritingPage = (agenda.Position{}); e.Y > p.reader.pageView.Size().Height-theme.Scaled(lowWritingHeight) {
+			p.lowWritingPage = p.reader.readerView.Position
+		}
+		p.reader.usesPen = p.reader.usesPen || e.Kind == pointer.KindPen
 		p.hold()
 		p.reader.noteTouch()
 		p.reader.pageView.ClearSelection() // a resting hand may have selected a word
@@ -204,8 +215,8 @@ func (p *annotator) applySettings(settings annotations.PenSettings) {
 func (p *annotator) undo() {
 	r := p.reader
 	from := r.readerView.Position
-	if p.showChange(r.Ink.UndoInk(r.meetingID, from)); r.readerView.Position != from {
-		r.Shell.ShowSuccessWithAction(i18n.T("ink.undone_on", r.readerView.Page), i18n.T("ink.redo"), p.redo)
+	if at := p.showChange(r.Ink.UndoInk(r.meetingID, from)); at != from {
+		r.Shell.ShowSuccessWithAction(i18n.T("ink.undone_on", at.Place.Page), i18n.T("ink.redo"), p.redo)
 	}
 }
 
@@ -213,14 +224,18 @@ func (p *annotator) redo() {
 	p.showChange(p.reader.Ink.RedoInk(p.reader.meetingID, p.reader.readerView.Position))
 }
 
-func (p *annotator) showChange(change annotations.InkChange, err error) {
+// showChange returns the page of a change, and shows it there. A presenter stays on the room's page.
+func (p *annotator) showChange(change annotations.InkChange, err error) agenda.Position {
+	v := p.reader.readerView
+	at := v.Position
 	if all := slices.Concat(change.Removed, change.Added); len(all) > 0 {
-		at := p.reader.readerView.Position
-		at.Place.Version, at.Place.Page = all[0].Version, all[0].Page
-		p.reader.ShowArea(at, all[0].Bounds())
+		if at.Place.Version, at.Place.Page = all[0].Version, all[0].Page; at == v.Position || !v.CanTurnPageForAll {
+			p.reader.ShowArea(at, all[0].Bounds())
+		}
 		p.view.ShowChange(change)
 	}
 	p.showCommandResult(err)
+	return at
 }
 
 // selectSharedLayer selects the shared or the private layer.

@@ -63,7 +63,9 @@ func (r *Page) loadView() {
 		r.closeConsole()
 		return
 	}
-	if r.meetingChanges.initialized && previousItem != r.readerView.CurrentItem && !r.annotator.isHolding {
+	c := &r.meetingChanges
+	if c.hasNewItem = c.hasNewItem || c.initialized && previousItem != r.readerView.CurrentItem; c.hasNewItem && !r.annotator.isHolding {
+		c.hasNewItem = false
 		r.Reader.BackToPresenter(r.meetingID)
 		r.readerView = r.Reader.View(r.meetingID)
 	}

@@ -25,7 +25,9 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 		floating := widget.NewFloating(toolbar)
 		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
 	}
-	if b, ok := notice.(*widget.Button); ok && toolbar == nil {
+	if b, ok := notice.(*widget.Button); ok && r.annotator.isWritingLow() {
+		area, notice = container.New(floatingToolbarLayout{toolbar: b, isAtTop: true}, area, widget.NewFloating(b)), nil
+	} else if ok && toolbar == nil {
 		floating := widget.NewFloating(b)
 		area, l.overlays, notice = container.New(floatingToolbarLayout{toolbar: b}, area, floating), append(l.overlays, floating), nil
 	}
@@ -58,6 +60,7 @@ func (l overlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 type floatingToolbarLayout struct {
 	pane.FillLayout
 	toolbar fyne.CanvasObject
+	isAtTop bool
 }
 
 func (l floatingToolbarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
@@ -67,5 +70,9 @@ func (l floatingToolbarLayout) Layout(objects []fyne.CanvasObject, size fyne.Siz
 		w = min(b.NaturalWidth(), size.Width-theme.Scaled(8))
 	}
 	h := widget.HeightFor(l.toolbar, w)
-	render.Place(objects[1], (size.Width-w)/2, max(size.Height-h-theme.Scaled(8), 0), w, h)
+	y := theme.Scaled(8)
+	if !l.isAtTop {
+		y = max(size.Height-h-y, 0)
+	}
+	render.Place(objects[1], (size.Width-w)/2, y, w, h)
 }

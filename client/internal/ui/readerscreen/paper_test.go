@@ -71,6 +71,9 @@ func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
 	if b := w.drag(650, 100, 750, 110).Bounds(); b.MaxX < 750 || w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Fatalf("the newest private stroke is at %v", b)
 	}
+	if w.drag(799, 200, 700, 200); w.Fake.InkView.SharedStrokeCount() != 1 {
+		t.Error("a stroke that began beyond the margin is shared")
+	}
 	w.choose(i18n.T("ink.margin_hide"))
 	if w.page.annotator.view.Paper().HasMargin || !w.TapIcon(i18n.T("ink.in_margin")) || !w.page.annotator.view.Paper().HasMargin {
 		t.Error("the margin does not fold and unfold")
@@ -108,5 +111,16 @@ func TestLongNoteIsEditedMovedAndResizedWithinThePage(t *testing.T) {
 	}
 	if note.Text != text+"!" || w.Fake.InkView.PrivateStrokeCount() != 2 {
 		t.Errorf("%d strokes; the note is %q", w.Fake.InkView.PrivateStrokeCount(), note.Text)
+	}
+}
+
+func TestReturnButtonDoesNotAppearUnderThePen(t *testing.T) {
+	w := newWriter(t)
+	size := w.page.pageView.Size()
+	x, y := w.page.pageView.ToPageCoordinates(fyne.NewPos(size.Width/2, size.Height-30))
+	w.Fake.ReaderView.IsAwayFromPresentedPage = true
+	w.drag(float64(x), float64(y), float64(x)+9, float64(y))
+	if at := screentest.FindAll[*widget.Floating](w.Harness)[0].Position(); at.Y > size.Height/2 {
+		t.Errorf("the button is at %v", at)
 	}
 }

@@ -14,7 +14,8 @@ func (r *Page) sendViewport() {
 		return
 	}
 	top, height := r.projectorViewport()
-	if r.annotator.view.Paper().BlankPages > 0 && top > 1-projectedPageHeightFraction {
+	if p := r.annotator.view.Paper(); p.BlankPages > 0 && height != projectedPageHeightFraction && top > 0 &&
+		r.pageView.ToViewPosition(0, float32(p.Height)).Y < r.pageView.Size().Height {
 		return // the presenter has scrolled to a private blank page
 	}
 	r.Reader.ShareViewport(r.meetingID, top, height)

@@ -31,8 +31,10 @@ type noteDraft struct {
 	Sheet       ink.Box
 }
 
-// noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
-func (p *annotator) noteDraftKey() string { return "note/" + p.reader.meetingID }
+// noteDraftKey returns the storage key of the note draft. There is one draft per document.
+func (p *annotator) noteDraftKey(to annotations.StrokeDestination) string {
+	return "note/" + p.reader.meetingID + "/" + string(to.Layer.Document)
+}
 
 // saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
 func (p *annotator) saveNoteDraft(n noteDraft) {
@@ -41,7 +43,7 @@ func (p *annotator) saveNoteDraft(n noteDraft) {
 		data, _ := json.Marshal(n) // cannot fail for numbers and strings
 		text = string(data)
 	}
-	p.reader.Shell.Drafts.SaveDraft(p.noteDraftKey(), text)
+	p.reader.Shell.Drafts.SaveDraft(p.noteDraftKey(n.To), text)
 }
 
 // restoreNoteDraft reopens an unfinished text note that was saved before the app last closed. It waits until the reader
@@ -53,7 +55,7 @@ func (p *annotator) restoreNoteDraft() {
 	}
 	p.lastDocumentHashCheckedForDraft = r.documentHash
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.inkState.Target.Layer {
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey(p.inkState.Target))), &n) != nil || n.To.Layer != p.inkState.Target.Layer {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
@@ -146,43 +148,41 @@ func (p *annotator) saveNote(n noteDraft) string {
 	return ""
 }
 
-func (p *annotator) closeEditor() {
-	p.saveNoteDraft(noteDraft{})
-	if p.editor != nil {
-		p.editor.Hide()
-	}
-	p.showCommandResult(nil)
-}
-
 // editNote opens the dialog for writing or continuing a text note.
 func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	p.hold()
 	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
+	closeEditor := func() {
+		if p.saveNoteDraft(noteDraft{To: n.To}); p.editor != nil {
+			p.editor.Hide()
+		}
+		p.showCommandResult(nil)
+	}
 	saveAs := func(text string) {
 		n.Note.Text = text
 		if problem := p.saveNote(n); problem != "" {
 			field.SetError(problem)
 			return
 		}
-		p.closeEditor()
+		closeEditor()
 	}
 	done := func() { saveAs(field.Text()) }
 	field.OnSubmitted = saveAs
 	field.OnCancelled = func() {
 		if old, _ := p.inkState.Private.Stroke(n.Note.ID); strings.TrimSpace(field.Text()) == old.Text {
-			p.closeEditor()
+			closeEditor()
 			return
 		}
 		r.Shell.Confirm(widget.Confirmation{
 			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
-		}, p.closeEditor)
+		}, closeEditor)
 	}
 	var buttons []fyne.CanvasObject
 	if n.Note.ID != "" {
 		buttons = append(buttons, widget.NewButton(i18n.T("ink.note_delete"), widget.ButtonPlain, func() { saveAs("") }))
 	}
-	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.closeEditor),
+	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, field.OnCancelled),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done))
 	p.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)
 	p.editor.OnTappedOutside = done // a tap outside the dialog saves the note

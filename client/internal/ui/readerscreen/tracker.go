@@ -8,6 +8,7 @@ import (
 // meetingChangeTracker remembers the meeting state that the reader last saw, in order to detect changes.
 type meetingChangeTracker struct {
 	initialized                bool
+	hasNewItem                 bool // the console has not moved to the running item yet
 	meetingWasOpen             bool // the meeting was in progress while the reader was open
 	item                       meeting.ItemID
 	returnToPresenterCallCount int

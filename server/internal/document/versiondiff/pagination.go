@@ -20,7 +20,8 @@ func isInMargin(s *span, p outline.Page) bool {
 	return middle < margin || middle > p.Height-margin
 }
 
-var pageNumberPattern = regexp.MustCompile(`(?i)^(?:trang |page |[-–] )?(\d{1,4})(?: ?(?:/|of) ?\d+| [-–])?$`)
+// pageNumberPattern allows three digits for the page count, because "3/2026" is a month.
+var pageNumberPattern = regexp.MustCompile(`(?i)^(?:trang |page |[-–] )?(\d{1,4})(?: ?(?:/|of) ?\d{1,3}| [-–])?$`)
 
 // pageNumberOf returns the value of a span that has the form and the place of a page number, or 0.
 func pageNumberOf(s *span, all []*span, p outline.Page) int {
@@ -63,7 +64,8 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 		for _, s := range all {
 			p := pages[s.page-1]
 			isCertain := len(all) > 2 || (len(all) > 1 || s.page-key.skippedPages == 2) && isSetApart(s, spans[s.page-1], p)
-			isPageNumber[s] = hasLetter(s.text) || countsPages && (isCertain || key.skippedPages == 0 && isInMargin(s, p))
+			isPageNumber[s] = hasLetter(s.text) && (isInMargin(s, p) || len(all) > 1 && !s.isCell) ||
+				countsPages && (isCertain || key.skippedPages == 0 && isInMargin(s, p))
 		}
 	}
 	for i := range spans {

@@ -53,6 +53,8 @@ func TestCompare(t *testing.T) {
 		"punctuation":          {"của hội;", "của Hội.", "hội;>Hội. minor"},
 		"decimal mark":         {"là 1.280 tỷ", "là 1,280 tỷ", "1.280>1,280"},
 		"new article":          {"Xong.\nĐiều 3. Giá.", "Xong.\nĐiều 2a. Phí.\nĐiều 3. Giá.", ">Điều 2a. Phí."},
+		"page reference":       {"a\fThu\tTrang 12\nb", "a\fThu\tTrang 13\nb", "12>13"},
+		"month":                {"^1\na\f^2\nb\f^3\n3/2025\nc", "^1\na\f^2\nb\f^3\n3/2026\nc", "3/2025>3/2026"},
 		"lone number":          {"Thu\f2\nChi", "Thu\f3\nChi", "2>3"},
 		"lone number removed":  {"Thu\f2\nChi", "Thu\fChi", "2>"},
 		"lone numbers":         {"a\f1\nb\f2\nc", "a\f2\nb\f3\nc", "1>2, 2>3"},
