@@ -1,6 +1,7 @@
 package pointer
 
 import (
+	"cmp"
 	"math"
 	"time"
 )
@@ -72,6 +73,7 @@ type GestureRecognizer struct {
 	ignoredIDs     map[int]bool
 	mode           recognizerState
 	pendingTap     *Gesture // a tap that may become a double tap
+	expiredTap     *Gesture // the tap that Tick has reported; a busy device may deliver the second tap after that
 	tapDeadline    time.Duration
 	panSamples     []positionSample // recent pan samples, for the velocity
 	midpoint       positionSample
@@ -123,6 +125,7 @@ func (r *GestureRecognizer) Tick(now time.Duration) []Gesture {
 		return append(r.flushPendingTap(), Gesture{Kind: LongPress, PointerKind: t.kind, X: t.startX, Y: t.startY})
 	}
 	if r.pendingTap != nil && len(r.touches) == 0 && now >= r.tapDeadline {
+		r.expiredTap = r.pendingTap
 		return r.flushPendingTap()
 	}
 	return nil
@@ -192,10 +195,10 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 // handleSecondTap reports a double tap as soon as the second touch goes down, because users expect a response at that
 // moment.
 func (r *GestureRecognizer) handleSecondTap(t touch) []Gesture {
-	if r.pendingTap == nil {
+	first := cmp.Or(r.pendingTap, r.expiredTap)
+	if r.expiredTap = nil; first == nil || t.start >= r.tapDeadline {
 		return nil
 	}
-	first := *r.pendingTap
 	if distanceSquared(first.X-t.x, first.Y-t.y) > doubleTapDistance*doubleTapDistance {
 		return r.flushPendingTap()
 	}
