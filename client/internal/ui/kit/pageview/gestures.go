@@ -56,7 +56,7 @@ func (v *PageView) onUserPannedOrZoomed() {
 func (v *PageView) onDoubleTap(x, y float32) {
 	if v.geometry.fitMode == FitFree {
 		v.geometry.fitMode = FitPage
-		v.geometry.clampZoomAndOffset()
+		v.geometry.scrollToTop() // a floating button leaves room to scroll even a whole page
 	} else if !v.zoomToColumn(x, y) {
 		v.geometry.zoomAt(max(2*v.geometry.fitZoom(FitWidth)/v.geometry.zoom, 1.2), x, y)
 	}
