@@ -1,10 +1,10 @@
 package ballot_test
 
 import (
-	"bytes"
 	"encoding/hex"
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 
 	"phonghop/shared/ballot"
@@ -60,6 +60,14 @@ func TestRecount(t *testing.T) {
 	}
 }
 
+// changeLastDigit returns a hexadecimal string that always differs from s. Tokens and digests depend on a random key.
+func changeLastDigit(s string) string {
+	if rest, ok := strings.CutSuffix(s, "0"); ok {
+		return rest + "1"
+	}
+	return s[:len(s)-1] + "0"
+}
+
 func TestRecountDetectsTampering(t *testing.T) {
 	for name, change := range map[string]func(*protocol.BallotList){
 		"mark":         func(l *protocol.BallotList) { l.Ballots[0].Marks = []int{2} },
@@ -68,9 +76,9 @@ func TestRecountDetectsTampering(t *testing.T) {
 		"twice":        func(l *protocol.BallotList) { l.Ballots = append(l.Ballots, l.Ballots[2]) },
 		"order":        func(l *protocol.BallotList) { slices.Reverse(l.Ballots) },
 		"signature":    func(l *protocol.BallotList) { l.Ballots[1].Signature = l.Ballots[0].Signature },
-		"token":        func(l *protocol.BallotList) { l.Ballots[2].Token = "ff" + l.Ballots[2].Token[2:] },
-		"upper case":   func(l *protocol.BallotList) { l.Ballots[0].Token = string(bytes.ToUpper([]byte(l.Ballots[0].Token))) },
-		"digest":       func(l *protocol.BallotList) { l.Digest = "00" + l.Digest[2:] },
+		"token":        func(l *protocol.BallotList) { l.Ballots[2].Token = changeLastDigit(l.Ballots[2].Token) },
+		"upper case":   func(l *protocol.BallotList) { l.Ballots[0].Token = strings.ToUpper(l.Ballots[0].Token) },
+		"digest":       func(l *protocol.BallotList) { l.Digest = changeLastDigit(l.Digest) },
 		"result":       func(l *protocol.BallotList) { l.Result.For++ },
 		"verdict":      func(l *protocol.BallotList) { l.Result.Verdict = poll.Passed },
 		"rule":         func(l *protocol.BallotList) { l.Poll.Rule.Need = poll.RequiredFraction{Num: 1, Den: 3} },
