@@ -43,6 +43,15 @@ var loadShaper = sync.OnceValue(func() *shaper {
 	return s
 })
 
+// HasGlyph reports whether fonts.NotoSansRegular can draw r.
+func HasGlyph(r rune) bool {
+	s := loadShaper()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, ok := s.face.NominalGlyph(r)
+	return ok
+}
+
 // ResolveFace implements shaping.Fontmap.
 func (s *shaper) ResolveFace(rune) *font.Face { return s.face }
 

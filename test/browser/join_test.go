@@ -308,8 +308,8 @@ func TestVietnameseTextInput(t *testing.T) {
 		b.pressKeys("\b")
 	}
 	field("")
-	callCDP(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀"}) // a decomposed word and an emoji
-	field("Phượng ")
+	callCDP(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀☕✓"}) // a decomposed word, two emoji and a symbol of our font
+	field("Phượng ✓")
 	b.assertNoConsoleErrors()
 }
 

@@ -143,7 +143,8 @@ func (r *row) drawRuns() (out []fyne.CanvasObject) {
 			render.StyleRect(fill, p.mark.fill, "", 0, 0)
 			render.StyleRect(line, p.mark.color, "", 0, 0)
 			render.Place(fill, p.x, p.y, p.w, h)
-			render.Place(line, p.x, p.y+p.mark.lineAt*h, p.w, theme.Scaled(1))
+			// The next line's fill would cover a line that reaches below this one.
+			render.Place(line, p.x, p.y+min(p.mark.lineAt*h, h-theme.Scaled(2)), p.w, theme.Scaled(1))
 			out = append(out, fill, line)
 		}
 		t := &canvas.Text{}

@@ -40,11 +40,17 @@ type rasterizer struct {
 
 	mu               sync.Mutex
 	nextJob          *rasterJob
-	boundsByStrokeID map[string]ink.Box
+	boundsByStrokeID map[string]cachedBounds
+}
+
+// cachedBounds is the bounding box of a stroke.
+type cachedBounds struct {
+	stroke ink.Stroke
+	box    ink.Box
 }
 
 func newRasterizer(onTile func(tileResult)) *rasterizer {
-	b := &rasterizer{onTile: onTile, wakeSignal: make(chan struct{}, 1), quit: make(chan struct{}), boundsByStrokeID: map[string]ink.Box{}}
+	b := &rasterizer{onTile: onTile, wakeSignal: make(chan struct{}, 1), quit: make(chan struct{}), boundsByStrokeID: map[string]cachedBounds{}}
 	b.wg.Go(b.run)
 	return b
 }
@@ -64,22 +70,23 @@ func (r *rasterizer) submit(job rasterJob) {
 	}
 }
 
-// strokeBounds returns the bounding box of a stroke. The box is cached, which is safe because a stroke never changes.
+// strokeBounds returns the bounding box of a stroke. The cache compares the whole stroke, because a stroke keeps its ID
+// when it moves to a new version of the document.
 func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
 	r.mu.Lock()
-	box, ok := r.boundsByStrokeID[s.ID]
+	cached, ok := r.boundsByStrokeID[s.ID]
 	r.mu.Unlock()
-	if ok {
-		return box
+	if ok && cached.stroke == s {
+		return cached.box
 	}
-	box = boundingBox(s)
+	box := boundingBox(s)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	const limit = 40_000 // twice a full page on both layers
 	if len(r.boundsByStrokeID) >= limit {
 		clear(r.boundsByStrokeID)
 	}
-	r.boundsByStrokeID[s.ID] = box
+	r.boundsByStrokeID[s.ID] = cachedBounds{s, box}
 	return box
 }
 

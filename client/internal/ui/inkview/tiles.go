@@ -115,25 +115,25 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 // extra strokes. Otherwise the result changed contains every stroke that is in only one of the lists.
 func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	same := 0
-	for same < len(old) && same < len(current) && old[same].ID == current[same].ID {
+	for same < len(old) && same < len(current) && old[same].ID == current[same].ID && old[same].Ink == current[same].Ink {
 		same++
 	}
 	if same == len(old) {
 		return current[same:], nil
 	}
-	was := make(map[string]bool, len(old)-same)
+	was := make(map[string]string, len(old)-same) // the points of each ID
 	for _, s := range old[same:] {
-		was[s.ID] = true
+		was[s.ID] = s.Ink
 	}
-	is := make(map[string]bool, len(current)-same)
+	is := make(map[string]string, len(current)-same)
 	for _, s := range current[same:] {
-		is[s.ID] = true
-		if !was[s.ID] {
+		is[s.ID] = s.Ink
+		if was[s.ID] != s.Ink {
 			changed = append(changed, s)
 		}
 	}
 	for _, s := range old[same:] {
-		if !is[s.ID] {
+		if is[s.ID] != s.Ink {
 			changed = append(changed, s)
 		}
 	}

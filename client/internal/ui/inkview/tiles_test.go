@@ -19,6 +19,29 @@ func TestTilesMatchStrokesAfterEdits(t *testing.T) {
 	d.Show(d.model)
 	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: all[0]}, "other", time.Time{})
 	d.Show(d.model)
+	d.assertTilesMatchStrokes(t)
+}
+
+// A stroke keeps its ID when it is placed in a new version of the document.
+func TestTilesMatchStrokesThatHaveMoved(t *testing.T) {
+	for name, versionStep := range map[string]int{"a new version": 1, "a new place in the same version": 0} {
+		t.Run(name, func(t *testing.T) {
+			d := newFixture(t, fyne.NewSize(700, 900))
+			d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{140, 100})
+			d.waitUntilIdle()
+			d.model.Target.Version += versionStep
+			d.model.Private = d.model.Private.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
+				s.Ink, _ = ink.Box{MinX: 100, MinY: 600, MaxX: 140, MaxY: 620}.Pack()
+				return s, true
+			})
+			d.Show(d.model)
+			d.assertTilesMatchStrokes(t)
+		})
+	}
+}
+
+func (d *fixture) assertTilesMatchStrokes(t *testing.T) {
+	t.Helper()
 	d.waitUntilIdle()
 	want := append(d.model.Shared.StrokesOnPage(1), d.model.Private.StrokesOnPage(1)...)
 	scale := d.tiles.scale

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/shared/notetext"
 )
 
 // In a browser, Fyne's entry loses composed characters and does not open a tablet's on-screen keyboard. An HTML input
@@ -175,10 +176,10 @@ func (k *htmlInput) onInput() {
 	})
 }
 
-// normalizeInput converts text to NFC and removes emoji.
+// normalizeInput converts text to NFC and removes the emoji that our font lacks. It has some, such as the check mark.
 func normalizeInput(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
-		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || r >= 0x2600 && r <= 0x27BF {
+		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || r >= 0x2600 && r <= 0x27BF && !notetext.HasGlyph(r) {
 			return -1
 		}
 		return r
