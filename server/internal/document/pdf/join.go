@@ -10,6 +10,7 @@ const (
 	maxRunsSearchedForJoin         = 32    // how many earlier runs are candidates
 	maxJoinPasses                  = 3     // a joined run can touch further runs
 	maxOverhangOfInterleavedGlyphs = 1.0   // line heights that interleaved glyphs may extend beyond a run
+	minGapAfterMerge               = 0.13  // line heights; narrower than a space, because the horn of ư reaches into it
 	maxInterleavedGlyphs           = 2_000 // longest run that others are interleaved with
 )
 
@@ -101,12 +102,13 @@ func (p *textRun) merge(other *textRun) {
 	p.reassignSpaces()
 }
 
-// reassignSpaces attaches each space to the glyph that follows it after a merge. It also clears the spaces that pdfium
-// inferred, which were based on the old glyph order.
+// reassignSpaces attaches each space to the glyph that follows it after a merge. The spaces that pdfium inferred were
+// based on the old glyph order, so they stay only where a clear gap remains. They cannot all be dropped: pdfium omits a
+// real space that follows an inferred one.
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
-		g.inferredSpace = false
+		g.inferredSpace = g.inferredSpace && i > 0 && gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0)
 		if !g.spaceBefore {
 			continue
 		}
