@@ -1,6 +1,7 @@
 package notesummary
 
 import (
+	"context"
 	"image"
 	"math"
 
@@ -21,8 +22,9 @@ func (e Entry) Size() (width, height float64) {
 }
 
 // Draw returns the picture of an entry: its Region of the page, under the page's strokes. Typed notes are omitted, because
-// they have their own entries. page is an image of the whole page at any scale, or nil for the ink alone.
-func (e Entry) Draw(p Page, c Content, page image.Image) *image.RGBA {
+// they have their own entries. page is an image of the whole page at any scale, or nil for the ink alone. The picture is
+// incomplete if ctx ends: a page full of long strokes can take minutes.
+func (e Entry) Draw(ctx context.Context, p Page, c Content, page image.Image) *image.RGBA {
 	w, h := e.Size()
 	scale := min(pixelsPerPoint, maxPictureSide/max(w, h))
 	out := image.NewRGBA(pixelsOf(e.Region, scale))
@@ -31,7 +33,9 @@ func (e Entry) Draw(p Page, c Content, page image.Image) *image.RGBA {
 		draw.ApproxBiLinear.Scale(out, pixelsOf(ink.Box{MaxX: c.Width, MaxY: c.Height}, scale), page, page.Bounds(), draw.Src, nil)
 	}
 	for _, s := range p.Strokes {
-		drawStroke(out, s, scale)
+		if ctx.Err() == nil {
+			drawStroke(out, s, scale)
+		}
 	}
 	out.Rect = out.Rect.Sub(out.Rect.Min)
 	return out

@@ -11,11 +11,13 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/protocol"
 )
 
-// Item is an agenda item with the person's notes on it.
+// Item is an agenda item with the person's notes on it. The official documents of the whole meeting are in an Item with the
+// ID official.RouteItem and no title.
 type Item struct {
 	ID                          meeting.ItemID
 	Number, Title, SpeakingNote string
@@ -30,7 +32,11 @@ type Document struct {
 	Title string
 	// IsConfidential means that nothing of its pages may be shown. A part of a page would lack the whole watermark.
 	IsConfidential bool
-	Pages          []Page
+	// IsFile means that it is not a document of the item, but a file such as the minutes or a submission.
+	IsFile bool
+	// IsReplaced means that the file can no longer be read, such as a draft that was submitted again. It has no title.
+	IsReplaced bool
+	Pages      []Page
 }
 
 // Page is a page with annotations or a bookmark.
@@ -66,10 +72,14 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 			}
 			pages := slices.Clone(pagesOf(meeting.LayerID{Item: id, Document: d.ID}, d))
 			if pages = slices.DeleteFunc(pages, func(p Page) bool { return s.Erased[p.Hash] }); len(pages) > 0 {
-				item.Documents = append(item.Documents, Document{d.Title, d.Handling.IsConfidential(), pages})
+				item.Documents = append(item.Documents, Document{Title: d.Title, IsConfidential: d.Handling.IsConfidential(), Pages: pages})
 			}
 		}
+		item.Documents = append(item.Documents, s.files(id)...)
 		out = append(out, item)
+	}
+	if files := s.files(official.RouteItem); len(files) > 0 {
+		out = append(out, Item{ID: official.RouteItem, Documents: files})
 	}
 	return out
 }

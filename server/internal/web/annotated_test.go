@@ -26,8 +26,8 @@ func (d *testDevice) exportAnnotated(item, hash, layer string) (header http.Head
 	if err != nil || resp.StatusCode != http.StatusOK {
 		d.t.Fatalf("%s of %s: %d %s, %v", layer, item, resp.StatusCode, data, err)
 	}
-	file, ink, ok := bytes.Cut(data, []byte("\n"))
-	if !ok || !bytes.HasPrefix(file, []byte("%PDF")) || json.Unmarshal(ink, &strokes) != nil {
+	lastLine := data[bytes.LastIndex(bytes.TrimSpace(data), []byte("\n"))+1:]
+	if !bytes.HasPrefix(data, []byte("%PDF")) || json.Unmarshal(lastLine, &strokes) != nil {
 		d.t.Fatalf("%s", data)
 	}
 	if len(strokes) == 0 {
@@ -137,6 +137,11 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	}
 	for _, path := range []string{carried("open", third, closed), carried("closed", closed, closed), carried("open", third, ""), carried("open", closed, third)} {
 		delegate.expectError("GET", path, nil, 404, protocol.CodeNotFound)
+	}
+
+	secretary.erase(second, 1)
+	if got := where(third); got != "left-behind on 1 Còn 3 ghi chú trên bản 2, trang 1, 2, 3; " {
+		t.Errorf("after the second was erased: %s", got)
 	}
 }
 

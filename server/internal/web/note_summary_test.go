@@ -8,6 +8,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
 )
@@ -58,4 +59,31 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			}
 		})
 	}
+}
+
+func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
+	prereq.RequirePrograms(t, "pdftotext")
+	f := newOfficialFixture(t, servertest.New(t))
+	submit := func() string {
+		return f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1}).File.Hash
+	}
+	expect := func(want, unwanted string) {
+		t.Helper()
+		var list protocol.NoteList
+		f.chair.callJSON("GET", "/v1/notes", nil, &list)
+		text := pdfText(t, "notes on minutes", f.chair.getPDF(protocol.GetNoteSummary.At(testMeetingID).Path))
+		if len(list.Meetings) != 1 || !strings.Contains(text, want) || strings.Contains(text, unwanted) {
+			t.Errorf("want %q without %q in %q, and one meeting in %+v", want, unwanted, text, list)
+		}
+	}
+	hash := submit()
+	note := privateStrokeCommand(t, official.RouteItem, hash, "n", 1)
+	f.chair.connect().sendCommand(protocol.PrivateStream(testMeetingID), "note", note)
+	expect("bí mật n", "đã được thay")
+	if _, strokes := f.chair.exportAnnotated(official.RouteItem, hash, "private"); len(strokes) != 1 {
+		t.Errorf("exported %s", describeStrokes(strokes))
+	}
+	f.mustEdit("phương án 1", "Chọn phương án một")
+	submit()
+	expect("đã được thay", "bí mật n")
 }

@@ -62,6 +62,16 @@ func (s State) LayerIDs() []meeting.LayerID {
 	return out
 }
 
+// LayerIDsWithBookmarks is like LayerIDs, but includes the documents that have only bookmarks.
+func (s State) LayerIDsWithBookmarks() []meeting.LayerID {
+	out := s.LayerIDs()
+	for id := range s.bookmarks {
+		out = append(out, id)
+	}
+	slices.SortFunc(out, compareLayerIDs)
+	return slices.Compact(out)
+}
+
 // Decide returns the event that a command produces, or a *meeting.Refusal. If the command would change nothing, it
 // returns nil and no error. The bounds argument holds whatever is known about the document's page count and page sizes.
 func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*Event, error) {

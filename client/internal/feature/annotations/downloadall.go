@@ -64,7 +64,7 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 		for _, d := range item.Documents {
 			for _, p := range d.Pages {
 				ref, name := session.DocumentRef{Meeting: meetingID, Item: item.ID, Hash: p.Hash}, d.Title
-				if seen[ref] || len(p.Strokes) == 0 {
+				if seen[ref] || d.IsReplaced || len(p.Strokes) == 0 {
 					continue
 				}
 				if seen[ref] = true; p.IsOnOldVersion {

@@ -121,7 +121,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 		OpenNotes: a.Notes.Open, EditSpeakingNote: a.Notes.EditSpeakingNote,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
 	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch}
-	a.Notes = notescreen.Area{Shell: s, Services: services.Notes, ShowInReader: a.showInReader}
+	a.Notes = notescreen.Area{Shell: s, Services: services.Notes, ShowInReader: a.showInReader, OpenReader: a.Reader.OpenWith}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {

@@ -23,6 +23,8 @@ type Area struct {
 	Services
 	// ShowInReader opens a box on a page. Package app sets it.
 	ShowInReader func(meetingID string, at agenda.Position, box ink.Box)
+	// OpenReader opens a file that is not a document of an item. Package app sets it.
+	OpenReader func(display.ReaderOptions)
 
 	exportProgress *annotations.DownloadProgress // of the running export of all documents, or nil
 }

@@ -1,18 +1,23 @@
 package notescreen
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/notesummary"
 )
 
@@ -49,7 +54,7 @@ func (l *list) load() any {
 				if l.totalPages++; l.totalPages > l.maxPages {
 					continue
 				}
-				key := pageKey{item.ID, noted.PageRef, d.IsConfidential}
+				key := pageKey{item.ID, noted.PageRef, d.IsConfidential || d.IsReplaced}
 				p := old[key]
 				if p == nil {
 					p = &page{pageKey: key}
@@ -130,7 +135,12 @@ func (a *Area) moreButton(showMore func()) fyne.CanvasObject {
 	}))
 }
 
-func itemHeading(item notesummary.Item) string { return i18n.Join(". ", item.Number, item.Title) }
+func itemHeading(item notesummary.Item) string {
+	if item.ID == official.RouteItem {
+		return i18n.T("summary.official")
+	}
+	return i18n.Join(". ", item.Number, item.Title)
+}
 
 func secondary(key string, args ...any) fyne.CanvasObject {
 	return widget.NewText(i18n.T(key, args...), widget.StyleSecondary)
@@ -140,9 +150,9 @@ func secondary(key string, args ...any) fyne.CanvasObject {
 func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, noted := range d.Pages {
-		if p := l.pages[pageKey{item, noted.PageRef, d.IsConfidential}]; p != nil {
+		if p := l.pages[pageKey{item, noted.PageRef, d.IsConfidential || d.IsReplaced}]; p != nil {
 			for _, e := range p.entries {
-				rows = append(rows, widget.Divider(), l.buildEntry(p, e))
+				rows = append(rows, widget.Divider(), l.buildEntry(d, p, e))
 			}
 		}
 	}
@@ -151,14 +161,14 @@ func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne
 	}
 	style := widget.StyleSecondary
 	style.MaxLines = 2
-	title := widget.Column(2, widget.NewText(d.Title, style))
+	title := widget.Column(2, widget.NewText(cmp.Or(d.Title, i18n.T("summary.replaced")), style))
 	if d.IsConfidential {
 		title.Add(secondary("summary.confidential"))
 	}
 	return []fyne.CanvasObject{title, widget.NewTightPanel(widget.Column(0, rows[1:]...))}
 }
 
-func (l *list) buildEntry(p *page, e *entry) fyne.CanvasObject {
+func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.CanvasObject {
 	var parts []fyne.CanvasObject
 	addRemark := func(applies bool, key string, args ...any) {
 		if applies {
@@ -182,16 +192,26 @@ func (l *list) buildEntry(p *page, e *entry) fyne.CanvasObject {
 	addRemark(e.IsOnBlankPage, "summary.blank_page")
 	addRemark(p.notes.IsOnOldVersion, "summary.old_version", p.at.Version)
 	addRemark(!p.failedAt.IsZero() && (e.HasPicture() || e.Kind == notesummary.Highlight), "summary.not_loaded")
-	r := newRow(i18n.T("summary.page", p.at.Page), widget.Column(4, parts...), func() {
-		if l.isPanel {
-			l.Shell.Pop()
-		}
-		l.ShowInReader(l.meetingID, agenda.Position{Item: p.item, Place: p.at}, e.Box)
-	})
+	r := newRow(i18n.T("summary.page", p.at.Page), widget.Column(4, parts...), func() { l.openEntry(d, e) })
 	if e.HasPicture() {
 		r.pictured = e
 	}
 	return r
+}
+
+func (l *list) openEntry(d notesummary.Document, e *entry) {
+	switch p := e.page; {
+	case d.IsReplaced:
+		l.Shell.ShowToast(i18n.T("summary.replaced"))
+	case d.IsFile:
+		file := session.DocumentRef{Meeting: l.meetingID, Item: p.item, Hash: p.notes.Hash}
+		l.OpenReader(display.ReaderOptions{File: reader.File{DocumentRef: file, Title: d.Title}, FirstPage: p.at.Page})
+	default:
+		if l.isPanel {
+			l.Shell.Pop()
+		}
+		l.ShowInReader(l.meetingID, agenda.Position{Item: p.item, Place: p.at}, e.Box)
+	}
 }
 
 func withIcon(icon icons.Name, key string) fyne.CanvasObject {

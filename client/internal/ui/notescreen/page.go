@@ -20,9 +20,9 @@ const (
 )
 
 type pageKey struct {
-	item           meeting.ItemID
-	at             meeting.PageRef
-	isConfidential bool
+	item         meeting.ItemID
+	at           meeting.PageRef
+	hidesContent bool // only the user's own writing is shown
 }
 
 // page holds the entries of a listed page. They show the user's own writing at once, and the document once it has loaded.
@@ -59,7 +59,7 @@ func (p *page) deriveEntries() {
 
 func (p *page) needsText() bool {
 	switch {
-	case p.isConfidential || len(p.notes.Strokes) == 0:
+	case p.hidesContent || len(p.notes.Strokes) == 0:
 		return false
 	case !p.failedAt.IsZero():
 		return time.Since(p.failedAt) > retryDelay

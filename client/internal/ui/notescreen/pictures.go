@@ -96,7 +96,7 @@ func (l *pictureLoader) draw(p page, entries []*entry) {
 	}
 	images := make([]*image.RGBA, len(entries))
 	for i, e := range entries {
-		images[i] = e.Draw(p.notes, p.content, background)
+		images[i] = e.Draw(context.WithoutCancel(ctx), p.notes, p.content, background)
 	}
 	mainthread.Do(func() {
 		for i, e := range entries {

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/notesummary"
 )
 
@@ -67,6 +68,9 @@ func (l *list) speakingNoteCard(item notesummary.Item) fyne.CanvasObject {
 func (l *list) chooseItemToSpeakOn() {
 	var menu []widget.MenuItem
 	for _, item := range l.summary.Items {
+		if item.ID == official.RouteItem {
+			continue
+		}
 		menu = append(menu, widget.MenuItem{Icon: icons.Pencil, Label: display.Truncate(itemHeading(item), 80),
 			Run: func() { l.EditSpeakingNote(l.meetingID, item.ID) }})
 	}

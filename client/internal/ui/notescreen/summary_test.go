@@ -113,6 +113,20 @@ func TestEntryOpensItsPlaceInTheOpenReader(t *testing.T) {
 	}
 }
 
+func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
+	for _, isReplaced := range []bool{false, true} {
+		f := sampleFake()
+		d := &f.NoteSummary.Items[0].Documents[0]
+		d.IsFile, d.IsReplaced = true, isReplaced
+		s := start(t, f)
+		openPanel(s)
+		panel := s.TopView()
+		if s.Tap(comment); (s.TopView() == panel) != isReplaced || s.HasRecordedCommand("document i2 d1 1 2") {
+			t.Errorf("replaced %v: opened %s after %q", isReplaced, s.TopViewTypeName(), s.Fake.RecordedCommands)
+		}
+	}
+}
+
 func TestQuotesVanishWhenADocumentBecomesConfidential(t *testing.T) {
 	s := start(t, sampleFake())
 	l := openPanel(s)

@@ -76,7 +76,7 @@ func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 			continue
 		}
 		w.AddVerticalSpace(4)
-		w.heading(strings.TrimPrefix(item.Number+". "+item.Title, ". "), 13)
+		w.heading(strings.TrimPrefix(item.Number+". "+cmp.Or(item.Title, "Văn bản của phiên họp"), ". "), 13)
 		if item.SpeakingNote != "" {
 			w.heading("Ý kiến dự định phát biểu", smallSize)
 			w.noteText(item.SpeakingNote, 0, nil)
@@ -86,6 +86,9 @@ func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 				return err
 			}
 		}
+	}
+	if err := ctx.Err(); err != nil { // the last picture may be incomplete
+		return err
 	}
 	return w.Write(to)
 }
@@ -113,6 +116,10 @@ func (w *writer) remark(text string, indent float64) {
 
 func (w *writer) document(ctx context.Context, item meeting.ItemID, d notesummary.Document) error {
 	w.AddVerticalSpace(2)
+	if d.IsReplaced {
+		w.remark(fmt.Sprintf("Có %d trang ghi chú trên một bản đã được thay. Đề nghị xem trong ứng dụng.", len(d.Pages)), 0)
+		return nil
+	}
 	w.heading(d.Title, smallSize)
 	var forbidden, overLimit int
 	for _, p := range d.Pages {
@@ -153,7 +160,7 @@ func (w *writer) page(ctx context.Context, p notesummary.Page, access Access) (e
 		}
 		if !e.HasPicture() {
 			w.startEntry(p, 2*typeset.LineHeight(bodySize))
-		} else if err := w.picture(p, e, e.Draw(p, content, background)); err != nil {
+		} else if err := w.picture(p, e, e.Draw(ctx, p, content, background)); err != nil {
 			return err
 		}
 		w.entryText(p, e)

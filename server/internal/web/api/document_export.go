@@ -134,13 +134,13 @@ func exportFileName(name, change string) string {
 }
 
 // strokesForExport returns the pen strokes to export and the names of their authors. layer is "private" for the
-// caller's private annotations, or "shared".
+// caller's private annotations, or "shared". The caller must have been authorised to read the file.
 func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Caller, meetingID, item, hash, layer string) ([]annotate.Stroke, error) {
 	annotations, ok, err := h.Registry.SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
 	if err != nil {
 		return nil, err
 	}
-	if !ok {
+	if !ok && layer != "private" {
 		return nil, httpx.ErrNotFound
 	}
 	var privateNotes notes.State
@@ -156,6 +156,10 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 		return nil, httpx.NewBadRequestError("layer")
 	}
 	out := speakingNoteIcon(privateNotes.SpeakingNote(meeting.ItemID(item)), caller.Person.Name, h.Now())
+	fileLayer := meeting.LayerID{Item: meeting.ItemID(item), Document: meeting.DocumentID(hash)} // see SPEC [W7]
+	for _, stroke := range privateNotes.Layer(fileLayer).StrokesOnPage(0) {
+		out = append(out, annotate.Stroke{Stroke: stroke, AuthorName: caller.Person.Name})
+	}
 	for _, documentID := range annotations.Documents {
 		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
@@ -201,7 +205,7 @@ func newMarginNote(id string, version int, x, width float64, text string) annota
 func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
 	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
 	for _, s := range strokes {
-		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version {
+		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Documents.CheckNotErased(files[s.Version]) == nil {
 			if mapsByVersion[s.Version], err = h.Documents.ReanchorMap(ctx, files[s.Version], files[version]); err != nil {
 				return nil, err
 			}
