@@ -119,6 +119,17 @@ func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 	g.clampZoomAndOffset()
 }
 
+// snapToFit returns to a fit mode whose zoom is nearly the current one. Two fingers that scroll never keep their distance exactly.
+func (g *pageGeometry) snapToFit() {
+	const tolerance = 0.07
+	for _, mode := range []FitMode{FitPage, FitWidth} {
+		if factor := g.fitZoom(mode) / g.zoom; g.fitMode == FitFree && factor > 1-tolerance && factor < 1+tolerance {
+			g.zoomAt(factor, g.viewWidth/2, g.viewHeight/2)
+			g.fitMode = mode
+		}
+	}
+}
+
 // visiblePageRect returns the visible part of the page, clipped to the page bounds.
 func (g pageGeometry) visiblePageRect() PageRect {
 	if !g.valid() || g.zoom <= 0 {

@@ -46,3 +46,14 @@ func TestGeometryStaysInBounds(t *testing.T) {
 		}
 	})
 }
+
+func TestTwoFingersThatScrollKeepTheFit(t *testing.T) {
+	for factor, want := range map[float32]FitMode{0.96: FitWidth, 1.04: FitWidth, 1.3: FitFree} {
+		g := pageGeometry{viewWidth: 1180, viewHeight: 700, pageWidth: 595, pageHeight: 842, fitMode: FitWidth}
+		g.zoom = g.fitZoom(FitWidth)
+		g.zoomAt(factor, 500, 300)
+		if g.snapToFit(); g.fitMode != want {
+			t.Errorf("after a factor of %v: mode %v, want %v", factor, g.fitMode, want)
+		}
+	}
+}

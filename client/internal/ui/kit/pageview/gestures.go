@@ -39,6 +39,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 		v.onUserPannedOrZoomed()
 	case pointer.PinchEnd:
 		v.drag.hasScrolled = true // the remaining finger continues as a drag
+		v.geometry.snapToFit()
 		v.geometryChanged(true)
 	}
 }

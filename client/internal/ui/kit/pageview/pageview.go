@@ -397,6 +397,9 @@ func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
 func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 	v.buildObjects()
 	layout := func(size fyne.Size) {
+		if (size.Width <= 0 || size.Height <= 0) && v.geometry.valid() {
+			return // a new parent has no size yet; losing the page for that moment would end the stroke under the pen
+		}
 		render.Place(v.objects.clip, 0, 0, size.Width, size.Height)
 		if v.geometry.viewWidth == size.Width && v.geometry.viewHeight == size.Height {
 			v.placeObjects()
