@@ -88,17 +88,32 @@ func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool)
 	if isDisplayed(c.ID) {
 		return false
 	}
-	attends := func(s meeting.State) bool {
-		_, invited := s.People[c.Me]
-		return invited && !s.IsAway(c.Me) && len(s.Sittings) > 0 && c.Now.Sub(s.Sittings[len(s.Sittings)-1].Started) < maxSittingDuration
-	}
-	inThisSitting := IsSittingInProgress(c.State.Phase) && attends(c.State)
+	inThisSitting := IsSittingInProgress(c.State.Phase) && c.attends(c.State)
 	for id, s := range c.View.Meetings {
-		if id != c.ID && IsSittingInProgress(s.Phase) && (isDisplayed(id) || attends(s) && !inThisSitting) {
+		if id != c.ID && IsSittingInProgress(s.Phase) && (isDisplayed(id) || c.attends(s) && !inThisSitting) {
 			return true
 		}
 	}
 	return false
+}
+
+func (c MeetingContext) attends(s meeting.State) bool {
+	_, invited := s.People[c.Me]
+	return invited && !s.IsAway(c.Me) && len(s.Sittings) > 0 && c.Now.Sub(s.Sittings[len(s.Sittings)-1].Started) < maxSittingDuration
+}
+
+// OtherSitting returns the meeting whose sitting the user attends, without running it, while this meeting is not sitting.
+// Of several it returns the greatest ID, and "" if there is none.
+func (c MeetingContext) OtherSitting() (meetingID string) {
+	if IsSittingInProgress(c.State.Phase) {
+		return ""
+	}
+	for id, s := range c.View.Meetings {
+		if IsSittingInProgress(s.Phase) && c.attends(s) && !s.MayChair(c.Me) {
+			meetingID = max(meetingID, id)
+		}
+	}
+	return meetingID
 }
 
 // ItemsWithDraftConclusion returns, in agenda order, the items with a conclusion that the user can approve.

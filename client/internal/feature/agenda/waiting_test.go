@@ -64,5 +64,8 @@ func TestOtherMeetingsDoNotInterruptASitting(t *testing.T) {
 		if got := isInOtherSitting(context, func(id string) bool { return id == c.displayed }); got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
+		if got := context.OtherSitting(); c.displayed == "" && (got == "other") != c.want {
+			t.Errorf("%s: the other sitting is %q", name, got)
+		}
 	}
 }

@@ -29,13 +29,15 @@ type itemProgress struct {
 	speaker, nextSpeaker meeting.PersonID
 	hadSpeeches          bool
 	isDecided            bool // a result was announced, or the conclusion was approved
+	isConcluded          bool // the conclusion was approved
 	hasDraft             bool // a conclusion waits for approval
 	vote                 Step // zero if no vote is left
 	leave                Step // ends the item
 }
 
 // steps returns the next step, the one after it, and the stage. The order is speakers, votes, conclusion, next item. A
-// vote whose question has been put comes before everything else.
+// vote whose question has been put comes before everything else. After the approved conclusion, those who still wait to speak
+// no longer hold up the next item.
 func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	if p.vote.Kind != "" && p.vote.Kind != StepShowVoteQuestion {
 		return p.vote, Step{}, StageVote
@@ -52,7 +54,12 @@ func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	if p.hasDraft {
 		all = append(all, Step{Kind: StepReviewConclusion, LabelTranslationKey: "chair.review", Item: p.item})
 	}
-	all = append(all, p.leave, Step{})
+	if p.isConcluded && p.speaker == "" && p.vote.Kind == "" {
+		all = append([]Step{p.leave}, all...)
+	} else {
+		all = append(all, p.leave)
+	}
+	all = append(all, Step{})
 	return all[0], all[1], p.stageBefore(all[0].Kind)
 }
 
@@ -79,7 +86,8 @@ func (c meetingContext) itemProgress() itemProgress {
 		p.nextSpeaker = queue[0].Person
 	}
 	_, revision := content.Conclusion()
-	p.isDecided = revision > 0 && !p.hasDraft
+	p.isConcluded = revision > 0 && !p.hasDraft
+	p.isDecided = p.isConcluded
 	for _, v := range content.Votes {
 		p.isDecided = p.isDecided || v.WasAnnounced() && !v.Plan.InAdvance
 	}

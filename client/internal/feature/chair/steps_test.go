@@ -22,6 +22,7 @@ func TestBigButtonFollowsTheItem(t *testing.T) {
 		"vote is counted": {itemProgress{vote: Step{Kind: StepAnnounceResult}}, StepAnnounceResult, "", StageVote},
 		"second vote":     {itemProgress{isDecided: true, vote: prepared}, StepShowVoteQuestion, StepNextItem, StageVote},
 		"draft":           {itemProgress{hasDraft: true}, StepReviewConclusion, StepNextItem, StageConclusion},
+		"concluded":       {itemProgress{isDecided: true, isConcluded: true, nextSpeaker: "a"}, StepNextItem, StepCallSpeaker, StageConclusion},
 		"approved":        {itemProgress{isDecided: true}, StepNextItem, "", StageConclusion},
 	} {
 		c.progress.leave = Step{Kind: StepNextItem}

@@ -47,7 +47,7 @@ func (c *Cursor) Open(at agenda.Position) error {
 // reading ahead. Its Position is zero if the user may not read the document.
 func (svc *Service) ViewAt(meetingID string, at agenda.Position) View {
 	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	out := View{Status: c.Status(), Phase: c.State.Phase, LastAllowedPage: maxAllowedPage(c.View, meetingID, at)}
+	out := View{Status: c.Status(), OtherSitting: c.OtherSitting(), Phase: c.State.Phase, LastAllowedPage: maxAllowedPage(c.View, meetingID, at)}
 	if out.ReadingAheadForbidden = out.LastAllowedPage > 0; out.ReadingAheadForbidden {
 		at.Place.Page = min(at.Place.Page, out.LastAllowedPage)
 	}
@@ -84,6 +84,6 @@ func (svc *Service) FileView(f File, page int) View {
 	}
 	_, takesPart := c.State.People[c.Me]
 	out.Status, out.Phase, out.IsReadOnly = agenda.SyncStatusOf(c.View), c.State.Phase, !takesPart
-	out.Document.Handling = handlingOf(c.State, f.Item, f.Hash)
+	out.Document.Handling, out.OtherSitting = handlingOf(c.State, f.Item, f.Hash), c.OtherSitting()
 	return svc.withBookmarks(f.Meeting, out)
 }

@@ -10,6 +10,8 @@ import (
 // View is the view model of the document reader.
 type View struct {
 	Status agenda.Status
+	// OtherSitting is the result of agenda.MeetingContext.OtherSitting.
+	OtherSitting string
 	// Position is the displayed page, or zero if there is nothing to read.
 	Position             agenda.Position
 	ItemRow              agenda.ItemRow

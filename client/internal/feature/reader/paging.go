@@ -14,6 +14,7 @@ func (svc *Service) View(meetingID string) View {
 	svc.mu.Unlock()
 	v := svc.device.SessionView()
 	out := readerView(v, meetingID, f, svc.device.Now())
+	out.OtherSitting = agenda.NewMeetingContext(v, meetingID, svc.device.Now()).OtherSitting()
 	out.CanGoBack, out.CanGoForward = len(history.backStack) > 0, len(history.forwardStack) > 0
 	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
 	return svc.withBookmarks(meetingID, out)

@@ -113,7 +113,8 @@ func (v *Page) Model() any {
 	return model
 }
 
-// currentOrNextItem returns the running item, or else the next one, or else the first. It is zero for an empty agenda.
+// currentOrNextItem returns the running item, or else the next one, or else the first that the user may read. It is zero for an
+// empty agenda.
 func currentOrNextItem(m agenda.MeetingView) agenda.ItemRow {
 	if len(m.Items) == 0 {
 		return agenda.ItemRow{}
@@ -123,6 +124,9 @@ func currentOrNextItem(m agenda.MeetingView) agenda.ItemRow {
 		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool {
 			return i.CanReadDocuments && (i.State == meeting.Waiting || i.State == meeting.Suspended)
 		})
+	}
+	if at < 0 {
+		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.CanReadDocuments })
 	}
 	return m.Items[max(at, 0)]
 }

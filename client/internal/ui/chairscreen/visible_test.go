@@ -64,7 +64,7 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 				screentest.AssertWaitingIsVisible(t, c)
 				test.Tap(findAll[*waitingbar.Bar](c)[0])
 			}
-			for _, text := range []string{"Lê Bá Khoát", "3:20", i18n.T("floor.waiting", 20), "Ngọc Ánh", i18n.T("chair.drafts"),
+			for _, text := range []string{"Lê Bá Khoát", "3:20", i18n.T("floor.waiting", 20), "Ngọc Ánh", i18n.T("chair.draft_of", "1"),
 				i18n.T("question.waiting", 3), i18n.T("chair.wishes", 2), i18n.T("waiting.guests", 4), i18n.T("waiting.notices", 1),
 				i18n.T("vote.turnout", 12, 19), i18n.T("script.title")} {
 				if !isTextInView(c, text) {

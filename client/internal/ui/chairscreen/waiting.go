@@ -23,14 +23,16 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		}
 	}
 	v, w, vote := s.view, s.view.Waiting, s.voteStatus()
-	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, i18n.T("chair.drafts"), s.openDraftConclusions)
+	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, s.draftsLabel(), s.openDraftConclusions)
 	add(w.Questions > 0, true, icons.MessageSquareText, i18n.T("question.waiting", w.Questions), s.openQuestions)
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
 	add(vote.Text != "", false, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && v.NextStep.Kind == chair.StepAnnounceResult {
-		rows[len(rows)-1].ShowChevron = false // so that the result is not clamped
+	if vote.Text != "" && (v.NextStep.Kind == chair.StepOpenVote || v.NextStep.Kind == chair.StepAnnounceResult) {
+		const maxRunes = 200 // about seven lines
+		row := &rows[len(rows)-1]
+		row.Title, row.ShowChevron = display.Truncate(row.Title, maxRunes), false // the chair reads it aloud, so it is not clamped
 	}
 	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
 	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
@@ -42,6 +44,18 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		s.shell.Confirm(widget.Confirmation{Title: label + "?", HelpText: text, YesLabel: label, NoLabel: i18n.T("common.close")}, action)
 	})
 	return rows, actions
+}
+
+// draftsLabel counts the draft conclusions, or names the item of the only one if that item is not running.
+func (s *Screen) draftsLabel() string {
+	detail := ""
+	if all := s.view.DraftConclusions; len(all) > 1 {
+		detail = i18n.FormatNumber(len(all))
+	} else if len(all) == 1 && all[0] != s.view.CurrentItem {
+		item, _ := s.findItem(all[0])
+		return i18n.T("chair.draft_of", item.Number)
+	}
+	return i18n.JoinWithDots(i18n.T("chair.drafts"), detail)
 }
 
 func (s *Screen) voteStatus() votescreen.Status {

@@ -44,10 +44,22 @@ func (r *Page) topBar() fyne.CanvasObject {
 
 // FloorItems implements display.Reader.
 func (r *Page) FloorItems() []bar.Item {
-	if !agenda.IsSittingInProgress(r.readerView.Phase) {
+	if !r.offersFloor() {
 		return nil
 	}
 	return []bar.Item{r.speakItem()}
+}
+
+func (r *Page) offersFloor() bool {
+	return agenda.IsSittingInProgress(r.readerView.Phase) || r.readerView.OtherSitting != ""
+}
+
+// loadFloorControls returns the model of the controls for the sitting that the user attends, whatever they are reading.
+func (r *Page) loadFloorControls() any {
+	if id := cmp.Or(r.readerView.OtherSitting, r.meetingID); id != r.floorMeetingID {
+		r.floorMeetingID, r.speakerControls = id, r.NewFloorControls(id)
+	}
+	return r.speakerControls.Model()
 }
 
 // speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
@@ -69,6 +81,9 @@ func (r *Page) speakItem() bar.Item {
 // pageActions returns what is unusual about the current page, most important first. The menu has all of them.
 func (r *Page) pageActions() (items []widget.MenuItem) {
 	pen := r.annotator
+	if v := r.readerView; v.HasNewerVersion && v.IsAwayFromPresentedPage && !r.isIndependent() { // the return button hides the banner
+		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.replaced"), Run: r.openChanges})
+	}
 	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
 		items = append(items, widget.MenuItem{Icon: icons.Pencil, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
 	}
@@ -97,7 +112,7 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 	switch {
 	case len(items) == 0 || r.panelCoversPage():
 		return nil
-	case isFull && r.isPaired(), isFull && agenda.IsSittingInProgress(r.readerView.Phase) && r.buildNotice() != nil:
+	case isFull && r.isPaired(), isFull && r.offersFloor() && r.buildNotice() != nil:
 		return widget.NewChip(items[0].Label, widget.ChipNeutral).WithIcon(items[0].Icon)
 	}
 	return widget.NewIconButton(items[0].Icon, items[0].Label, items[0].Run).WithLabelBeside()

@@ -9,10 +9,12 @@ import (
 
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 )
 
 // writer is a presenter with a pen, on a tablet in landscape.
@@ -122,5 +124,47 @@ func TestReturnButtonDoesNotAppearUnderThePen(t *testing.T) {
 	w.drag(float64(x), float64(y), float64(x)+9, float64(y))
 	if at := screentest.FindAll[*widget.Floating](w.Harness)[0].Position(); at.Y > size.Height/2 {
 		t.Errorf("the button is at %v", at)
+	}
+}
+
+// plainConsole is a console without a frame.
+type plainConsole struct{ Console }
+
+func (plainConsole) Refresh() bool                                  { return true }
+func (plainConsole) Frame(page fyne.CanvasObject) fyne.CanvasObject { return page }
+func (plainConsole) Close()                                         {}
+
+func TestRedrawDoesNotEndAStroke(t *testing.T) {
+	for name, console := range map[string]Console{"reader": nil, "console": plainConsole{}} {
+		w := newWriter(t)
+		w.page.console = console
+		for i, phase := range []pointer.EventPhase{pointer.Down, pointer.Move, pointer.Move, pointer.Up} {
+			w.Redraw()
+			at := w.page.pageView.ToViewPosition(float32(100+100*i), 100)
+			w.page.annotator.view.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
+		}
+		if b := w.newest().Bounds(); b.MinX > 101 || b.MaxX < 299 {
+			t.Errorf("%s: the stroke is at %v", name, b)
+		}
+	}
+}
+
+func TestFloorOfTheSittingIsOfferedInAnotherDocument(t *testing.T) {
+	w := newWriter(t)
+	var meetingID string
+	newControls := w.page.NewFloorControls
+	w.page.NewFloorControls = func(id string) display.RequestToSpeakControls { meetingID = id; return newControls(id) }
+	w.Fake.ReaderView.Phase, w.Fake.ReaderView.OtherSitting = meeting.Published, "sitting"
+	if w.Update(); meetingID != "sitting" || len(w.page.FloorItems()) != 1 {
+		t.Errorf("%d buttons for the floor of %q", len(w.page.FloorItems()), meetingID)
+	}
+}
+
+func TestNoteOnAHighlightDoesNotHideInkInTheMargin(t *testing.T) {
+	w := newWriter(t)
+	writing := w.drag(620, 300, 750, 330)
+	w.page.annotator.editNoteOf(w.drag(100, 300, 300, 302))
+	if note := w.typeNote("Hỏi lại").Bounds(); note.MinY < writing.Bounds().MaxY {
+		t.Errorf("the note at %v hides %v", note, writing.Bounds())
 	}
 }

@@ -115,6 +115,7 @@ type Page struct {
 	projectorHintShown                                            bool    // the hint on moving the projector view has been shown
 	scroll                                                        *widget.Scroll
 	speakerControls                                               display.RequestToSpeakControls
+	floorMeetingID                                                string      // the meeting of speakerControls
 	lastModel                                                     readerModel // the model from which the bars are built
 	cachedToolbars                                                toolbarCache
 }
@@ -131,7 +132,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	if r.options, r.cursor = o, o.Cursor; r.cursor == nil {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
-	r.pages, r.changes = newPageList(r), newChangeList(r)
+	r.pages, r.changes, r.floorMeetingID = newPageList(r), newChangeList(r), meetingID
 	r.annotator = newAnnotator(r)
 	r.documentFinder = r.newFinder()
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
@@ -189,13 +190,13 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = nil
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
-	announcements := r.lastModel.Announcements
+	announcements, floor := r.lastModel.Announcements, r.loadFloorControls()
 	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.loadErr),
 		Hash: r.documentHash, Panel: r.openSidePanel, FitMode: r.pageView.FitMode(), Bookmarks: r.bookmarks(),
 		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton, WindowSize: r.Shell.Window.Canvas().Size(),
 		Search: r.documentFinder.Model(), CurrentHitIndex: r.documentFinder.CurrentHitIndex, MaxListedHits: r.documentFinder.MaxListedHits,
 		Annotator: r.annotator.model(), Reflow: r.reflow.Load(), TextLayer: r.textLayer.snapshot(),
-		SpeakerControlsState: r.speakerControls.Model(), SpeakerName: r.speakerControls.SpeakerName(),
+		SpeakerControlsState: floor, SpeakerName: r.speakerControls.SpeakerName(),
 		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole(), Changes: r.changes.Load(r.readerView, r.openSidePanel == changesPanel)}
 	if r.lastModel.Announcements = announcements; !r.annotator.isHolding { // a new one must not appear under the pen
 		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)

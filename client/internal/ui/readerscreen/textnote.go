@@ -3,6 +3,7 @@ package readerscreen
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -91,12 +92,15 @@ func (p *annotator) startNote(x, y float64) {
 
 // editNoteOf opens the editor for the note that is attached to a private highlight. A new one goes in the margin.
 func (p *annotator) editNoteOf(highlight ink.Stroke) {
-	note, x, y := ink.Stroke{AttachedTo: highlight.ID}, p.view.Paper().Width+2*marginInset, highlight.Bounds().MinY-ink.NotePadding
-	for _, s := range p.inkState.Private.StrokesOnPage(highlight.Page) {
-		if s.AttachedTo == highlight.ID {
+	const usualHeight = 45 // points
+	paper, strokes := p.view.Paper(), p.inkState.Private.StrokesOnPage(highlight.Page)
+	note, x, y := ink.Stroke{AttachedTo: highlight.ID}, paper.Width+2*marginInset, highlight.Bounds().MinY-ink.NotePadding
+	slices.SortFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.Bounds().MinY, b.Bounds().MinY) })
+	for _, s := range strokes {
+		if b := s.Bounds(); s.AttachedTo == highlight.ID {
 			note = s
-		} else if s.Tool == ink.Note && s.Bounds().Contains(x, y) {
-			y = s.Bounds().MaxY + 2
+		} else if b.MaxX > x && b.MinY < y+usualHeight && b.MaxY > y && b.MaxY+usualHeight < paper.Height {
+			y = b.MaxY + 2 // a note would hide what is in the margin
 		}
 	}
 	p.editNote(p.newDraft(p.privateTarget(), note, x, y))
@@ -130,7 +134,7 @@ func (p *annotator) saveNote(n noteDraft) string {
 			s, err = notetext.Fit(s, n.X, n.Y, n.Width, n.Sheet)
 		}
 		if saved = append(saved, s); err != nil {
-			return i18n.T("ink.note_long")
+			return i18n.T("ink.note_long", ink.MaxText)
 		}
 	}
 	private, _ := p.inkState.Private.Stroke(n.Note.ID)

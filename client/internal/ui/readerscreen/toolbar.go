@@ -82,7 +82,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	if l.hasSearch {
 		search := r.buildSearchButton()
 		if pen.view.FingerWrites() {
-			search = widget.NewIconButton(icons.Hand, i18n.T("ink.read"), pen.stopFingerWriting)
+			search = widget.NewIconButton(icons.Check, i18n.T("ink.read"), pen.stopFingerWriting)
 		}
 		var contents fyne.CanvasObject = widget.Column(0)
 		if !l.hasLayerChip || !pen.inkState.CanWriteSharedLayer {

@@ -155,7 +155,13 @@ func (v *officialPage) CopySelection() {
 }
 
 func (v *officialPage) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
+	header := widget.PageHeader{Title: v.Title()}
+	if v.pages != nil && !v.view.Viewer.IsSecretary {
+		for _, forms := range v.pages.FloorItems() {
+			header.Actions = append(header.Actions, forms[0])
+		}
+	}
+	top := v.Shell.Header(header)
 	if !v.view.Visible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
@@ -163,11 +169,11 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		switch {
 		case v.pages != nil && wide:
-			area, toolbar := v.pages.DrawParts(false)
+			area, toolbar := v.pages.DrawParts(true)
 			details := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(false)...)
 			return widget.NewTopMiddleBottomLayout(nil, pane.WithSidebar(area, withStatus(details), officialSidebarWidth), toolbar)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
-			area, toolbar := v.pages.DrawParts(false)
+			area, toolbar := v.pages.DrawParts(true)
 			return widget.NewTopMiddleBottomLayout(pane.BannerStack(v.buildNotices()), withStatus(area), widget.Column(0, toolbar, v.buildFooter()))
 		}
 		return withStatus(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...))

@@ -191,6 +191,10 @@ func (b *Ballot) Refresh() {
 		b.overlay.show(nil, false)
 		return
 	}
+	if v := b.view; b.minimized && v.UserRunsSitting && v.State == meeting.Announced && v.Item.IsCurrent && v.Mode != poll.Secret {
+		b.dismiss() // the console shows the result, but not the check of a secret vote's ballot list
+		return
+	}
 	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
 		b.lastDrawnModel = m
 		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil

@@ -74,6 +74,9 @@ func TestMemberChecksInFromTheBallot(t *testing.T) {
 func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive)}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
+	if showsText(canvas, i18n.T("vote.option.approve")) {
+		t.Error("the page of an unsent ballot shows the choice")
+	}
 	if b.dismiss(); b.IsModal() || !b.IsShown() ||
 		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("want the document, with a notice and without the choice")

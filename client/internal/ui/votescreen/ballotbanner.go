@@ -40,8 +40,8 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	}
 	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), b.withOrigin(widget.NewText(text, widget.StyleBody), fyne.TextAlignLeading))
 	content, fill := widget.Column(8, line, widget.DialogButtons(buttons...)), theme.CardBackground
-	if len(buttons) == 1 && !b.isNarrowerThan(600) {
-		content = widget.Row(theme.Gap, 0, line, buttons[0])
+	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
+		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
 	}
 	kind := widget.BannerInfo
 	if v.MayVote || b.isUnsent() {

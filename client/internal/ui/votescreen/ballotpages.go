@@ -394,7 +394,8 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
 	objects = append(objects, b.withOrigin(widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)), fyne.TextAlignCenter))
-	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.BallotState != votes.BallotCounted) {
+	// The notice of an unsent ballot asks the voter to tell the chair, so others may see this page.
+	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && v.Mode != poll.Secret && !b.isUnsent() {
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
 		if v.IsWrittenOpinion && v.OwnBallot.Remark != "" {
 			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))

@@ -29,7 +29,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	s := Status{Vote: vote.VoteRef, Text: vote.Question}
 	switch {
 	case vote.State.IsVoid():
-		s.Text = i18n.T("vote.state." + string(vote.State))
+		s.Text = i18n.Join(": ", i18n.T("vote.state."+string(vote.State)), vote.Question)
 	case vote.State == meeting.AcceptingBallots:
 		if !vote.IsWrittenOpinion {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))

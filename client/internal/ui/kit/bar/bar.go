@@ -10,6 +10,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -60,6 +61,9 @@ type Header struct {
 // NewHeader creates a header of the given height at 100 % scale. middle may be nil.
 func NewHeader(height float32, backLabel string, onBack func(), middle Middle, trailing ...Item) *Header {
 	back := NewItem(widget.NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside())
+	if backLabel == "" {
+		back = Item{widget.NewIconButton(icons.ChevronLeft, i18n.T("common.back"), onBack).WithoutLabel()}
+	}
 	h := &Header{height: height, items: append([]Item{back}, trailing...), middle: middle}
 	h.ExtendBaseWidget(h)
 	return h
