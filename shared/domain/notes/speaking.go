@@ -29,7 +29,7 @@ type speakingNote struct {
 	At   time.Time `json:"at"`
 }
 
-// SpeakingNote returns what the person plans to say on an agenda item, or "".
+// SpeakingNote returns the speaking note on an agenda item, or "".
 func (s State) SpeakingNote(item meeting.ItemID) string { return s.speakingNotes[item].Text }
 
 // itemsWithSpeakingNotes returns sorted IDs.
