@@ -158,7 +158,7 @@ func (a *App) openPendingSearchHit() {
 		a.pendingSearchHit = nil
 	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingSearchHit = nil
-		a.Reader.Open(t.meetingID)
+		a.Reader.OpenAtHit(t.meetingID)
 	case doc == "" && a.findItem(t.meetingID, item).CanReadDocuments:
 		a.pendingSearchHit = nil
 		a.openItemOrFolder(t.meetingID, item)

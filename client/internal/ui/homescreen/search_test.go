@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
@@ -99,5 +100,13 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 	}
 	if s.Tap("Rà soát quỹ đất"); s.TopViewTypeName() != "*taskscreen.taskPage" {
 		t.Errorf("the task opens %T", s.TopView())
+	}
+}
+
+func TestSearchButtonFocusesTheField(t *testing.T) {
+	s := screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenPlace(shell.PlaceSearch)
+	if page, ok := s.TopView().(*searchPage); !ok || s.Window.Canvas().Focused() != page.queryField.Focusable() {
+		t.Errorf("%s is open, and %T has the focus", s.TopViewTypeName(), s.Window.Canvas().Focused())
 	}
 }

@@ -26,6 +26,9 @@ func (r *Page) topBar() fyne.CanvasObject {
 	v := r.readerView
 	var middle bar.Middle
 	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
+	if v.Position.Item == meeting.ConsultationItem { // a poll shows no items
+		back = i18n.T("common.back")
+	}
 	if r.isIndependent() {
 		back, middle = i18n.T("common.back"), bar.NewTitle(r.Title(), r.Title())
 	} else if v.Document.Title != "" {

@@ -168,3 +168,13 @@ func TestNoteOnAHighlightDoesNotHideInkInTheMargin(t *testing.T) {
 		t.Errorf("the note at %v hides %v", note, writing.Bounds())
 	}
 }
+
+func TestHitOfTheHomeSearchIsSelectedWhenTheResultsArrive(t *testing.T) {
+	w := newWriter(t)
+	w.page.OpenAtHit("m")
+	w.Fake.SearchView = screentest.SampleSearchResults()
+	w.Update()
+	if got := w.TopView().(*Page).documentFinder.CurrentHitIndex; got != 0 {
+		t.Errorf("hit %d is selected", got)
+	}
+}

@@ -99,8 +99,9 @@ type Page struct {
 
 	shownLayer      meeting.LayerID // the document in pageView
 	areaToShow      pageArea
-	isShortWindow   bool // the window is short, so the bars are compact
-	isTinyWindow    bool // the window is very narrow, as on a phone at 200 % scale
+	hitPage         agenda.Position // see OpenAtHit
+	isShortWindow   bool            // the window is short, so the bars are compact
+	isTinyWindow    bool            // the window is very narrow, as on a phone at 200 % scale
 	openSidePanel   sidePanelKind
 	pages           *pageList
 	documentFinder  *docsearch.SearchPanel
@@ -398,6 +399,7 @@ func (r *Page) showPage() {
 		r.scrolledByUser, r.showsJumpToPresenterButton, r.presenterScrollFraction = false, false, 0
 	}
 	r.scrollToArea()
+	r.selectFirstHit()
 	r.sendViewportIfMoved()
 	r.updateHighlights()
 	r.textLayer.show()

@@ -3,6 +3,7 @@ package readerscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
@@ -105,6 +106,28 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	a.Shell.ShowCommandResult(err)
 	a.Shell.Redraw()
 	r.scrollToHit(h)
+}
+
+// OpenAtHit is like Open, and scrolls to the first hit on that page once the running search has found it.
+func (a *Area) OpenAtHit(meetingID string) {
+	r := newPage(a, meetingID)
+	r.hitPage = r.cursor.View().Position
+	a.Shell.Push(r)
+}
+
+// selectFirstHit completes OpenAtHit, unless the user has left the page or begun to write.
+func (r *Page) selectFirstHit() {
+	if r.hitPage != r.readerView.Position || r.annotator.isHolding {
+		r.hitPage = agenda.Position{}
+		return
+	}
+	for i, h := range r.documentFinder.View.Hits() {
+		if h.Hash == r.documentHash && h.Position.Place.Page == r.readerView.Page {
+			r.hitPage, r.documentFinder.CurrentHitIndex = agenda.Position{}, i
+			r.scrollToHit(h)
+			return
+		}
+	}
 }
 
 // updateHighlights highlights the search hits on the visible pages.

@@ -66,7 +66,8 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 	if at < 0 {
 		return false
 	}
-	defer s.onTopViewChanged()
+	s.Window.Canvas().Unfocus() // not afterwards: a place may focus its field
+	defer s.Redraw()
 	for stack := s.Host.Stack; stack.Len() > 1; {
 		before := stack.Len()
 		if !stack.HandleEscape() {

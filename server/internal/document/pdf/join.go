@@ -103,8 +103,8 @@ func (p *textRun) merge(other *textRun) {
 }
 
 // reassignSpaces attaches each space to the glyph that follows it after a merge. The spaces that pdfium inferred were
-// based on the old glyph order, so they stay only where a clear gap remains. They cannot all be dropped: pdfium omits a
-// real space that follows an inferred one.
+// based on the old glyph order, so they stay only where a clear gap remains. They cannot all be dropped: after a letter
+// from a fallback font, pdfium may report no other space.
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
