@@ -1,6 +1,7 @@
 package notesummary
 
 import (
+	"context"
 	"fmt"
 	"image"
 	"slices"
@@ -69,10 +70,19 @@ func TestHandwritingIsClusteredWithTheLinesBesideIt(t *testing.T) {
 	if r := got[1].Region; r.MinX != 98 || r.MinY != 98 || r.MaxY != 132 || r.MaxX < 700 {
 		t.Errorf("region = %v, want two whole lines and the margin", r)
 	}
-	img := got[1].Draw(p, c, image.NewGray(image.Rect(0, 0, 60, 80)))
+	img := got[1].Draw(t.Context(), p, c, image.NewGray(image.Rect(0, 0, 60, 80)))
 	for at, blue := range map[image.Point]uint8{{590, 125}: 0, {610, 125}: 255, {650, 105}: p.Strokes[0].RGB().B} {
 		if got := img.RGBAAt((at.X-98)*pixelsPerPoint, (at.Y-98)*pixelsPerPoint); got.B != blue {
 			t.Errorf("colour at %v = %v", at, got)
 		}
+	}
+}
+
+func TestDrawStopsWhenItsContextEnds(t *testing.T) {
+	p := Page{Strokes: []ink.Stroke{stroke(ink.Pen, 100, 100, 200, 150)}}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if img := Entries(p, Content{})[0].Draw(ctx, p, Content{}, nil); slices.Min(img.Pix) != 0xff {
+		t.Error("the stroke was drawn")
 	}
 }
