@@ -34,7 +34,7 @@ type Document struct {
 	IsConfidential bool
 	// IsFile means that it is not a document of the item, but a file such as the minutes or a submission.
 	IsFile bool
-	// IsReplaced means that the file can no longer be read, such as a draft that was submitted again. It has no title.
+	// IsReplaced means that State does not have the file, such as a draft that was submitted again. It has no title.
 	IsReplaced bool
 	Pages      []Page
 }

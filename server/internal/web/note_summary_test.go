@@ -80,8 +80,9 @@ func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
 	note := privateStrokeCommand(t, official.RouteItem, hash, "n", 1)
 	f.chair.connect().sendCommand(protocol.PrivateStream(testMeetingID), "note", note)
 	expect("bí mật n", "đã được thay")
-	if _, strokes := f.chair.exportAnnotated(official.RouteItem, hash, "private"); len(strokes) != 1 {
-		t.Errorf("exported %s", describeStrokes(strokes))
+	header, strokes := f.chair.exportAnnotated(official.RouteItem, hash, "private")
+	if name := header.Get("Content-Disposition"); len(strokes) != 1 || strings.Contains(name, "document") {
+		t.Errorf("exported %s as %s", describeStrokes(strokes), name)
 	}
 	f.mustEdit("phương án 1", "Chọn phương án một")
 	submit()

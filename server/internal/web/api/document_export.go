@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -92,7 +93,8 @@ func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	return h.sendCopy(r, file, exportFileName(protocol.SanitizeFileName(file.title)+".pdf", "kèm ghi chú"), strokes)
+	title := cmp.Or(file.title, strings.TrimSuffix(file.name, filepath.Ext(file.name))) // the minutes have only a name
+	return h.sendCopy(r, file, exportFileName(protocol.SanitizeFileName(title)+".pdf", "kèm ghi chú"), strokes)
 }
 
 // sendCopy sends a copy of a document with annotations, and with the watermark if it is confidential.
