@@ -133,7 +133,7 @@ func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
 		c.role = roleIgnored
 		return role.route(c.event(Cancel, e.Time))
 	}
-	if second := r.find(roleWaiting); second != nil && c.role != roleIgnored && distance(c.first, e) > TapSlop {
+	if second := r.find(roleWaiting); second != nil && (c == second || c.role == rolePage) && distance(c.first, e) > TapSlop {
 		if second.role = rolePage; second == c {
 			return nil, []Event{c.event(Down, e.Time)}
 		}

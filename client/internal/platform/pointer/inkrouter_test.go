@@ -147,3 +147,14 @@ func TestInkRouterInvariants(t *testing.T) {
 		}
 	})
 }
+
+func TestThirdTouchAfterThePenDoesNotMoveThePage(t *testing.T) {
+	r := &InkRouter{}
+	r.RouteEvent(Event{Kind: KindPen, Phase: Hover})
+	for id := range 3 {
+		r.RouteEvent(Event{ID: id, Kind: KindFinger, Phase: Down, Time: time.Second})
+	}
+	if _, page := r.RouteEvent(Event{ID: 2, Kind: KindFinger, Phase: Move, Y: 500, Time: time.Second}); len(page) > 0 {
+		t.Errorf("the page got %v", page)
+	}
+}

@@ -144,6 +144,17 @@ func (f *SearchPanel) GoToAdjacentHit(delta int) {
 	f.selectHit(((f.CurrentHitIndex+delta)%n+n)%n, hits)
 }
 
+// SelectFirstHitOn makes the first hit on a page the current one, without opening it. ok is false if none was found yet.
+func (f *SearchPanel) SelectFirstHitOn(hash string, page int) (hit reader.SearchHit, ok bool) {
+	for i, h := range f.View.Hits() {
+		if h.Hash == hash && h.Position.Place.Page == page {
+			f.CurrentHitIndex = i
+			return h, true
+		}
+	}
+	return hit, false
+}
+
 func (f *SearchPanel) selectHit(index int, hits []reader.SearchHit) {
 	f.CurrentHitIndex = index
 	f.shell.Window.Canvas().Unfocus() // keys now go to the page

@@ -6,8 +6,6 @@ import (
 
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/render"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -23,13 +21,13 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 	l := overlayLayout{page: r.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
-		area, l.overlays = container.New(floatingToolbarLayout{toolbar: toolbar}, area, floating), []fyne.CanvasObject{floating}
+		area, l.overlays = pane.WithFloating(area, floating, toolbar, false), []fyne.CanvasObject{floating}
 	}
 	if b, ok := notice.(*widget.Button); ok && r.annotator.isWritingLow() {
-		area, notice = container.New(floatingToolbarLayout{toolbar: b, isAtTop: true}, area, widget.NewFloating(b)), nil
+		area, notice = pane.WithFloating(area, widget.NewFloating(b), b, true), nil
 	} else if ok && toolbar == nil {
 		floating := widget.NewFloating(b)
-		area, l.overlays, notice = container.New(floatingToolbarLayout{toolbar: b}, area, floating), append(l.overlays, floating), nil
+		area, l.overlays, notice = pane.WithFloating(area, floating, b, false), append(l.overlays, floating), nil
 	}
 	for _, o := range []fyne.CanvasObject{notice, message} {
 		withNotice := widget.WithNotices(area, o)
@@ -54,25 +52,4 @@ func (l overlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		top = min(top, o.Position().Y)
 	}
 	l.page.SetCoveredHeight(min(size.Height-top, size.Height*0.75))
-}
-
-// floatingToolbarLayout centres the second object, which holds toolbar, over the lower end of the first.
-type floatingToolbarLayout struct {
-	pane.FillLayout
-	toolbar fyne.CanvasObject
-	isAtTop bool
-}
-
-func (l floatingToolbarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	render.Place(objects[0], 0, 0, size.Width, size.Height)
-	w := l.toolbar.MinSize().Width
-	if b, ok := l.toolbar.(*widget.Button); ok {
-		w = min(b.NaturalWidth(), size.Width-theme.Scaled(8))
-	}
-	h := widget.HeightFor(l.toolbar, w)
-	y := theme.Scaled(8)
-	if !l.isAtTop {
-		y = max(size.Height-h-y, 0)
-	}
-	render.Place(objects[1], (size.Width-w)/2, y, w, h)
 }

@@ -121,12 +121,9 @@ func (r *Page) selectFirstHit() {
 		r.hitPage = agenda.Position{}
 		return
 	}
-	for i, h := range r.documentFinder.View.Hits() {
-		if h.Hash == r.documentHash && h.Position.Place.Page == r.readerView.Page {
-			r.hitPage, r.documentFinder.CurrentHitIndex = agenda.Position{}, i
-			r.scrollToHit(h)
-			return
-		}
+	if h, ok := r.documentFinder.SelectFirstHitOn(r.documentHash, r.readerView.Page); ok {
+		r.hitPage = agenda.Position{}
+		r.scrollToHit(h)
 	}
 }
 
