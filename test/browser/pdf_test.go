@@ -237,6 +237,9 @@ func TestHighlighterKeepsTextOfDevicePageBlack(t *testing.T) {
 	b.waitFor("the PDF is cached", func() bool { return b.countStoredKeys("pages", checkedPDFKeyPattern) > 0 })
 	h.presentPage(10)
 	b.waitForPage(all, 10)
+	b.waitFor("the check-in's message is gone, so that only the stroke can cause a frame", func() bool {
+		return !strings.Contains(eval[string](b, `document.getElementById("mirror").textContent`), label("attendance.noted", ""))
+	})
 	before := b.waitUntilScreenIsStable()
 	points, err := ink.Pack([]ink.Point{{X: 100, Y: 100}, {X: 500, Y: 400}}, false)
 	if err != nil {

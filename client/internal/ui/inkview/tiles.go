@@ -102,6 +102,9 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 		for _, s := range added {
 			t.drawStrokeOnTiles(s)
 		}
+		if len(added) > 0 {
+			t.onChanged() // the refresh of a tile's first image causes no frame
+		}
 		onDrawn()
 		return
 	}

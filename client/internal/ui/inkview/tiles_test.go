@@ -84,3 +84,17 @@ func TestEmptiedTileCanBeDrawnOnAgain(t *testing.T) {
 		}
 	}
 }
+
+// Fyne ignores the refresh of an image that it has not painted yet, so the view must ask for the frame.
+func TestStrokeOnEmptyTileCausesFrame(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
+	d.waitUntilIdle()
+	changes := 0
+	d.tiles.onChanged = func() { changes++ }
+	s := ink.Stroke{ID: "stroke000001", Page: 1, Tool: ink.Pen, Width: 2}
+	s.Ink, _ = ink.Box{MinX: 100, MinY: 100, MaxX: 140, MaxY: 120}.Pack()
+	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "other", time.Time{})
+	if d.Show(d.model); changes != 1 {
+		t.Errorf("%d frames were requested, want 1", changes)
+	}
+}
