@@ -56,6 +56,7 @@ func labelOf(o any) string {
 // focusState records which control has the focus. It also describes the control, so the focus can
 // be restored after the controls are rebuilt or the user returns to the page.
 type focusState struct {
+	canvas fyne.Canvas
 	target fyne.Focusable
 	label  string
 	index  int
@@ -63,13 +64,16 @@ type focusState struct {
 
 // saveFocus returns the focus position inside o; ok is false if the focus is elsewhere.
 func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
-	c := CanvasOf(o)
-	if c == nil || c.Focused() == nil {
-		return state, false
-	}
-	for n, s := range tabStops(o) {
-		if s.target == c.Focused() {
-			return focusState{s.target, s.label, n}, true
+	// CanvasOf would not find an object that was built after the last frame.
+	for _, w := range fyne.CurrentApp().Driver().AllWindows() {
+		c := w.Canvas()
+		if c.Focused() == nil {
+			continue
+		}
+		for n, s := range tabStops(o) {
+			if s.target == c.Focused() {
+				return focusState{c, s.target, s.label, n}, true
+			}
 		}
 	}
 	return state, false
@@ -89,13 +93,12 @@ func (h focusState) restore(o fyne.CanvasObject) {
 		best = min(h.index, len(all)-1)
 	}
 	if best >= 0 {
-		Focus(o, all[best].target)
+		h.canvas.Focus(all[best].target)
 	}
 }
 
 // isLostIn reports whether the saved control still has the focus, although it is no longer part of o.
 func (h focusState) isLostIn(o fyne.CanvasObject) bool {
 	_, isInside := saveFocus(o)
-	c := CanvasOf(o)
-	return !isInside && c != nil && c.Focused() == h.target
+	return !isInside && h.canvas.Focused() == h.target
 }

@@ -228,9 +228,8 @@ func (s *Stack) arrange() {
 
 // show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
 func (s *Stack) show() {
-	c := CanvasOf(s.container)
-	if _, inside := saveFocus(s.container); inside {
-		c.Unfocus()
+	if focus, inside := saveFocus(s.container); inside {
+		focus.canvas.Unfocus()
 	}
 	top := s.top()
 	s.arrange()
