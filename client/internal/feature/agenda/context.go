@@ -223,6 +223,12 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 		out.Rescheduled = s.Rescheduled
 	}
 	out.PresidingName = c.PersonName(s.Presiding)
+	out.BodyName = v.Roster.Org.Bodies[s.Body].Name
+	for _, p := range s.People {
+		if !p.HasRole(meeting.Projector) {
+			out.ParticipantCount++
+		}
+	}
 	out.Items, out.CurrentItem = c.buildItemRows(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started

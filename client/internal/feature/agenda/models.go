@@ -168,6 +168,8 @@ type MeetingView struct {
 	PhaseTranslationKey string
 	Starts, Ends        time.Time
 	PresidingName       string
+	BodyName            string // of the standing body that meets, or ""
+	ParticipantCount    int    // without projectors
 	Items               []ItemRow
 	CurrentItem         meeting.ItemID
 	// CancellationReason is why the meeting was called off, or "". Rescheduled is the latest change of time or venue

@@ -39,6 +39,7 @@ type Page struct {
 	serviceCalls  display.Section
 	speakingNote  display.Section
 	notesSection  func() display.Section // nil until that tab is shown
+	desk          *desk                  // nil unless the user is a secretary and the program has the desk
 	floorControls display.RequestToSpeakControls
 	list          *itemList
 	scroll        *widget.Scroll // of the selected item, or of another tab
@@ -65,6 +66,7 @@ func (v *Page) Place() shell.PlaceID { return shell.PlaceMeetings }
 
 // Close implements shell.View.
 func (v *Page) Close() {
+	v.closeDesk()
 	v.Agenda.MarkMeetingSeen(v.MeetingID)
 	v.Device.LeaveMeeting(v.MeetingID)
 }
@@ -91,6 +93,9 @@ func (v *Page) isWiderThan(width float32) bool {
 // the download progress of single pages.
 func (v *Page) Model() any {
 	v.view = v.Agenda.Meeting(v.MeetingID)
+	if v.refreshDesk(); v.deskTab() != nil {
+		return v.deskModel()
+	}
 	if v.Shell.NeedsFullRedraw() {
 		v.list.forgetCards() // the language, scale or theme may have changed
 	}
@@ -107,6 +112,9 @@ func (v *Page) Model() any {
 	}
 	model := []any{m, v.tab, v.chosenItem, v.showsItem, v.section.Model, v.serviceCalls.Model, v.floorControls.Model(),
 		v.speakingNote.Model, v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+	if v.desk != nil {
+		model = append(model, v.deskModel())
+	}
 	for _, item := range v.menu() {
 		model = append(model, item.Label)
 	}
@@ -164,6 +172,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 
 func (v *Page) buildBody() fyne.CanvasObject {
 	switch {
+	case v.deskTab() != nil:
+		return v.deskTab().Object()
 	case v.tab != TabAgenda:
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.section.Draw()...)
 	case len(v.view.Items) == 0:

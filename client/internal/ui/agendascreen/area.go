@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/cover"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -37,15 +38,21 @@ type Area struct {
 	OpenChairConsole     func(meetingID string) // nil if that console is not available
 	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
 	OpenServiceCalls     func(meetingID string)
-	OfficialSection      func(m agenda.MeetingView) display.Section
-	ConclusionCard       func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
-	DebateSection        func(meetingID string, item meeting.ItemID) display.Section
-	PeopleSection        func(meetingID string) display.Section
-	NewNotesSection      func(meetingID string, scroll *widget.Scroll) func() display.Section
-	SpeakingNoteSection  func(meetingID string, item meeting.ItemID) display.Section
-	ServiceCallSection   func(meetingID string) display.Section
-	AnnouncementBanner   func(meetingID string) fyne.CanvasObject
-	NewFloorControls     func(meetingID string) display.RequestToSpeakControls
+	// NewDesk creates the secretary's first three tabs; see shell.ConsoleConstructors. It is nil if the program lacks them.
+	NewDesk func(meetingID string, show func(pane.Tab)) shell.MeetingDesk
+	// NewDeskTab creates the secretary's other tabs: TabProceedings, TabDocuments and TabDossier. It calls show to bring
+	// the tab to the front. A tab may have the methods of stepProvider and Close. Without one, the page shows a member's.
+	NewDeskTab map[Tab]func(meetingID string, show func()) pane.Tab
+
+	OfficialSection     func(m agenda.MeetingView) display.Section
+	ConclusionCard      func(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject
+	DebateSection       func(meetingID string, item meeting.ItemID) display.Section
+	PeopleSection       func(meetingID string) display.Section
+	NewNotesSection     func(meetingID string, scroll *widget.Scroll) func() display.Section
+	SpeakingNoteSection func(meetingID string, item meeting.ItemID) display.Section
+	ServiceCallSection  func(meetingID string) display.Section
+	AnnouncementBanner  func(meetingID string) fyne.CanvasObject
+	NewFloorControls    func(meetingID string) display.RequestToSpeakControls
 }
 
 // Open shows the page of a meeting, unless it is already on top.

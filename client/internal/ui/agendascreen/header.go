@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -62,7 +63,7 @@ func (v *Page) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(string(key)), Run: func() { open(v.MeetingID) }})
 		}
 	}
-	for _, t := range tabs {
+	for _, t := range v.tabs() {
 		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func(string) { v.ShowTab(t.id) })
 	}
 	m, calls := v.view, v.Requests.AssistanceRequests(v.MeetingID)
@@ -74,7 +75,11 @@ func (v *Page) menu() (out []widget.MenuItem) {
 	add(v.Speakers.Questions(v.MeetingID).CanAsk, icons.Send, "question.ask", v.OpenQuestions)
 	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", v.OpenServiceCalls)
 	add(m.IsChair, icons.LayoutGrid, stepChair, v.OpenChairConsole)
-	add(m.IsSecretary, icons.List, stepPrepare, v.OpenSecretaryConsole)
+	if v.desk != nil {
+		add(v.tab != TabNotes, notesTab.icon, step(notesTab.labelKey), func(string) { v.ShowTab(TabNotes) })
+		out = append(out, v.desk.Menu()...)
+	}
+	add(m.IsSecretary && v.desk == nil, icons.List, stepPrepare, v.OpenSecretaryConsole)
 	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
 	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
 	add(!m.IsProjector, icons.Download, "export.title", v.OpenExports)
@@ -100,6 +105,9 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 			buttons = append(buttons, v.actionButton(menu[at], kind))
 			menu = slices.Delete(menu, at, at+1)
 		}
+	}
+	if step := v.deskStep(); step.Label != "" || step.Missing != "" {
+		return v.deskActions(step), v.withSpeakAction(menu)
 	}
 	if next := nextStep(v.view); next != stepNone {
 		take(next, widget.ButtonFilled)
@@ -159,6 +167,8 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 		reserved = float32(v.maxButtons() * staffButtonSlotWidth)
 	}
 	switch {
+	case v.desk != nil && v.isWiderThan(pane.MinWidthForSidebar):
+		h.Actions = buttons
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
 	case len(buttons) > 0:

@@ -1,6 +1,8 @@
 package agendascreen
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -21,17 +23,39 @@ const (
 	TabPeople    Tab = "people"
 	TabNotes     Tab = "notes"
 	TabDocuments Tab = "documents"
+	// Only a secretary has these.
+	TabInvitation  Tab = "invitation"
+	TabProceedings Tab = "proceedings"
+	TabDossier     Tab = "dossier"
 )
 
-var tabs = []struct {
+type tabInfo struct {
 	id       Tab
 	icon     icons.Name
 	labelKey string
-}{
-	{TabAgenda, icons.List, "agenda.title"},
-	{TabPeople, icons.Users, "agenda.people"},
-	{TabNotes, icons.Pencil, "ink.my_notes"},
-	{TabDocuments, icons.FileText, "place.documents"},
+}
+
+var (
+	agendaTab    = tabInfo{TabAgenda, icons.List, "agenda.title"}
+	peopleTab    = tabInfo{TabPeople, icons.Users, "agenda.people"}
+	notesTab     = tabInfo{TabNotes, icons.Pencil, "ink.my_notes"}
+	documentsTab = tabInfo{TabDocuments, icons.FileText, "place.documents"}
+
+	memberTabs = []tabInfo{agendaTab, peopleTab, notesTab, documentsTab}
+	// deskTabs are in working order.
+	deskTabs = []tabInfo{agendaTab, peopleTab, {TabInvitation, icons.Send, "desk.tab_invitation"},
+		{TabProceedings, icons.NotebookPen, "desk.tab_proceedings"}, documentsTab, {TabDossier, icons.FolderOpen, "desk.tab_dossier"}}
+)
+
+// tabs returns the tabs of the header. A secretary opens the notes from the menu, and has their tab only while it is shown.
+func (v *Page) tabs() []tabInfo {
+	switch {
+	case v.desk == nil:
+		return memberTabs
+	case v.tab == TabNotes:
+		return append(slices.Clip(deskTabs), notesTab)
+	}
+	return deskTabs
 }
 
 // Tab returns the tab that is shown.
@@ -39,7 +63,7 @@ func (v *Page) Tab() Tab { return v.tab }
 
 // ShowTab selects a tab. It ignores an unknown one.
 func (v *Page) ShowTab(id Tab) {
-	for _, t := range tabs {
+	for _, t := range slices.Concat(deskTabs, []tabInfo{notesTab}) { // the user's role may not be known yet
 		if t.id == id {
 			v.tab, v.showsItem = id, false
 			v.scroll.ScrollToTop()
@@ -52,13 +76,18 @@ func (v *Page) ShowTab(id Tab) {
 // addTabs adds the date and the tabs to a header. A phone has them in the list and in the menu.
 func (v *Page) addTabs(h *widget.PageHeader) {
 	var labels []string
+	tabs := v.tabs()
 	for i, t := range tabs {
 		if labels = append(labels, i18n.T(t.labelKey)); t.id == v.tab {
 			h.SelectedTab = i
 		}
+		if t.id == TabPeople && v.desk != nil {
+			labels[i] = i18n.JoinWithDots(labels[i], i18n.FormatNumber(v.view.ParticipantCount))
+		}
 	}
 	if !v.Shell.IsCompact() {
 		h.Subtitle, h.Tabs, h.OnTab = scheduleText(v.view), labels, func(i int) { v.ShowTab(tabs[i].id) }
+		v.addDeskTitle(h)
 	} else if v.tab != TabAgenda {
 		h.Title = labels[h.SelectedTab]
 	}

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -67,6 +68,18 @@ type Console interface {
 	Close()
 }
 
+// MeetingDesk holds the tabs with which a secretary prepares a meeting.
+type MeetingDesk interface {
+	Console
+	UndoRedoHandler
+	// Tabs returns the tabs for the agenda, the participants and the invitation.
+	Tabs() (agenda, people, invitation pane.Tab)
+	// NextStep returns the next step before the sitting, or the zero value.
+	NextStep() pane.Step
+	// Menu returns the rare actions on the meeting.
+	Menu() []widget.MenuItem
+}
+
 // NavigationCallbacks holds the callbacks with which a console opens other screens.
 type NavigationCallbacks struct {
 	// Stack is the window's page stack.
@@ -84,6 +97,8 @@ type NavigationCallbacks struct {
 type ConsoleConstructors struct {
 	// Secretary creates the secretary's console. meetingID is "" if none is selected yet.
 	Secretary func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
+	// MeetingDesk creates the secretary's part of a meeting's page. It calls show to bring one of its tabs to the front.
+	MeetingDesk func(meetingID string, window fyne.Window, nav NavigationCallbacks, show func(pane.Tab)) MeetingDesk
 	// ServerStatus creates the administration page for the server and the devices.
 	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
 	// Statistics creates the screen with the statistics of the user's meetings.

@@ -68,7 +68,7 @@ type Shell struct {
 	toast              *widget.Toast
 	toastTimer         *time.Timer
 	toastHasAction     bool
-	layers             *fyne.Container // the frame, the summary of notices and the ballot overlay
+	layers             *fyne.Container // the frame, the summary of notices, the tooltip and the ballot overlay
 	promptColumn       *fyne.Container // the footer and the prompts
 	prompts            []func()        // each updates one prompt
 	unencryptedWarning *widget.Banner  // nil if the connection is encrypted
@@ -96,7 +96,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)
 	s.frame = newFrame(s.pagesWithPrompts, s.ScheduleUpdate)
 	s.noticeSummary = widget.NewNoticeSummary()
-	s.layers = container.New(pane.FillLayout{}, s.frame.box, container.NewWithoutLayout(s.noticeSummary))
+	s.layers = container.New(pane.FillLayout{}, s.frame.box, container.NewWithoutLayout(s.noticeSummary), widget.NewTooltipLayer())
 	s.toast = widget.NewToast(s.layers)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)

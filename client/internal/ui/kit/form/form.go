@@ -65,7 +65,7 @@ type Form struct {
 	draft    *pane.Draft
 	// TextArea is an optional multi-line field in addition to inputs.
 	TextArea *input.TextField
-	// UseFullWidth gives the page the whole width of the window. Set it for a form that has several columns.
+	// UseFullWidth makes the form a whole page instead of a side panel. Set it for a form that has several columns.
 	UseFullWidth bool
 }
 
@@ -313,11 +313,11 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
 	f.ShowSaveError(nil)
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
+	buttons := widget.DialogButtons(widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
 	if f.isAutosaveEnabled() {
-		buttons = widget.NewWrappingRow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
+		buttons = widget.Row(theme.Gap, 0, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary), f.SubmitButton)
 	}
-	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput}
+	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput, IsPanel: !f.UseFullWidth}
 	layout := pane.FormLayout
 	if f.UseFullWidth {
 		layout = pane.WideLayout

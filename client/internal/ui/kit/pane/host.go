@@ -50,6 +50,11 @@ func (h *Host) Push(model func() (any, bool), build func() fyne.CanvasObject) {
 	h.Stack.PushPageWithModel(model, build)
 }
 
+// PushPanel is like Push for a side panel.
+func (h *Host) PushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
+	h.Stack.pushWithModel(Page{IsPanel: true}, model, build)
+}
+
 // Back closes the top page.
 func (h *Host) Back() { h.Stack.Back() }
 

@@ -58,6 +58,14 @@ func FillScrollWithColumn(s *widget.Scroll, width float32, objects ...fyne.Canva
 	return s
 }
 
+// ScrollColumn returns a new scroll container with a padded column of objects. It keeps the focused control visible, and
+// lets tables build only their visible rows.
+func ScrollColumn(objects ...fyne.CanvasObject) *widget.Scroll {
+	s := widget.NewScroll(widget.WithPadding(16, 16, widget.Column(theme.Gap, objects...)))
+	connectControlsToScroll(s, objects)
+	return s
+}
+
 // NewScroll returns an empty scroll container for FillScrollWithColumn.
 func NewScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
 

@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -24,10 +23,11 @@ type Page struct {
 	Refresh func() bool
 	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
 	Undo, Redo func()
+	// IsPanel shows the page in a side panel on a wide window. Set it for a picker or a form of up to six fields.
+	IsPanel bool
 
-	panels  PanelUse // of a base page
-	isPanel bool
-	isBase  bool // the first page of a screen
+	panels PanelUse // of a base page
+	isBase bool     // the first page of a screen
 	// savedFocus is where the focus was when another page covered this one.
 	savedFocus focusState
 	hadFocus   bool
@@ -97,10 +97,11 @@ func (s *Stack) Base() fyne.CanvasObject { return s.pages[s.baseIndex()].Object 
 // SetBase replaces the content of the base page with the result of draw. If that replaces the focused control, the
 // focus moves to its successor.
 func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
-	focus, hadFocus := saveFocus(s.Base())
+	previous := s.Base()
+	focus, hadFocus := saveFocus(previous)
 	content := draw()
 	if s.pages[s.baseIndex()].Object = content; s.Depth() > 0 {
-		if s.covered != nil {
+		if s.covered != nil && s.covered.page.Objects[0] == previous {
 			s.covered.setPage(content)
 		}
 		return
@@ -115,7 +116,7 @@ func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
 // SetCoveredBase replaces the content of the last base page that is not a panel. Another screen must be over it.
 func (s *Stack) SetCoveredBase(content fyne.CanvasObject) {
 	i := s.baseIndex()
-	for !s.pages[i].isBase || s.pages[i].isPanel {
+	for !s.pages[i].isBase || s.pages[i].IsPanel {
 		i--
 	}
 	if s.covered != nil && s.covered.page.Objects[0] == s.pages[i].Object {
@@ -131,7 +132,7 @@ func (s *Stack) top() *Page { return &s.pages[len(s.pages)-1] }
 
 // Push shows p on top of the stack.
 func (s *Stack) Push(p Page) {
-	p.isPanel = p.panels == BaseInPanel || !p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel
+	p.IsPanel = p.IsPanel || p.panels == BaseInPanel || !p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel
 	below := s.top()
 	below.savedFocus, below.hadFocus = saveFocus(below.Object)
 	s.pages = append(s.pages, p)
@@ -141,6 +142,10 @@ func (s *Stack) Push(p Page) {
 // PushPageWithModel pushes a page that is rebuilt when its model changes. The model function returns the current model
 // and whether the page should stay open.
 func (s *Stack) PushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
+	s.pushWithModel(Page{}, model, build)
+}
+
+func (s *Stack) pushWithModel(p Page, model func() (any, bool), build func() fyne.CanvasObject) {
 	part := NewSpaceFillingComponent()
 	refresh := func() bool {
 		m, there := model()
@@ -150,7 +155,8 @@ func (s *Stack) PushPageWithModel(model func() (any, bool), build func() fyne.Ca
 		return there
 	}
 	if refresh() {
-		s.Push(Page{Object: part.Object(), Refresh: refresh})
+		p.Object, p.Refresh = part.Object(), refresh
+		s.Push(p)
 	}
 }
 
@@ -209,17 +215,17 @@ func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // arrange puts the top page in the container. If it is a panel, the last full page goes below it.
 func (s *Stack) arrange() {
 	full := len(s.pages) - 1
-	for s.pages[full].isPanel {
+	for s.pages[full].IsPanel {
 		full--
 	}
-	if _, width := panelSpan(s.container.Size().Width); width < s.container.Size().Width && s.top().isPanel != (s.covered != nil) {
+	if _, width := panelSpan(s.container.Size().Width); width < s.container.Size().Width && s.top().IsPanel != (s.covered != nil) {
 		widget.IgnoreSecondTap() // a panel's buttons lie over those of the page
 	}
 	if s.covered != nil {
 		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
 	}
 	s.covered, s.container.Layout, s.container.Objects = nil, FillLayout{}, []fyne.CanvasObject{s.top().Object}
-	if s.top().isPanel {
+	if s.top().IsPanel {
 		s.covered = newCovered(s.OnTappedOutside)
 		s.covered.setPage(s.pages[full].Object)
 		s.container.Layout, s.container.Objects = panelLayout{}, []fyne.CanvasObject{s.covered, s.top().Object}
@@ -232,6 +238,7 @@ func (s *Stack) show() {
 		focus.canvas.Unfocus()
 	}
 	top := s.top()
+	widget.HideTooltip()
 	s.arrange()
 	if s.OnTopChanged != nil {
 		s.OnTopChanged()
@@ -314,7 +321,7 @@ func splitFooter(o fyne.CanvasObject) (footer fyne.CanvasObject, notices []fyne.
 	return o, nil
 }
 
-// FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. footer stays
+// FormLayout stacks objects in a scrollable column, at most 680 wide, under a header with a back button. footer stays
 // at the bottom and may be nil.
 func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
 	if buttons, notices := splitFooter(footer); buttons != nil {
@@ -325,17 +332,15 @@ func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects .
 
 // WideLayout is like FormLayout, but uses the whole width of the window.
 func WideLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	body := widget.NewScroll(widget.WithPadding(16, 16, widget.Column(theme.Gap, objects...)))
-	connectControlsToScroll(body, objects)
-	return PageLayout(title, onBack, footer, body)
+	return PageLayout(title, onBack, footer, ScrollColumn(objects...))
 }
 
-// PageLayout gives body all the space between a top bar with a back button and footer, which may be nil. Use it for a
+// PageLayout gives body all the space between a header with a back button and footer, which may be nil. Use it for a
 // body that scrolls by itself, such as a table.
 func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyne.CanvasObject {
 	footer, notices := splitFooter(footer)
 	if footer != nil {
 		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), onBack, title), widget.WithNotices(body, BannerStack(notices)), footer)
+	return widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: title, OnBack: onBack, IsCompact: true}.Build(nil), widget.WithNotices(body, BannerStack(notices)), footer)
 }

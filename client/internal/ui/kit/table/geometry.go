@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -14,7 +15,8 @@ import (
 
 // Lengths at 100 % scale.
 const (
-	compactRowHeight = 40
+	indentWidth      = 18
+	chipPadding      = 11
 	checkColumnWidth = 44
 	cellPadding      = 10 // left and right of a cell's content
 	symbolSize       = 20 // of icons and checkboxes
@@ -52,17 +54,36 @@ type placedCell struct {
 	column        int
 	x, y          float32
 	width, height float32
+	isClamped     bool // to one line
 }
 
 func (c Cell) hasAction() bool { return c.OnEdit != nil || c.OnChoose != nil || c.OnPress != nil }
 
-func (c Cell) style() widget.Style {
-	return widget.Style{Size: theme.SecondaryTextSize, Color: c.Color, Bold: c.Bold}
+func (c placedCell) style() widget.Style {
+	s := widget.Style{Size: theme.SecondaryTextSize, Color: c.Color, Bold: c.Bold}
+	if theme.HasMouseDensity() && !c.IsChip {
+		s.Size = theme.BodyTextSize
+	}
+	if c.isClamped {
+		s.MaxLines = 1
+	}
+	return s
+}
+
+// minRowHeight is 34 with a mouse and 48 for touch, at 100 % scale.
+func minRowHeight() float32 {
+	if theme.HasMouseDensity() {
+		return theme.ScaledControl(51)
+	}
+	return theme.ControlSize()
 }
 
 // textBounds returns the left edge and the width of the text in a cell of the given width.
 func (c Cell) textBounds(width float32) (x, w float32) {
-	x, right := theme.Scaled(cellPadding), theme.Scaled(cellPadding)
+	x, right := theme.Scaled(cellPadding+float32(c.Indent*indentWidth)), theme.Scaled(cellPadding)
+	if c.IsChip {
+		x, right = x+theme.Scaled(chipPadding), right+theme.Scaled(chipPadding)
+	}
 	if c.Icon != "" || c.Checkbox {
 		x += theme.Scaled(symbolSize + symbolGap)
 	}
@@ -70,14 +91,6 @@ func (c Cell) textBounds(width float32) (x, w float32) {
 		right += theme.Scaled(symbolSize)
 	}
 	return x, max(width-x-right, 1)
-}
-
-// minRowHeight is compact for a mouse, and a full touch target on a phone or tablet.
-func minRowHeight() float32 {
-	if fyne.CurrentDevice().IsMobile() {
-		return theme.ControlSize()
-	}
-	return theme.Scaled(compactRowHeight)
 }
 
 func (t *Table) geometryFor(width float32) *geometry {
@@ -117,7 +130,10 @@ func (t *Table) headerCells(g *geometry) []placedCell {
 	}
 	cells := make([]placedCell, len(t.columns))
 	for i, c := range t.columns {
-		cells[i] = placedCell{Cell: Cell{Text: c.Title, Bold: true, Color: theme.SecondaryTextColor}, column: i}
+		cells[i] = placedCell{Cell: Cell{Text: c.Title, Color: theme.SecondaryTextColor}, column: i, isClamped: theme.HasMouseDensity()}
+		if t.order.column == i {
+			cells[i].Icon = map[int]icons.Name{1: icons.ArrowUp, -1: icons.ArrowDown}[t.order.direction]
+		}
 	}
 	return cells
 }
@@ -137,9 +153,9 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 			if c.Text == "" { // without a header, an empty control needs a label
 				c.Text, c.Color = column.Title, theme.SecondaryTextColor
 			}
-			c.Bold = c.Bold || i == 0
 		}
-		cells = append(cells, placedCell{Cell: c, column: i})
+		isClamped := theme.HasMouseDensity() && !g.stacked && !column.Wraps && !strings.Contains(c.Text, "\n")
+		cells = append(cells, placedCell{Cell: c, column: i, isClamped: isClamped})
 	}
 	return cells
 }
@@ -182,12 +198,15 @@ func (g *geometry) stackCells(cells []placedCell) (height float32) {
 // textHeight returns the height of a cell's text. Shaping the texts of thousands of rows would take seconds, so a text
 // whose letters clearly fit on one line is not shaped. Bold letters are the wider ones.
 func (g *geometry) textHeight(c *placedCell) float32 {
+	if c.isClamped {
+		return 0 // it fits in the lowest row
+	}
 	_, width := c.textBounds(c.width)
 	estimate := theme.Scaled(4)
 	for _, r := range c.Text {
 		w, ok := g.runeWidths[r]
 		if !ok {
-			w = Cell{Bold: true}.style().Measure(string(r)).Width
+			w = placedCell{Cell: Cell{Bold: true}}.style().Measure(string(r)).Width
 			g.runeWidths[r] = w
 		}
 		estimate += w
@@ -275,7 +294,7 @@ func (t *Table) layout(size fyne.Size) {
 	t.views, children = views, append(children, t.menuAnchor)
 	if headerTop > 0 { // hides the rows that have scrolled under the header
 		cover := render.NewRect()
-		render.StyleRect(cover, theme.DisabledBackground, "", 0, 0)
+		render.StyleRect(cover, theme.CardBackground, "", 0, 0)
 		render.Place(cover, 0, headerTop, size.Width, g.headerHeight)
 		children = append(children, cover)
 	}

@@ -2,10 +2,13 @@ package table
 
 import (
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -18,6 +21,9 @@ var (
 
 // pageRows is how many rows Page Up and Page Down move the cursor.
 const pageRows = 10
+
+// doubleClickDelay is the default of Windows.
+const doubleClickDelay = 500 * time.Millisecond
 
 func (t *Table) canvas() fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(t) }
 
@@ -45,8 +51,37 @@ func (t *Table) press(row, column int, modifier fyne.KeyModifier) {
 		t.toggleRow(t.cursorRow, modifier&fyne.KeyModifierShift != 0)
 		return
 	}
+	isSecond := t.lastPress.id == id && time.Since(t.lastPress.at) < doubleClickDelay
+	t.lastPress.id, t.lastPress.at = id, time.Now()
+	if isSecond && t.OnDoubleClick != nil && !t.cell(t.cursorRow, t.cursorColumn).hasAction() {
+		t.OnDoubleClick(id)
+		return
+	}
 	t.activateCursorCell()
 	t.notifyCursorMoved()
+}
+
+// targets returns the rows that an action applies to: the selection if it has the cursor's row, or else that row.
+func (t *Table) targets() []string {
+	if t.selected[t.cursorID()] {
+		return t.Selection()
+	}
+	return []string{t.cursorID()}
+}
+
+// showMenu opens the context menu of the cell under the cursor at a position of the canvas.
+func (t *Table) showMenu(at fyne.Position) {
+	var items []widget.MenuItem
+	if t.Menu != nil {
+		items = t.Menu(t.targets())
+	}
+	if column := t.cursorColumn; t.IsSortable && t.columns[column].Title != "" {
+		label := i18n.T("table.sort_by", t.columns[column].Title)
+		items = append(items, widget.MenuItem{Icon: icons.ArrowDown, Label: label, Run: func() { t.sortBy(column) }})
+	}
+	if c := t.canvas(); c != nil {
+		widget.ShowContextMenu(c, at, items...)
+	}
 }
 
 func (t *Table) notifyCursorMoved() {
@@ -166,6 +201,10 @@ func (t *Table) runKeyAction(key fyne.KeyName) bool {
 	case key == fyne.KeySpace, key == fyne.KeyReturn, key == fyne.KeyEnter, key == fyne.KeyF2:
 		t.scrollToCursor()
 		t.activateCursorCell()
+	case key == fyne.KeyF10:
+		t.scrollToCursor()
+		below := fyne.NewPos(t.displayedCell(t.cursorRow, t.cursorColumn).x, t.RowTops(t.Size().Width)[t.cursorRow+1])
+		t.showMenu(fyne.CurrentApp().Driver().AbsolutePositionForObject(t).Add(below))
 	case key == fyne.KeyEscape && len(t.selected) > 0:
 		t.selectAll(false)
 	case key == fyne.KeyDelete && t.OnDelete != nil:

@@ -6,6 +6,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -77,6 +78,7 @@ func (v *rowView) cellAt(p fyne.Position) int {
 // Tapped implements fyne.Tappable.
 func (v *rowView) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
+	widget.HideTooltip()
 	t, modifier, column := v.table, v.modifier, 0
 	v.modifier = 0
 	if i := v.cellAt(e.Position); i >= 0 {
@@ -88,6 +90,24 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 		t.press(row, column, modifier)
 	} else if v.id == "" && (column == checkColumn || v.geometry.stacked) {
 		t.selectAll(!t.allSelected())
+	} else if v.id == "" && t.IsSortable {
+		t.sortBy(column)
+	}
+}
+
+// TappedSecondary implements fyne.SecondaryTappable, and opens the context menu.
+func (v *rowView) TappedSecondary(e *fyne.PointEvent) {
+	render.NoteInput()
+	widget.HideTooltip()
+	t := v.table
+	if row, ok := t.indexByID[v.id]; ok && t.CommitEdit() && t.hasRow(v.id) {
+		t.cursorRow = row
+		if i := v.cellAt(e.Position); i >= 0 {
+			t.cursorColumn = v.cells[i].column
+		}
+		t.focus()
+		t.Refresh()
+		t.showMenu(e.AbsolutePosition)
 	}
 }
 
@@ -101,7 +121,19 @@ func (v *rowView) MouseUp(*desktop.MouseEvent) {}
 func (v *rowView) MouseIn(e *desktop.MouseEvent) { v.MouseMoved(e) }
 
 // MouseMoved implements desktop.Hoverable.
-func (v *rowView) MouseMoved(e *desktop.MouseEvent) { v.setHovered(v.cellAt(e.Position)) }
+func (v *rowView) MouseMoved(e *desktop.MouseEvent) {
+	i := v.cellAt(e.Position)
+	if i == v.hovered {
+		return
+	}
+	if v.setHovered(i); i < 0 {
+		return
+	}
+	c := v.cells[i]
+	if _, width := c.textBounds(c.width); c.Progress > 0 || widget.NewText(c.Text, c.style()).IsClamped(width) {
+		widget.ShowTooltip(c.Text, e.AbsolutePosition)
+	}
+}
 
 // MouseOut implements desktop.Hoverable.
 func (v *rowView) MouseOut() { v.setHovered(-1) }
@@ -109,6 +141,7 @@ func (v *rowView) MouseOut() { v.setHovered(-1) }
 func (v *rowView) setHovered(cell int) {
 	if v.hovered != cell {
 		v.hovered = cell
+		widget.HideTooltip()
 		v.Refresh()
 	}
 }
@@ -116,7 +149,7 @@ func (v *rowView) setHovered(cell int) {
 // Cursor implements desktop.Cursorable.
 func (v *rowView) Cursor() desktop.Cursor {
 	switch {
-	case v.hovered < 0 || v.hovered >= len(v.cells) || v.id == "":
+	case v.hovered < 0 || v.hovered >= len(v.cells) || v.id == "" && !v.table.IsSortable:
 		return desktop.DefaultCursor
 	case v.cells[v.hovered].OnEdit != nil:
 		return desktop.TextCursor
@@ -140,14 +173,16 @@ func (v *rowView) CreateRenderer() fyne.WidgetRenderer {
 
 func (v *rowView) paint(p *painter, size fyne.Size) {
 	background := theme.CardBackground
-	if v.id == "" {
-		background = theme.DisabledBackground
-	} else if v.state.selected || v.state.highlighted {
+	switch {
+	case v.id == "":
+	case v.state.selected || v.state.highlighted:
 		background = theme.AccentBackground
+	case v.hovered >= 0 && !widget.IsTouchInput():
+		background = theme.Background
 	}
 	p.rect(background, "", 0, 0, 0, size.Width, size.Height)
 	p.rect(theme.SeparatorColor, "", 0, 0, size.Height-1, size.Width, 1)
-	if v.state.highlighted {
+	if v.state.highlighted && theme.HighContrast() {
 		p.rect(theme.AccentColor, "", 0, 0, 0, theme.Scaled(4), size.Height)
 	}
 	if width := v.geometry.checkWidth; width > 0 {
@@ -156,11 +191,11 @@ func (v *rowView) paint(p *painter, size fyne.Size) {
 	}
 	for i, c := range v.cells {
 		if v.state.hasCursor && v.state.cursorColumn == c.column {
-			p.rect("", theme.AccentColor, 2.5, c.x+1, c.y+1, c.width-2, c.height-3)
+			p.rect("", theme.AccentColor, 2, c.x+1, c.y+1, c.width-2, c.height-3)
 		} else if v.hovered == i && c.hasAction() && !widget.IsTouchInput() {
 			p.rect("", theme.BorderColor, 1, c.x+1, c.y+2, c.width-2, c.height-5)
 		}
-		p.cell(c)
+		p.cell(c, v.hovered == i || v.state.hasCursor || !theme.HasMouseDensity())
 	}
 }
 
@@ -207,24 +242,48 @@ func (p *painter) checkbox(checked bool, x, y float32) {
 	p.icon(icons.Check, theme.TextOnAccent, x, y)
 }
 
-func (p *painter) cell(c placedCell) {
+// cell draws a cell. The arrow of a drop-down is drawn only if showsArrow, or if the cell is empty.
+func (p *painter) cell(c placedCell, showsArrow bool) {
 	pad, side := theme.Scaled(cellPadding), theme.Scaled(symbolSize)
 	symbolY, color := c.y+(c.height-side)/2, c.Color
 	if color == "" {
 		color = theme.Foreground
 	}
+	x, width := c.textBounds(c.width)
+	if c.Progress > 0 {
+		p.bar(c.Progress, c.x+x, c.y+c.height/2, width)
+		return
+	}
+	if c.IsChip {
+		c.Color = p.chip(c, c.x+x, width)
+	}
 	if c.Checkbox {
 		p.checkbox(c.Checked, c.x+pad, symbolY)
 	} else if c.Icon != "" {
-		p.icon(c.Icon, color, c.x+pad, symbolY)
+		p.icon(c.Icon, color, c.x+x-side-theme.Scaled(symbolGap), symbolY)
 	}
-	if c.OnChoose != nil {
+	if c.OnChoose != nil && (showsArrow || c.Text == "") {
 		p.icon(icons.ChevronDown, theme.SecondaryTextColor, c.x+c.width-pad-side, symbolY)
 	}
 	text := nextObject(p, func() *widget.Text { return widget.NewText(c.Text, c.style()) })
 	text.SetText(c.Text)
 	text.SetStyle(c.style())
-	x, width := c.textBounds(c.width)
 	height := text.HeightFor(width)
 	render.Place(text, c.x+x, c.y+(c.height-height)/2, width, height)
+}
+
+// chip draws the background of a chip around a text that starts at x, and returns the colour for the text.
+func (p *painter) chip(c placedCell, x, width float32) fyne.ThemeColorName {
+	fill, ink := c.Chip.Colors()
+	words, pad := widget.NewText(c.Text, c.style()), theme.Scaled(chipPadding)
+	height, r := words.HeightFor(width)+theme.Scaled(4), nextObject(p, render.NewRect)
+	render.StyleRect(r, fill, "", 0, 13)
+	render.Place(r, x-pad, c.y+(c.height-height)/2, min(words.NaturalWidth(), width)+2*pad, height)
+	return ink
+}
+
+func (p *painter) bar(fraction, x, middle, width float32) {
+	b := nextObject(p, progress.NewBar)
+	b.Set(fraction, theme.AccentColor)
+	render.Place(b, x, middle-b.MinSize().Height/2, width, b.MinSize().Height)
 }

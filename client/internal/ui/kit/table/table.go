@@ -6,6 +6,7 @@ package table
 
 import (
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
@@ -24,6 +25,10 @@ type Column struct {
 	Stretch float32
 	// WideOnly omits the column from stacked rows.
 	WideOnly bool
+	// Wraps shows the whole text with a mouse too. Set it for people's names and for messages.
+	Wraps bool
+	// IsFilter makes a Register offer the column's texts as a filter.
+	IsFilter bool
 }
 
 // Row is the content of one row.
@@ -36,12 +41,22 @@ type Row struct {
 	Highlighted bool
 }
 
-// Cell is the content of one cell. Text wraps and is never truncated. Set at most one of OnEdit, OnChoose and OnPress.
+// Cell is the content of one cell. With a mouse, a text without line feeds is clamped to one line and has a
+// tooltip; otherwise it wraps. Set at most one of OnEdit, OnChoose and OnPress.
 type Cell struct {
 	Text  string
 	Color fyne.ThemeColorName // of the text and the icon; the default is the foreground colour
 	Bold  bool
 	Icon  icons.Name // shown before the text; may be empty
+	// SortKey orders the cell instead of its text; see TimeKey. Texts are in Vietnamese order, with numbers by value.
+	SortKey string
+	// Indent is the number of levels by which the content is indented.
+	Indent int
+	// IsChip shows the text as a chip of the kind Chip; see ChipCell.
+	IsChip bool
+	Chip   widget.ChipKind
+	// Progress, if positive, shows a bar for that fraction of 1 instead of the text, which becomes the tooltip.
+	Progress float32
 	// Checkbox shows a checkbox instead of the icon. Toggle Checked in OnPress.
 	Checkbox, Checked bool
 
@@ -57,11 +72,17 @@ type Cell struct {
 	OnPress func()
 }
 
+// ChipCell returns a cell that shows a state as a chip. It is empty if text is.
+func ChipCell(text string, kind widget.ChipKind) Cell {
+	return Cell{Text: text, IsChip: text != "", Chip: kind}
+}
+
 // Table shows rows under a header. It takes the height of all its rows, so put it in a widget.Scroll. After
 // SetParentScroll, which pane.FormLayout calls, it builds only the rows near the viewport and keeps its header visible.
 //
 // The table is one tab stop. The arrow keys, Home, End, Page Up and Page Down move the cursor. Enter and F2 act on the
 // cell under the cursor, Space selects its row, Shift extends the selection, Ctrl+A selects all and Escape selects none.
+// F10 opens the context menu.
 type Table struct {
 	fynewidget.BaseWidget
 	// OnSelectionChanged is called after the user has changed the selection. Rows have checkboxes only if it is set.
@@ -75,6 +96,19 @@ type Table struct {
 	OnCursorMoved func(id string)
 	// OnShortcut, if set, receives shortcuts with the row under the cursor, and reports whether it handled them.
 	OnShortcut func(id string, s fyne.Shortcut) bool
+	// OnDoubleClick, if set, is called for the second of two quick presses on a cell that has no action of its own.
+	OnDoubleClick func(id string)
+	// Menu, if set, returns the context menu for the selected rows, or else for the row under the pointer.
+	Menu func(ids []string) []widget.MenuItem
+	// IsSortable lets a press on a column's title sort the rows: ascending, descending, and then as they were given.
+	IsSortable bool
+
+	order     order
+	givenRows []Row // in the order of SetRows
+	lastPress struct {
+		id string
+		at time.Time
+	}
 
 	columns   []Column
 	rows      []Row
@@ -117,6 +151,7 @@ func (t *Table) SetColumns(columns ...Column) {
 // SetRows replaces the rows. Rows that are gone leave the selection, without a call of OnSelectionChanged.
 func (t *Table) SetRows(rows []Row) {
 	cursorID := t.cursorID()
+	t.givenRows, rows = rows, t.order.apply(rows)
 	t.rows, t.geometry = rows, nil
 	t.indexByID = make(map[string]int, len(rows))
 	for i, r := range rows {
@@ -137,7 +172,7 @@ func (t *Table) SetRows(rows []Row) {
 	t.Refresh()
 }
 
-// Rows returns the rows. The caller must not modify them.
+// Rows returns the rows as they are sorted. The caller must not modify them.
 func (t *Table) Rows() []Row { return t.rows }
 
 func (t *Table) hasRow(id string) bool {

@@ -82,3 +82,6 @@ func ControlSize() float32 { return cmp.Or(Size(controlSizeName), MinTouchTarget
 
 // ScaledControl is like Scaled for the height of a control, which depends more on the density than other lengths do.
 func ScaledControl(v float32) float32 { return v * ControlSize() / MinTouchTarget }
+
+// HasMouseDensity reports whether the theme has the smaller controls and text for a mouse.
+func HasMouseDensity() bool { return ControlSize() < Scaled(MinTouchTarget)-0.5 }

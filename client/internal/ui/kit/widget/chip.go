@@ -76,8 +76,9 @@ func (c *Chip) HasSameAppearance(o *Chip) bool {
 	return c.text == o.text && c.kind == o.kind && c.icon == o.icon
 }
 
-func (c *Chip) colors() (fill, foreground fyne.ThemeColorName) {
-	switch c.kind {
+// Colors returns the colours of a chip of this kind.
+func (k ChipKind) Colors() (fill, foreground fyne.ThemeColorName) {
+	switch k {
 	case ChipPositive:
 		return theme.PositiveBackground, theme.PositiveColor
 	case ChipAccent:
@@ -94,7 +95,7 @@ func (c *Chip) colors() (fill, foreground fyne.ThemeColorName) {
 }
 
 func (c *Chip) style() Style {
-	_, ink := c.colors()
+	_, ink := c.kind.Colors()
 	return Style{Size: theme.SecondaryTextSize, Color: ink}
 }
 
@@ -142,7 +143,7 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(words, pad+c.leadingIconWidth(), (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
-		fill, ink := c.colors()
+		fill, ink := c.kind.Colors()
 		render.StyleRect(background, fill, "", 0, chipHeight/2)
 		icon.Set(c.iconName(), ink)
 		words.SetStyle(c.style())

@@ -24,7 +24,8 @@ type Dialog struct {
 	content fyne.CanvasObject
 	// footer holds the buttons that stay visible while the content scrolls. It may be nil.
 	footer     fyne.CanvasObject
-	isSheet    bool // see ShowMenu
+	isSheet    bool           // see ShowMenu
+	corner     *fyne.Position // of a context menu, which has no backdrop; otherwise nil
 	width      float32
 	canvas     fyne.Canvas
 	inputField fyne.Focusable // receives keyboard input
@@ -90,6 +91,9 @@ const dialogGap = 18
 
 // padding returns the panel's padding, reduced when large text leaves little space.
 func (s *Dialog) padding(size fyne.Size) float32 {
+	if s.corner != nil {
+		return theme.Scaled(6)
+	}
 	if s.isSheet || size.Width < theme.Scaled(280) {
 		return theme.Scaled(14)
 	}
@@ -128,6 +132,10 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 			s.inputField.TypedKey(e)
 		} else if e.Name == fyne.KeyEscape {
 			s.dismiss()
+		} else if s.isSheet && e.Name == fyne.KeyDown {
+			c.FocusNext()
+		} else if s.isSheet && e.Name == fyne.KeyUp {
+			c.FocusPrevious()
 		}
 	})
 	c.SetOnTypedRune(func(r rune) {
@@ -193,7 +201,7 @@ func (s *Dialog) dismiss() {
 // Neither does the second tap of a double tap on the control that opened the dialog.
 func (s *Dialog) Tapped(e *fyne.PointEvent) {
 	x, y, w, h := s.panelBounds(s.Size())
-	if noteTap(e) || e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
+	if noteTap(e) && s.corner == nil || e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
 		return
 	}
 	if s.OnTappedOutside != nil {
@@ -201,6 +209,13 @@ func (s *Dialog) Tapped(e *fyne.PointEvent) {
 		return
 	}
 	s.dismiss()
+}
+
+// TappedSecondary implements fyne.SecondaryTappable. It closes a context menu.
+func (s *Dialog) TappedSecondary(e *fyne.PointEvent) {
+	if s.corner != nil {
+		s.Tapped(e)
+	}
 }
 
 // panelBounds returns the position and size of the panel.
@@ -214,6 +229,9 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 	content, foot := s.contentHeights(w - 2*pad)
 	if h = min(content+foot+2*pad, size.Height-theme.Scaled(24)); isAtBottom {
 		return 0, size.Height - h, w, h
+	}
+	if at := s.corner; at != nil {
+		return max(min(at.X, size.Width-w-pad), 0), max(min(at.Y+pad, size.Height-h-pad), 0), w, h
 	}
 	return (size.Width - w) / 2, (size.Height - h) / 2, w, h
 }
@@ -242,6 +260,9 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.DialogBackdrop)
 		render.StyleRect(panel, theme.CardBackground, theme.SeparatorColor, 1, theme.CornerRadius)
+		if scrim.Hidden = s.corner != nil; scrim.Hidden {
+			render.StyleRect(panel, theme.CardBackground, theme.BorderColor, 1, theme.SmallCornerRadius)
+		}
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }

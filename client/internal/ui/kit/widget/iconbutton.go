@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/render"
@@ -88,6 +89,13 @@ func (b *IconButton) LabelText() string { return b.label }
 
 // Name returns the label, even if it was removed to save space.
 func (b *IconButton) Name() string { return cmp.Or(b.label, b.name) }
+
+// MouseIn implements desktop.Hoverable. A button without a label shows its name as a tooltip.
+func (b *IconButton) MouseIn(e *desktop.MouseEvent) {
+	if b.Pressable.MouseIn(e); b.label == "" && e != nil {
+		ShowTooltip(b.name, e.AbsolutePosition)
+	}
+}
 
 // Icon returns the button's icon.
 func (b *IconButton) Icon() icons.Name { return b.icon }

@@ -1,6 +1,7 @@
 package widget
 
 import (
+	"cmp"
 	"slices"
 	"unicode/utf8"
 
@@ -16,6 +17,9 @@ import (
 // PageHeader describes the top of a page. Only Title is required.
 type PageHeader struct {
 	Title, Subtitle string
+	// Context is a line above the title that says where the page is. Chip follows the title, and may be nil.
+	Context string
+	Chip    *Chip
 	// OnBack adds a back button.
 	OnBack func()
 	// Actions are at the top right, the filled button last. In a compact header they are below the title.
@@ -33,8 +37,9 @@ type PageHeader struct {
 // minWidthForTitleBesideButtons is at 100 % scale. Only a phone with large text is narrower.
 const minWidthForTitleBesideButtons = 260
 
-// Build returns the header. Its menu opens on c. A title of more than two lines is clamped, and the menu shows it whole.
+// Build returns the header. Its menu opens on c, which may be nil if that is not known yet. A title of more than two lines is clamped, and the menu shows it whole.
 func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
+	var header *Panel
 	style, padX, padY := StyleTitle, float32(24), float32(10)
 	if h.IsCompact {
 		style, padX, padY = StyleCardTitle, 16, 4
@@ -43,9 +48,17 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		if style.Size = theme.CardTitleTextSize; h.IsCompact {
 			style.Size = theme.BodyTextSize
 		}
-		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(c.Content(), h.Title) }})
+		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(header, h.Title) }})
 	}
 	titles := Column(0, NewText(h.Title, style), NewText(h.Subtitle, StyleSecondary))
+	if h.Chip != nil {
+		titles.Objects[0] = Row(theme.Gap, -1, titles.Objects[0], h.Chip)
+	}
+	if h.Context != "" {
+		context := StyleSecondary
+		context.MaxLines = 1
+		titles.Objects = slices.Insert(titles.Objects, 0, fyne.CanvasObject(NewText(h.Context, context)))
+	}
 	row, titleAt := []fyne.CanvasObject{container.New(headerTitleLayout{}, titles)}, 0
 	if h.OnBack != nil {
 		back := NewIconButton(icons.ChevronLeft, i18n.T("common.back"), h.OnBack).WithoutLabel()
@@ -55,10 +68,14 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		row = append(row, h.Actions...)
 	}
 	if len(h.Menu) > 0 {
-		row = append(row, NewIconButton(icons.Ellipsis, i18n.T("common.more_actions"), func() { ShowMenu(c, h.Menu...) }).WithoutLabel())
+		row = append(row, NewIconButton(icons.Ellipsis, i18n.T("common.more_actions"), func() {
+			if c := cmp.Or(c, fyne.CurrentApp().Driver().CanvasForObject(header)); c != nil {
+				ShowMenu(c, h.Menu...)
+			}
+		}).WithoutLabel())
 	}
 	top := Row(padY, titleAt, row...)
-	if len(row) > 1 && c.Size().Width < theme.Scaled(minWidthForTitleBesideButtons) {
+	if len(row) > 1 && c != nil && c.Size().Width < theme.Scaled(minWidthForTitleBesideButtons) {
 		row[titleAt], padX = Column(0), 4
 		top = Column(0, Row(0, titleAt, row...), WithPadding(padX, 0, titles))
 	}
@@ -69,7 +86,8 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	if len(h.Tabs) > 0 {
 		rows = append(rows, WithPadding(padY, 0, newTabRow(h.Tabs, h.SelectedTab, h.OnTab)))
 	}
-	return NewBar(Column(0, append(rows, Divider())...))
+	header = NewBar(Column(0, append(rows, Divider())...))
+	return header
 }
 
 // headerTitleLayout makes a title at least as high as a button, so that a header keeps its height when a button goes.

@@ -62,6 +62,7 @@ func noteTap(e *fyne.PointEvent) (isSecond bool) {
 // Tapped implements fyne.Tappable.
 func (p *Pressable) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
+	HideTooltip()
 	ignoresSecond := p.ignoresSecondTap || lastTap.replacedControls
 	if isSecond := noteTap(e); p.canBePressed() && !(isSecond && ignoresSecond) {
 		p.OnPress()
@@ -135,6 +136,7 @@ func (p *Pressable) MouseMoved(*desktop.MouseEvent) {}
 // MouseOut implements desktop.Hoverable.
 func (p *Pressable) MouseOut() {
 	p.hovered = false
+	HideTooltip()
 	p.Refresh()
 }
 

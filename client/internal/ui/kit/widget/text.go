@@ -310,3 +310,8 @@ func SetCanvasText(t *canvas.Text, text string, s Style) {
 
 // Style returns the current style.
 func (t *Text) Style() Style { return t.style }
+
+// IsClamped reports whether Style.MaxLines hides a part of the text at a width.
+func (t *Text) IsClamped(width float32) bool {
+	return t.style.MaxLines > 0 && len(wrap(t.text, t.style, width)) > t.style.MaxLines
+}

@@ -1,0 +1,189 @@
+package table
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/text"
+)
+
+// Register is a sortable Table that fills a page or a tab. Above it are a search field, a filter for each
+// Column.IsFilter, the screen's actions and the number of rows. A screen keeps it across redraws.
+type Register struct {
+	// Table holds the rows that pass the search and the filters. Set its callbacks, but not its rows or columns.
+	Table *Table
+	// Empty returns what is shown instead of a table without any rows; see widget.EmptyState. It may be nil.
+	Empty func() fyne.CanvasObject
+
+	rows     []Row
+	folded   []string       // the searchable text of each row; nil until a search needs it
+	filters  map[int]string // by column
+	search   *input.TextField
+	language i18n.Language
+	count    *widget.Text
+	actions  *fyne.Container
+	controls *pane.Component
+	below    *fyne.Container // what an empty table shows
+	scroll   *widget.Scroll
+	content  *fyne.Container
+}
+
+// NewRegister creates an empty register. Call Set before showing it.
+func NewRegister() *Register {
+	r := &Register{Table: New(Column{}), filters: map[int]string{}, count: widget.NewText("", widget.StyleSecondary),
+		actions: widget.NewWrappingRow(8), controls: pane.NewComponent(), below: widget.Column(0)}
+	r.scroll = widget.NewScroll(widget.Column(0, r.Table, r.below))
+	r.Table.IsSortable = true
+	r.Table.SetParentScroll(r.scroll)
+	top := widget.WithPadding(cellPadding, 8, widget.Row(theme.Gap, 0, r.controls.Object(), r.count, r.actions))
+	r.content = container.NewStack(widget.NewBar(widget.NewTopMiddleBottomLayout(top, r.scroll, nil)))
+	return r
+}
+
+// Object returns the register, which scrolls by itself.
+func (r *Register) Object() fyne.CanvasObject { return r.content }
+
+// Set replaces the columns and all rows. The search, the filters, the order, the selection and the scroll position stay.
+func (r *Register) Set(columns []Column, rows []Row) {
+	if r.search == nil || r.language != i18n.CurrentLanguage() { // filters are texts of one language
+		r.search, r.language = input.NewTextField("", i18n.T("table.search")), i18n.CurrentLanguage()
+		r.search.OnChanged = func(string) { r.narrow() }
+		clear(r.filters)
+	}
+	r.rows, r.folded = rows, nil
+	r.Table.SetColumns(columns...)
+	r.update()
+}
+
+// SetActions replaces the buttons at the top right, such as those that act on the selection.
+func (r *Register) SetActions(buttons ...fyne.CanvasObject) {
+	r.actions.Objects = buttons
+	r.content.Refresh()
+}
+
+// SetFilter shows only the rows whose cell in a column has this text, or all rows for "".
+func (r *Register) SetFilter(column int, text string) {
+	if r.filters[column] = text; text == "" {
+		delete(r.filters, column)
+	}
+	r.narrow()
+}
+
+// StartSearch focuses the search field.
+func (r *Register) StartSearch() { pane.Focus(r.content, r.search.Focusable()) }
+
+// Chosen returns the selected rows, or else all that are shown, in the order of the table.
+func (r *Register) Chosen() []Row {
+	t := r.Table
+	return slices.DeleteFunc(slices.Clone(t.rows), func(row Row) bool { return len(t.selected) > 0 && !t.selected[row.ID] })
+}
+
+// narrow shows the result of another search or filter from its start.
+func (r *Register) narrow() {
+	selected := len(r.Table.selected)
+	r.scroll.ScrollToTop()
+	if r.update(); len(r.Table.selected) != selected {
+		render.CallIfSet(r.Table.OnSelectionChanged)
+	}
+}
+
+func (r *Register) update() {
+	shown := r.matches()
+	r.Table.SetRows(shown)
+	r.count.SetText(i18n.T("table.count", i18n.FormatNumber(len(shown))))
+	if len(shown) < len(r.rows) {
+		r.count.SetText(i18n.T("table.count_of", i18n.FormatNumber(len(shown)), i18n.FormatNumber(len(r.rows))))
+	}
+	options := r.filterOptions()
+	r.controls.RebuildIfChanged([]any{options, maps.Clone(r.filters)}, func() fyne.CanvasObject { return r.buildControls(options) })
+	r.below.Objects, r.Table.Hidden = nil, len(r.rows) == 0 && r.Empty != nil
+	if r.Table.Hidden {
+		r.below.Add(r.Empty())
+	} else if len(shown) == 0 && len(r.rows) > 0 {
+		r.below.Add(widget.EmptyState(icons.Search, i18n.T("table.no_match"), "", widget.NewButton(i18n.T("table.show_all"), widget.ButtonTinted, r.showAll)))
+	}
+	r.content.Refresh()
+}
+
+func (r *Register) showAll() {
+	clear(r.filters)
+	r.search.SetText("")
+	r.narrow()
+}
+
+// matches returns the rows that pass the filters and contain every word of the search, with or without accents.
+func (r *Register) matches() (out []Row) {
+	words := strings.Fields(text.LowerWithoutAccents(r.search.Text()))
+	for i := len(r.folded); len(words) > 0 && i < len(r.rows); i++ {
+		var all strings.Builder
+		for _, c := range r.rows[i].Cells {
+			all.WriteString(c.Text + " ")
+		}
+		r.folded = append(r.folded, text.LowerWithoutAccents(all.String()))
+	}
+	for i, row := range r.rows {
+		isMatch := !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(r.folded[i], w) })
+		for column, wanted := range r.filters {
+			isMatch = isMatch && column < len(row.Cells) && row.Cells[column].Text == wanted
+		}
+		if isMatch {
+			out = append(out, row)
+		}
+	}
+	return out
+}
+
+// filterOptions returns for each column its distinct texts in order, or nil if it is no filter or has nothing to choose.
+func (r *Register) filterOptions() [][]string {
+	options := make([][]string, len(r.Table.columns))
+	for i, column := range r.Table.columns {
+		if !column.IsFilter {
+			continue
+		}
+		keys := map[string]string{r.filters[i]: ""} // a filter stays although its last row has gone
+		for _, row := range r.rows {
+			if i < len(row.Cells) && keys[row.Cells[i].Text] == "" {
+				keys[row.Cells[i].Text] = row.Cells[i].sortKey()
+			}
+		}
+		if delete(keys, ""); len(keys) > 1 || r.filters[i] != "" {
+			options[i] = slices.SortedFunc(maps.Keys(keys), func(a, b string) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b)) })
+		}
+	}
+	return options
+}
+
+func (r *Register) buildControls(options [][]string) fyne.CanvasObject {
+	row := widget.NewWrappingRow(8, container.New(searchLayout{}, r.search))
+	for column, texts := range options {
+		if texts == nil {
+			continue
+		}
+		labels := dropdown.Labels(append([]string{i18n.T("table.all", r.Table.columns[column].Title)}, texts...)...)
+		row.Add(dropdown.New("", labels, slices.Index(texts, r.filters[column])+1, func(i int) {
+			r.SetFilter(column, append([]string{""}, texts...)[i])
+		}))
+	}
+	return row
+}
+
+// searchLayout gives the search field a fixed width.
+type searchLayout struct{ pane.FillLayout }
+
+func (searchLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	width := min(theme.Scaled(280), 260)
+	return fyne.NewSize(width, widget.HeightFor(objects[0], width))
+}
