@@ -3,7 +3,7 @@
 package main
 
 import (
-	"strings"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -15,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/consultation"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
-	"phonghop/client/internal/ui/deskscreen/erasefiles"
 	"phonghop/client/internal/ui/deskscreen/invitations"
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/participants"
@@ -23,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/deskscreen/statsscreen"
 	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
@@ -37,21 +37,21 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	if render.IsMobileDriver() { // the mobile apps cannot print
 		printFile = nil
 	}
+	drops := &fileDrops{}
 	return shell.ConsoleConstructors{
-		Secretary: func(id string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			if id, ok := strings.CutPrefix(id, consultations.ConsolePrefix); ok {
-				screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
-					People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
-				screen.OpenDocument = nav.OpenDocument
-				return screen
-			}
-			desk := deskscreen.New(nav.Stack, deskServices(ctrl), id, files, deskscreen.Callbacks{OnLeave: nav.Leave,
-				OnOpenDocument: nav.OpenDocument, OnOpenFile: nav.OpenFile,
-				Votes: newItemPanel(ctrl, votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save)), OpenEmblem: emblemPageOpener(ctrl, on), SaveFile: files.Save, PrintFile: printFile,
-				OpenErasures: erasefiles.Opener(ctrl.RoomAdmin)})
-			target := &fileDropTarget{Screen: desk}
-			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
-			return target
+		Poll: func(id string, nav shell.NavigationCallbacks) shell.Console {
+			screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
+				People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
+			screen.OpenDocument = nav.OpenDocument
+			return screen
+		},
+		NewMeeting: func(host *pane.Host, isCopy bool, nav shell.NavigationCallbacks) {
+			meetingform.New(host, deskServices(ctrl).MeetingForms, nav.OpenNewMeeting).OpenFromList(ctrl.Agenda.Meetings(), isCopy)
+		},
+		MeetingDesk: func(id string, on fyne.Window, nav shell.NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) shell.MeetingDesk {
+			votes := newItemPanel(ctrl, votescreen.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save))
+			return drops.add(on, isOnTop, deskscreen.New(deskServices(ctrl), id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show,
+				Files: files, SaveFile: files.Save, PrintFile: printFile, Votes: votes}))
 		},
 		AuditLog: func(nav shell.NavigationCallbacks) shell.Console {
 			return auditscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
@@ -70,31 +70,37 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 // deskServices gives each area of the secretary's screen the services that it uses.
 func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
-	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
+	return deskscreen.Services{Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
 		Editor: editor.Services{Agenda: agenda, Commands: c.Device, MeetingAdmin: meetings, RoomAdmin: room,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
 			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
-			Invitations:  invitations.Services{Agenda: agenda}}}
+			Invitations:  invitations.Services{Agenda: agenda, Official: c.Official}}}
 }
 
-// fileDropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does
-// not remove the window's drop handler, because the window may already be destroyed when the program exits.
-type fileDropTarget struct {
-	*deskscreen.Screen
-	closed bool
+// fileDrops passes the files that are dropped on the window to the open desk whose meeting is shown.
+type fileDrops struct{ desks []*dropTarget }
+
+type dropTarget struct {
+	*deskscreen.Desk
+	drops   *fileDrops
+	isOnTop func() bool
 }
 
-func (d *fileDropTarget) drop(files []fyne.URI) {
-	if !d.closed {
-		d.DropFiles(files)
-	}
+func (f *fileDrops) add(window fyne.Window, isOnTop func() bool, desk *deskscreen.Desk) *dropTarget {
+	window.SetOnDropped(func(_ fyne.Position, files []fyne.URI) {
+		if n := len(f.desks); n > 0 && f.desks[n-1].isOnTop() {
+			f.desks[n-1].DropFiles(files)
+		}
+	})
+	f.desks = append(f.desks, &dropTarget{desk, f, isOnTop})
+	return f.desks[len(f.desks)-1]
 }
 
-// Close closes the editor.
-func (d *fileDropTarget) Close() {
-	d.closed = true
-	d.Screen.Close()
+// Close does not remove the window's drop handler, because the window may already be destroyed when the program exits.
+func (t *dropTarget) Close() {
+	t.drops.desks = slices.DeleteFunc(t.drops.desks, func(other *dropTarget) bool { return other == t })
+	t.Desk.Close()
 }

@@ -21,6 +21,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
 	out.InvitedUnits, out.MemberUpdates = s.InvitedUnits, memberUpdates(s, v.Roster, s.Day(c.Now))
+	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)
 	if d := s.Discarded; s.IsDiscarded() {
@@ -98,7 +99,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	busy, failed := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
 	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
-		{MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
+		checkInvitedUnits(v.UnitRows), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}

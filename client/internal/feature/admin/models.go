@@ -36,6 +36,7 @@ type MeetingEditorView struct {
 	PublishProblems []PublishProblem
 	Uploads         []Upload
 	InvitedUnits    map[org.UnitID]meeting.UnitInvitation
+	UnitRows        []InvitedUnitRow
 	// MemberUpdates lists the participants to set so that the members are those of the meeting's body on its day.
 	MemberUpdates []meeting.Participant
 	// CanPublish means that the meeting is a draft and no check blocks it.

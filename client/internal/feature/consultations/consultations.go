@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ConsolePrefix is put before a consultation's ID to open the secretary's screen for it instead of for a meeting.
+// ConsolePrefix is put before a consultation's ID in an address, where it takes the place of a meeting's.
 // Without an ID it stands for a new consultation.
 const ConsolePrefix = "consultation-"
 

@@ -84,7 +84,9 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
 		f.MeetingView.Phase, f.MeetingView.PhaseTranslationKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
+		o := screentest.VietnameseOptions(1)
+		o.Consoles.LoadDesk = func(string) {}
+		s := screentest.New(t, f, o, size)
 		s.OpenAgenda("m")
 		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.ButtonFilled {
 			t.Errorf("chair's button: kind %v, found %t", k, ok)

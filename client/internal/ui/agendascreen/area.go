@@ -26,18 +26,18 @@ type Area struct {
 	Covers *cover.Cache
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenDocument         func(meetingID string, d agenda.DocumentRow)
-	OpenPresentedPage    func(meetingID string)
-	OpenSearch           func(meetingID string)
-	OpenAttendance       func(meetingID string)
-	OpenRecusals         func(meetingID string)
-	OpenQuestions        func(meetingID string)
-	OpenMinutes          func(meetingID string)
-	OpenReports          func(meetingID string)
-	OpenExports          func(meetingID string) // nil if the device cannot save files
-	OpenChairConsole     func(meetingID string) // nil if that console is not available
-	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
-	OpenServiceCalls     func(meetingID string)
+	OpenDocument      func(meetingID string, d agenda.DocumentRow)
+	OpenPresentedPage func(meetingID string)
+	OpenSearch        func(meetingID string)
+	OpenAttendance    func(meetingID string)
+	OpenRecusals      func(meetingID string)
+	OpenQuestions     func(meetingID string)
+	OpenMinutes       func(meetingID string)
+	OpenReports       func(meetingID string)
+	OpenExports       func(meetingID string) // nil if the device cannot save files
+	OpenChairConsole  func(meetingID string) // nil if that console is not available
+	LoadDesk          func(meetingID string) // nil unless the program lacks the desk and can load it
+	OpenServiceCalls  func(meetingID string)
 	// NewDesk creates the secretary's first three tabs; see shell.ConsoleConstructors. It is nil if the program lacks them.
 	NewDesk func(meetingID string, show func(pane.Tab)) shell.MeetingDesk
 	// NewDeskTab creates the secretary's other tabs: TabProceedings, TabDocuments and TabDossier. It calls show to bring

@@ -103,12 +103,26 @@ func (v *Page) deskStep() pane.Step {
 				}
 			}
 		}
-	case !agenda.IsSittingInProgress(m.Phase):
+	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
 		return v.desk.NextStep()
-	case v.tab != TabProceedings && nextStep(m) != stepCheckIn && nextStep(m) != stepChair:
-		return pane.Step{Label: i18n.T("desk.step_record"), Run: func() { v.ShowTab(TabProceedings) }}
+	case agenda.IsSittingInProgress(m.Phase):
+		return v.proceedingsStep("desk.step_record", "")
+	default:
+		step := v.desk.NextStep()
+		if step.Run == nil {
+			step = v.proceedingsStep("attendance.title", step.Missing)
+		}
+		return step
 	}
 	return pane.Step{}
+}
+
+// proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.
+func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
+	if own := nextStep(v.view); v.tab == TabProceedings || own == stepCheckIn || own == stepChair {
+		return pane.Step{}
+	}
+	return pane.Step{Label: i18n.T(labelKey), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}
 }
 
 // deskActions returns what is missing and the button of a step. The button runs the step that is current when it is pressed.

@@ -79,7 +79,7 @@ func (v *Page) menu() (out []widget.MenuItem) {
 		add(v.tab != TabNotes, notesTab.icon, step(notesTab.labelKey), func(string) { v.ShowTab(TabNotes) })
 		out = append(out, v.desk.Menu()...)
 	}
-	add(m.IsSecretary && v.desk == nil, icons.List, stepPrepare, v.OpenSecretaryConsole)
+	add(m.IsSecretary, icons.List, stepPrepare, v.LoadDesk)
 	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
 	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
 	add(!m.IsProjector, icons.Download, "export.title", v.OpenExports)

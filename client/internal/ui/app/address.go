@@ -29,12 +29,16 @@ import (
 // The client itself requests these, when it has loaded the program that includes the desk:
 //
 //	/desk/invitation
-//	/console/desk/meeting/MEETING
+//	/meetings/new, /meetings/copy
+//	/console/poll/meeting/consultation-[POLL]
 //	/console/reports/meeting/MEETING
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
 const unitInvitationAddress = "/desk/invitation"
+
+// newMeetingAddresses open the form for a new meeting (false) or for a copy (true).
+var newMeetingAddresses = map[bool]string{false: "/meetings/new", true: "/meetings/copy"}
 
 type (
 	pollView interface{ ConsultationID() string }
@@ -121,8 +125,9 @@ func (a *App) openRequestedAddress() {
 func (a *App) openAddress(address string) {
 	console, meetingID, at := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
-	if !a.Shell.OpenPlace(place) {
-		if v := a.agenda.Meetings(); !v.Loaded && len(a.Shell.Views()) == 1 { // the user's roles are not known yet
+	isLoading := !a.agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
+	if isLoading && place == shell.PlaceMeetings && id != "" || !a.Shell.OpenPlace(place) {
+		if isLoading {
 			a.pendingAddress = address
 		}
 		return
@@ -132,6 +137,8 @@ func (a *App) openAddress(address string) {
 	case id == "":
 	case address == unitInvitationAddress:
 		a.openUnitInvitation()
+	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanCreate:
+		a.Home.OpenNewMeeting(address == newMeetingAddresses[true])
 	case place == shell.PlaceOpinions:
 		a.Consultations.Open(id)
 	case place == shell.PlaceTasks:
@@ -140,9 +147,9 @@ func (a *App) openAddress(address string) {
 		a.openMeetingOrShelf(meetingID)
 		a.showTabOf(address)
 	}
-	switch consoles := a.Shell.Options.Consoles; {
-	case console == "desk" && consoles.Secretary != nil:
-		a.Home.OpenSecretaryConsole(meetingID)
+	switch {
+	case console == "poll" && a.Shell.Options.Consoles.Poll != nil:
+		a.openPollEditor(id)
 	case console == "reports" && meetingID != "":
 		a.Reports.Open(meetingID)
 	case at.Item != "":

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reportscreen"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -94,12 +95,13 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 	o.Consoles.LoadDesk = func(address string) { loaded = append(loaded, address) }
 	f.MeetingsView.CanCreate = true
 	s := screentest.New(t, f, o, screentest.TabletSize)
+	s.OpenPlace(shell.PlaceMeetings)
 	for _, state := range []session.ConnState{session.ConnOffline, session.ConnConnecting, session.ConnLive} {
 		f.MeetingsView.Status.ConnState = state
 		s.Update()
-		s.Tap(i18n.T("desk.title"))
+		s.Tap(i18n.T("desk.new_meeting"))
 	}
-	if len(loaded) != 2 || loaded[0] != "/desk" {
+	if len(loaded) != 2 || loaded[0] != "/meetings/new" {
 		t.Errorf("loaded %q", loaded)
 	}
 }

@@ -57,6 +57,8 @@ type App struct {
 
 	openServerConsole, openStatistics func() // nil if the program lacks them
 
+	openPollEditor func(id string) // nil if the program neither has it nor can load it
+
 	device DeviceService
 	agenda AgendaService
 	reader ReaderService

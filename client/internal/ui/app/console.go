@@ -4,6 +4,7 @@ import (
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -14,14 +15,10 @@ import (
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
 	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
-		OpenFile: a.Reader.OpenFile}
-	if consoles.Secretary != nil {
-		open := func(id string) {
-			a.Shell.PushConsole("role.secretary", func() shell.Console { return consoles.Secretary(id, window, links) })
-		}
-		a.Home.OpenSecretaryConsole, a.Agenda.OpenSecretaryConsole = open, open
-		a.Home.OpenUnitInvitation = func() { a.openAddress(unitInvitationAddress) }
-	}
+		OpenFile: a.Reader.OpenFile, Update: a.Shell.Update,
+		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Reports.OpenOfficial(id, ref, 0) },
+		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
+	a.connectDesk(links)
 	if consoles.Statistics != nil {
 		a.openStatistics = func() {
 			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
@@ -42,6 +39,24 @@ func (a *App) connectConsoleCallbacks() {
 	}
 }
 
+// connectDesk gives the secretary's forms and tabs to the pages that show them.
+func (a *App) connectDesk(links shell.NavigationCallbacks) {
+	consoles := a.Shell.Options.Consoles
+	if consoles.NewMeeting != nil {
+		a.Home.OpenNewMeeting = func(isCopy bool) { consoles.NewMeeting(a.Shell.ScreenHost(), isCopy, links) }
+	}
+	if consoles.MeetingDesk != nil {
+		a.Agenda.NewDesk = func(id string, show func(pane.Tab)) shell.MeetingDesk {
+			return consoles.MeetingDesk(id, a.Shell.Window, links, show, func() bool { return meetingOrShelfOf(a.Shell.TopView()) == id })
+		}
+	}
+	if consoles.Poll != nil {
+		a.openPollEditor = func(id string) {
+			a.Shell.PushConsole("consultation.title", func() shell.Console { return consoles.Poll(id, links) })
+		}
+	}
+}
+
 // connectDeskLoader makes the buttons of the desk's consoles load the program that has them.
 func (a *App) connectDeskLoader(load func(address string)) {
 	open := func(address string) {
@@ -51,14 +66,9 @@ func (a *App) connectDeskLoader(load func(address string)) {
 		}
 		load(address)
 	}
-	a.Home.OpenSecretaryConsole = func(id string) {
-		if id == "" {
-			open("/desk")
-		} else {
-			open("/console/desk/meeting/" + id)
-		}
-	}
-	a.Agenda.OpenSecretaryConsole = a.Home.OpenSecretaryConsole
+	a.Home.OpenNewMeeting = func(isCopy bool) { open(newMeetingAddresses[isCopy]) }
+	a.Agenda.LoadDesk = func(id string) { open("/meeting/" + id) }
+	a.openPollEditor = func(id string) { open("/console/poll/meeting/" + consultations.ConsolePrefix + id) }
 	a.Home.OpenUnitInvitation = func() { open(unitInvitationAddress) }
 	a.openServerConsole = func() { open("/server") }
 	a.openStatistics = func() { open("/statistics") }

@@ -32,17 +32,9 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 			out = append(out, shell.Place{ID: id, Icon: icon, LabelKey: labelKey, Open: open})
 		}
 	}
-	deskKey := "units.title"
-	if v.CanCreate {
-		deskKey = "desk.title"
-	} else if v.CanAdminister {
-		deskKey = "roles.console"
-	}
-	hasDesk := a.Home.OpenSecretaryConsole != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit)
 	hasFigures := slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
-	add(hasDesk, shell.PlaceDesk, icons.Pencil, deskKey, func() { a.Home.OpenSecretaryConsole("") })
 	add(hasFigures, shell.PlaceStatistics, icons.ChartColumn, "stats.title", a.openStatistics)
 	add(v.Me.IsAdmin, shell.PlaceServer, icons.Monitor, "server_status.title", a.openServerConsole)
 	add(v.Me.Has(roster.Auditor), shell.PlaceAudit, icons.Eye, "audit.title", a.Home.OpenAuditLog)

@@ -15,7 +15,7 @@ import (
 func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		o, h := screentest.VietnameseOptions(1), &fakeHistory{}
-		o.History, o.Consoles.Secretary = h, nil
+		o.History = h
 		s := screentest.New(t, fakeWithoutAutoOpen(), o, size)
 		for _, place := range appUnderTest(s).Places()[1:] {
 			s.OpenSettings()

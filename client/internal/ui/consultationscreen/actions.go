@@ -45,7 +45,7 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() { v.send(meeting.CloseConsultation{}) })
 	})
 	isUnfinished := c.Stage != meeting.StageClosed && c.Stage != meeting.StageCancelled
-	add(c.IsSecretary && isUnfinished && v.OpenSecretaryConsole != nil, "consultation.manage", icons.Pencil, func() { v.OpenSecretaryConsole(consultations.ConsolePrefix + v.id) })
+	add(c.IsSecretary && isUnfinished && v.OpenEditor != nil, "consultation.manage", icons.Pencil, func() { v.OpenEditor(v.id) })
 	return out
 }
 

@@ -23,9 +23,9 @@ type Area struct {
 	OpenDocument    func(id string, d agenda.DocumentRow)
 	OpenFile        display.FileOpener
 	OfficialSection func(id string) display.Section
-	// OpenSecretaryConsole and OpenSignDialog are nil if this device lacks that screen.
-	OpenSecretaryConsole func(id string)
-	OpenSignDialog       func(id string, target protocol.SigningTarget, title string)
+	// OpenEditor and OpenSignDialog are nil if this device lacks that screen.
+	OpenEditor     func(id string)
+	OpenSignDialog func(id string, target protocol.SigningTarget, title string)
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -117,9 +117,9 @@ func (v *registerPage) StartSearch() { v.Shell.Window.Canvas().Focus(v.search.Fo
 
 func (v *registerPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) { v.filter = i; v.Shell.Update() }}
-	if v.register.CanCreate && v.OpenSecretaryConsole != nil {
+	if v.register.CanCreate && v.OpenEditor != nil {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
-			v.OpenSecretaryConsole(consultations.ConsolePrefix)
+			v.OpenEditor("")
 		}).WithIcon(icons.Plus))
 	}
 	for _, f := range registerFilters {

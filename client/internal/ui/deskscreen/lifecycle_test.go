@@ -4,15 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"fyne.io/fyne/v2/test"
-
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -20,17 +16,18 @@ import (
 
 // The count starts at the list of meetings and ends when the new meeting has been sent to its participants.
 func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
-	homeSuite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
 		clicks := 0
 		click := func(do func(string), label string) { clicks++; do(label) }
-		click(b.PressButton, i18n.T("desk.from_earlier"))
+		click(func(string) { startNewMeeting(b, true) }, "")
 		click(b.TapCard, "Phiên họp thường kỳ tháng 10")
 		click(b.PressButton, i18n.T("desk.create"))
-		click(b.PressButton, i18n.T("desk.publish"))
-		click(b.PressButton, i18n.T("desk.publish"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "open new",
-			devicetest.Submitted{Meeting: "new", Command: meeting.Publish{}})
+		click(b.PressButton, i18n.T("desk.step_send"))
+		click(b.PressButton, i18n.N("desk.step_send_to", 5))
+		click(b.PressButton, i18n.T("desk.send_as_is"))
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "show new",
+			meeting.Publish{})
 		if clicks > 6 {
 			t.Errorf("%d clicks", clicks)
 		}
@@ -38,49 +35,43 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 }
 
 func TestBlankMeetingOffersPostponedItems(t *testing.T) {
-	homeSuite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
-		b.PressButton(i18n.T("desk.new_meeting"))
+		startNewMeeting(b, false)
 		b.TextFieldAt(0).SetText("Họp đột xuất")
 		b.TapIconButton(i18n.T("next.unfinished", "Sắp xếp chợ trung tâm"))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open o", "copy o as Họp đột xuất|||{[market] false false false true}", "leave o", "open new")
+		b.AssertCalls("open o", "copy o as Họp đột xuất|||{[market] false false false true}", "leave o", "show new")
 	})
 }
 
 func openNextMeetingForm(b harness) {
 	b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
-	b.TapCard(i18n.T("desk.copy_this"))
+	b.PressMenuItem(pageMenu, i18n.T("desk.copy_this"))
 }
 
 func TestNextMeetingCopiesOnlyTickedItems(t *testing.T) {
-	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
+	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		openNextMeetingForm(b)
 		b.TapIconButton(i18n.T("next.unfinished", "Sắp xếp chợ trung tâm"))
 		b.TapIconButton(i18n.T("next.review_tasks"))
 		b.TapIconButton(i18n.N("next.other_items", 5))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false false}", "open new")
+		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false false}", "show new")
 	})
-}
-
-// tapButtonAtOnce is for screenshots, which have no fake clock for PressButton.
-func tapButtonAtOnce(b harness, label string) {
-	buttons := desktest.FindAll[*widget.Button](b.Canvas)
-	test.Tap(buttons[slices.IndexFunc(buttons, func(x *widget.Button) bool { return x.Label() == label })])
 }
 
 // moveIntoBookedHall fills in the reschedule form, whose fields are the reason, the place and the times.
 func moveIntoBookedHall(b harness) {
 	b.Fake.Bookings = []protocol.Booking{desktest.SampleBooking()}
-	tapButtonAtOnce(b, i18n.T("schedule.move"))
+	b.PressMenuItem(pageMenu, i18n.T("schedule.move"))
 	for i, text := range []string{"Chủ tọa đi công tác", "Hội trường", "30/11/2026"} {
 		b.TextFieldAt(i).SetText(text)
 	}
 }
 
 func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
-	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
 		moveIntoBookedHall(b)
 		warning := i18n.T("schedule.same_place", "Hội trường")
 		if !b.ShowsText(warning) {
@@ -96,17 +87,17 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		b.AssertCalls("POST /v1/meetings/m/commands Reschedule{Place:Hội trường Starts:2026-12-01T08:00 Ends:2026-12-01T11:30 Reason:Chủ tọa đi công tác}")
 		b.Fake.InvitationEmails = desktest.SampleInvitations()
 		b.Fake.PendingCallbacks[0](nil)
-		if !b.ShowsText(i18n.N("emails.old_count", 1)) || !b.ShowsText(i18n.T("emails.changed", "thời gian, chương trình")) {
+		b.Fake.View.Form.Place = "Hội trường"
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.N("emails.old_count", 1)) || !b.ShowsText(i18n.T("emails.kind.old")) {
 			t.Error("the holder of an old invitation is not shown")
 		}
-		b.Host.Stack.HandleEscape()
-		b.PressButton(i18n.T("emails.update")) // the editor keeps warning
 	})
 }
 
 func TestDetailsOfPublishedMeetingOmitTimeAndPlace(t *testing.T) {
-	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
+	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 2 {
 			t.Errorf("%d fields, want only the title and the kind", n)
 		}
@@ -123,8 +114,8 @@ func fakeAfterCancellation() *desktest.Fake {
 }
 
 func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
-	meetingSuite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
-		b.PressButton(i18n.T("schedule.cancel"))
+	suite.Run(t, desktest.ReschedulableMeetingView(), func(b harness) {
+		b.PressMenuItem(pageMenu, i18n.T("schedule.cancel"))
 		b.PressButton(i18n.T("schedule.cancel"))
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("schedule.cancel_submit")) {
 			t.Fatal("no reason is needed")
@@ -161,15 +152,15 @@ func TestLifecycleScreenshots(t *testing.T) {
 		return f
 	}
 	wide, phone, light := desktest.WideWindowSize, desktest.PhoneWindowSize, desktest.LightTheme
-	meetingSuite.TakeScreenshot(t, "conflict", conflicting, wide, i18n.Vietnamese, light, nil)
-	homeSuite.TakeScreenshot(t, "new-meeting-unfinished", published, wide, i18n.Vietnamese, light, func(b harness) {
+	suite.TakeScreenshot(t, "conflict", conflicting, wide, i18n.Vietnamese, light, nil)
+	suite.TakeScreenshot(t, "new-meeting-unfinished", published, wide, i18n.Vietnamese, light, func(b harness) {
 		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
-		tapButtonAtOnce(b, i18n.T("desk.new_meeting"))
+		startNewMeeting(b, false)
 	})
-	meetingSuite.TakeScreenshot(t, "reschedule", published, wide, i18n.Vietnamese, light, moveIntoBookedHall)
-	meetingSuite.TakeScreenshot(t, "next-meeting", published, wide, i18n.Vietnamese, light, openNextMeetingForm)
-	meetingSuite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)
-	meetingSuite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { tapButtonAtOnce(b, i18n.T("schedule.cancel")) })
-	meetingSuite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
-	meetingSuite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.TapCard(i18n.T("emails.notify")) })
+	suite.TakeScreenshot(t, "reschedule", published, wide, i18n.Vietnamese, light, moveIntoBookedHall)
+	suite.TakeScreenshot(t, "next-meeting", published, wide, i18n.Vietnamese, light, openNextMeetingForm)
+	suite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)
+	suite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.PressMenuItem(pageMenu, i18n.T("schedule.cancel")) })
+	suite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
+	suite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.ShowTab("desk.tab_invitation") })
 }

@@ -25,20 +25,20 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenAgenda           func(meetingID string) // also opens a poll or a shelf
-	OpenInvitationReply  func(meetingID string)
-	OpenSearchHit        func(meetingID string, hit protocol.MeetingHit, phrase string)
-	OpenAllSearchHits    func(meetingID, phrase string)
-	OpenDocument         func(meetingID string, item meeting.ItemID, doc meeting.DocumentID) // without doc, it opens the item
-	OpenOfficial         func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
-	OpenFile             display.FileOpener
-	OpenConsultation     func(id string)
-	OpenUnitInvitation   func()
-	OpenTask             func(id task.ID)
-	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
-	OpenAuditLog         func()                 // nil if that screen is not available
-	NewCover             func(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject
-	TaskCard             func(r tasks.TaskRow) fyne.CanvasObject
+	OpenAgenda          func(meetingID string) // also opens a poll or a shelf
+	OpenInvitationReply func(meetingID string)
+	OpenSearchHit       func(meetingID string, hit protocol.MeetingHit, phrase string)
+	OpenAllSearchHits   func(meetingID, phrase string)
+	OpenDocument        func(meetingID string, item meeting.ItemID, doc meeting.DocumentID) // without doc, it opens the item
+	OpenOfficial        func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
+	OpenFile            display.FileOpener
+	OpenConsultation    func(id string)
+	OpenUnitInvitation  func()
+	OpenTask            func(id task.ID)
+	OpenNewMeeting      func(isCopy bool) // nil if the program neither has the form nor can load it
+	OpenAuditLog        func()            // nil if that screen is not available
+	NewCover            func(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject
+	TaskCard            func(r tasks.TaskRow) fyne.CanvasObject
 
 	openingMeetingID string // ID of the meeting being opened in another room
 }

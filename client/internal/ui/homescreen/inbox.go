@@ -78,7 +78,7 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	rows := inbox.Build(inbox.Sources{Meetings: meetings, Updates: a.Agenda.Updates(), Polls: a.Polls.Register().Rows,
 		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox()})
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return r.Kind == inbox.NameAttendees && a.OpenSecretaryConsole == nil || r.Kind == inbox.ReadAuditAlert && a.OpenAuditLog == nil
+		return r.Kind == inbox.NameAttendees && a.OpenUnitInvitation == nil || r.Kind == inbox.ReadAuditAlert && a.OpenAuditLog == nil
 	})
 }
 

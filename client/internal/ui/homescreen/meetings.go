@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meetinglist"
@@ -45,6 +46,7 @@ type meetingsPage struct {
 	tab, maxPast int
 	filter       reader.MeetingFilter // of the past meetings
 	calendar     meetinglist.Calendar
+	register     *table.Register // nil until the list is shown as a table
 	scroll       *widget.Scroll
 }
 
@@ -66,9 +68,13 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 		h.Tabs = append(h.Tabs, i18n.T("submission.title"))
 	}
 	if desk := v.deskButton(v.view); desk != nil {
-		if h.Actions = append(h.Actions, desk); v.canTakeOver {
+		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.OpenNewMeeting(true) })
+		if h.Actions = append(h.Actions, earlier, desk); v.canTakeOver {
 			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: v.openTakeover}}
 		}
+	}
+	if all := slices.Concat(v.view.Running, v.view.Upcoming, v.view.Past); v.tab == listTab && len(all) > 0 && v.Shell.ShowsTables() {
+		return v.Shell.TablePage(h, v.view.Status, v.buildRegister(all))
 	}
 	return v.Shell.ListPage(h, v.view.Status, v.scroll, v.buildTab()...)
 }
@@ -85,6 +91,15 @@ func (v *meetingsPage) buildTab() []fyne.CanvasObject {
 	}
 	return slices.Concat(v.meetingCards(v.view.Running...), section(i18n.T("meetings.coming"), v.meetingCards(v.view.Upcoming...)...),
 		section(i18n.T("meetings.past"), v.buildPast()...))
+}
+
+func (v *meetingsPage) buildRegister(all []agenda.MeetingRow) *table.Register {
+	if v.register == nil {
+		v.register = table.NewRegister()
+		v.register.Table.OnActivated = v.calendar.OnOpen
+	}
+	v.register.Set(meetinglist.Table(all))
+	return v.register
 }
 
 // buildPast lists the past meetings, latest first. A long list has filters, and is grouped by month.
@@ -114,12 +129,12 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 	return out
 }
 
-// deskButton returns a secretary's button for preparing meetings, or nil.
+// deskButton returns a secretary's button for a new meeting, or nil.
 func (a *Area) deskButton(v agenda.MeetingsView) *widget.Button {
-	if !v.CanCreate || a.OpenSecretaryConsole == nil {
+	if !v.CanCreate || a.OpenNewMeeting == nil {
 		return nil
 	}
-	return widget.NewButton(i18n.T("desk.title"), widget.ButtonFilled, func() { a.Shell.OpenPlace(shell.PlaceDesk) })
+	return widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { a.OpenNewMeeting(false) }).WithIcon(icons.Plus)
 }
 
 // emptyState says why no meeting is shown. It offers firstStep, which may be nil, only once the list has loaded.

@@ -86,6 +86,6 @@ func (v *takeoverPage) showTakeoverResult(m admin.MeetingToTakeOver, err error) 
 	if m.IsConsultation {
 		v.OpenConsultation(m.ID)
 	} else {
-		v.OpenSecretaryConsole(m.ID)
+		v.OpenAgenda(m.ID)
 	}
 }

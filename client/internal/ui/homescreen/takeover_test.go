@@ -3,14 +3,11 @@ package homescreen
 import (
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 )
 
@@ -33,11 +30,7 @@ func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 }
 
 func TestSecretaryTakesOverMeeting(t *testing.T) {
-	f, o, desk := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1), ""
-	o.Consoles.Secretary = func(id string, _ fyne.Window, _ shell.NavigationCallbacks) shell.Console {
-		desk = id
-		return screentest.FakeConsole{CanvasObject: widget.NewText(id, widget.StyleBody)}
-	}
+	f, o := fakeWithColleagueMeetings(), screentest.VietnameseOptions(1)
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	openTakeover(s)
 	s.Tap("Giao ban tuần")
@@ -45,8 +38,8 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 	s.TapDialogButton(i18n.T("takeover.yes"))
 	s.ExpectCommands("POST /v1/meetings/y/commands TakeOver{}")
 	s.RunQueuedWork()
-	if s.TopViewTypeName() != "*shell.ConsoleView" || desk != "y" {
-		t.Errorf("a takeover opens %T for meeting %q", s.TopView(), desk)
+	if s.TopViewTypeName() != "*agendascreen.Page" || !s.HasRecordedCommand("open y") {
+		t.Errorf("a takeover opens %T after %q", s.TopView(), f.RecordedCommands)
 	}
 	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	if openMeetings(s); len(screentest.FindAll[*widget.IconButton](s)) > 0 {

@@ -36,7 +36,7 @@ type List struct {
 
 // New creates a list. It calls onChange when it must be built again.
 func New(onOpen func(meetingID string), onChange func()) *List {
-	l := &List{onChange: onChange, table: table.New(columns()...), calendar: Calendar{OnOpen: onOpen, OnChange: onChange}}
+	l := &List{onChange: onChange, table: table.New(table.Column{}), calendar: Calendar{OnOpen: onOpen, OnChange: onChange}}
 	l.table.OnActivated = onOpen
 	return l
 }
@@ -52,7 +52,9 @@ func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasO
 		l.onChange()
 	})
 	if l.view == tableView {
-		l.updateTable(meetings)
+		columns, rows := Table(meetings)
+		l.table.SetColumns(columns...)
+		l.table.SetRows(rows)
 		return []fyne.CanvasObject{widget.NewWrappingRow(0, views), l.table}
 	}
 	return l.calendar.Build(meetings, now, l.view == weekView, views)
@@ -95,29 +97,20 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 	return objects
 }
 
-func columns() []table.Column {
-	return []table.Column{
-		{Title: i18n.T("schedule.meeting"), Width: 240, Stretch: 3},
-		{Title: i18n.T("schedule.time"), Width: 200, Stretch: 1.5},
-		{Title: i18n.T("schedule.place"), Width: 140, Stretch: 2},
-		{Title: i18n.T("schedule.state"), Width: 170},
-	}
-}
-
-func (l *List) updateTable(meetings []agenda.MeetingRow) {
+// Table returns the columns and rows that show meetings. A row has the ID of its meeting.
+func Table(meetings []agenda.MeetingRow) ([]table.Column, []table.Row) {
 	rows := make([]table.Row, len(meetings))
 	for i, m := range meetings {
-		when := table.Cell{Text: i18n.FormatTimeRange(m.Starts, m.Ends)}
+		when := table.Cell{Text: i18n.FormatTimeRange(m.Starts, m.Ends), SortKey: table.TimeKey(m.Starts)}
 		if when.Text == "" {
-			when = table.Cell{Text: i18n.T("desk.no_time"), Color: theme.SecondaryTextColor}
+			when.Text, when.Color = i18n.T("desk.no_time"), theme.SecondaryTextColor
 		}
-		color, _ := phaseColors(m.Phase)
-		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{
-			{Text: m.Title, Color: theme.AccentColor}, when, {Text: m.Place}, {Text: i18n.T(m.PhaseKey), Color: color},
-		}}
+		kind := map[meeting.Phase]widget.ChipKind{meeting.Published: widget.ChipAccent, meeting.Open: widget.ChipPositive}[m.Phase]
+		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{{Text: m.Title}, when, {Text: m.Kind}, {Text: m.Place}, table.ChipCell(i18n.T(m.PhaseKey), kind)}}
 	}
-	l.table.SetColumns(columns()...)
-	l.table.SetRows(rows)
+	return []table.Column{{Title: i18n.T("schedule.meeting"), Width: 180, Stretch: 5}, {Title: i18n.T("schedule.time"), Width: 315},
+		{Title: i18n.T("desk.kind"), Width: 130, Stretch: 1, IsFilter: true, WideOnly: true}, {Title: i18n.T("schedule.place"), Width: 120, Stretch: 1},
+		{Title: i18n.T("schedule.state"), Width: 180, IsFilter: true}}, rows
 }
 
 func phaseColors(phase meeting.Phase) (text, background fyne.ThemeColorName) {

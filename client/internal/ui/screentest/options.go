@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -76,5 +77,6 @@ func StubPickFiles(fyne.Window, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
 var StubConsoles = shell.ConsoleConstructors{
-	Secretary: func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil },
+	Poll:       func(string, shell.NavigationCallbacks) shell.Console { return nil },
+	NewMeeting: func(*pane.Host, bool, shell.NavigationCallbacks) {},
 }

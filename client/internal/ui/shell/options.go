@@ -89,23 +89,33 @@ type NavigationCallbacks struct {
 	// OpenDocument opens a document of an agenda item. If doc is "", it opens the presented document or the item's
 	// document list.
 	OpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OpenOfficial shows an official document of a meeting with the user's next step.
+	OpenOfficial func(meetingID string, ref meeting.OfficialRef)
+	// OpenNewMeeting shows a meeting that the user has just created. err is set if a copy is incomplete.
+	OpenNewMeeting func(meetingID string, err error)
+	// Update redraws whatever has changed in the window.
+	Update func()
 	// OpenFile opens a single file in the reader.
 	OpenFile func(title string, file session.DocumentRef)
 }
 
 // ConsoleConstructors holds the console constructors. A nil function means that the console is not available.
 type ConsoleConstructors struct {
-	// Secretary creates the secretary's console. meetingID is "" if none is selected yet.
-	Secretary func(meetingID string, window fyne.Window, nav NavigationCallbacks) Console
+	// Poll creates the editor of a poll, or of a new one if id is "".
+	Poll func(id string, nav NavigationCallbacks) Console
+	// NewMeeting opens the form for a new meeting on host; see NavigationCallbacks.OpenNewMeeting. With isCopy, the user first
+	// chooses an earlier meeting.
+	NewMeeting func(host *pane.Host, isCopy bool, nav NavigationCallbacks)
 	// MeetingDesk creates the secretary's part of a meeting's page. It calls show to bring one of its tabs to the front.
-	MeetingDesk func(meetingID string, window fyne.Window, nav NavigationCallbacks, show func(pane.Tab)) MeetingDesk
+	// It accepts dropped files while isOnTop reports true.
+	MeetingDesk func(meetingID string, window fyne.Window, nav NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) MeetingDesk
 	// ServerStatus creates the administration page for the server and the devices.
 	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
 	// Statistics creates the screen with the statistics of the user's meetings.
 	Statistics func(nav NavigationCallbacks) Console
 	// AuditLog creates the auditor's screen.
 	AuditLog func(nav NavigationCallbacks) Console
-	// LoadDesk is set instead of Secretary, ServerStatus, Statistics and AuditLog in a program that lacks them. It replaces the
+	// LoadDesk is set instead of the constructors above in a program that lacks them. It replaces the
 	// running program with one that has them, which then opens the address.
 	LoadDesk func(address string)
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. onViewDocument opens the

@@ -7,7 +7,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -20,6 +22,14 @@ func (s *Shell) ListPage(h widget.PageHeader, status agenda.Status, scroll *widg
 	}
 	column := pane.FillScrollWithColumn(scroll, maxWidth, objects...)
 	return widget.NewTopMiddleBottomLayout(s.Header(h), widget.WithNotices(column, pane.BannerStack(s.StatusBanners(status))), nil)
+}
+
+// ShowsTables reports whether lists of records are tables, as they are with a mouse in a wide window.
+func (s *Shell) ShowsTables() bool { return s.navigationForm() == navigation.Sidebar }
+
+// TablePage is like ListPage for a register.
+func (s *Shell) TablePage(h widget.PageHeader, status agenda.Status, r *table.Register) fyne.CanvasObject {
+	return widget.NewTopMiddleBottomLayout(s.Header(h), s.WithStatus(r.Object(), status), nil)
 }
 
 // PanelView is embedded, in place of BaseView, by a short form or a picker. A wide window shows it in a side panel.

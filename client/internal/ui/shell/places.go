@@ -33,7 +33,6 @@ const (
 
 // The places that a role adds.
 const (
-	PlaceDesk       PlaceID = "desk"
 	PlaceStatistics PlaceID = "statistics"
 	PlaceServer     PlaceID = "server"
 	PlaceAudit      PlaceID = "audit"

@@ -3,12 +3,10 @@ package distribution
 import (
 	"context"
 	"log/slog"
-	"slices"
 	"time"
 
 	"phonghop/server/internal/engine"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 )
 
@@ -26,13 +24,7 @@ func (s Service) queueUnitInvitations(ctx context.Context) {
 
 func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.OpenUnitInvitation) error {
 	m, room := invitation.Meeting, s.Registry.Roster().State()
-	var admins []roster.PersonID // of the closest unit that has any
-	for _, u := range room.Org.Path(invitation.Unit) {
-		if active := slices.DeleteFunc(slices.Clone(u.Admins), func(id roster.PersonID) bool { return room.RemovedPersonIDs[id] || room.Locked[id] }); len(active) > 0 {
-			admins = active
-		}
-	}
-	r := request{people: admins, subject: "Đề nghị cử người dự họp: " + m.Title, expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
+	r := request{people: room.UnitRecipients(invitation.Unit), subject: "Đề nghị cử người dự họp: " + m.Title, expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
 	r.Topic, r.Occasion = m.ID+"/"+string(invitation.Unit), m.Starts.Unix()
 	r.text = room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
 	if !m.Starts.IsZero() {

@@ -97,11 +97,9 @@ func (d Driver) TapCard(title string) {
 func (d Driver) TapIconButton(label string) {
 	d.T.Helper()
 	for _, x := range FindAll[*widget.IconButton](d.Canvas) {
-		for _, o := range test.WidgetRenderer(x).Objects() {
-			if text, ok := o.(*widget.Text); ok && text.Text() == label {
-				test.Tap(x)
-				return
-			}
+		if x.Name() == label {
+			test.Tap(x)
+			return
 		}
 	}
 	d.T.Fatalf("no icon button %q", label)
@@ -159,6 +157,9 @@ func FindAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 		if !o.Visible() {
 			return
 		}
+		if _, isCovered := o.(*pane.Covered); isCovered {
+			return
+		}
 		if t, ok := o.(T); ok {
 			out = append(out, t)
 		}
@@ -197,18 +198,6 @@ func WidgetTexts(w fyne.Widget) []string {
 	return out
 }
 
-// FocusCard focuses the card with the given title.
-func (d Driver) FocusCard(title string) {
-	d.T.Helper()
-	for _, x := range FindAll[*widget.Card](d.Canvas) {
-		if x.Data().Title == title {
-			d.Canvas.Focus(x)
-			return
-		}
-	}
-	d.T.Fatalf("no card %q", title)
-}
-
 // PressEnter sends the Enter key to the focused widget.
 func (d Driver) PressEnter() {
 	d.T.Helper()
@@ -217,14 +206,6 @@ func (d Driver) PressEnter() {
 		d.T.Fatal("nothing has the focus")
 	}
 	f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-}
-
-// FocusedCardTitle returns the title of the focused card, or "".
-func (d Driver) FocusedCardTitle() string {
-	if c, ok := d.Canvas.Focused().(*widget.Card); ok {
-		return c.Data().Title
-	}
-	return ""
 }
 
 // RowCard returns the card of a list's row, or nil if the row is not rendered.

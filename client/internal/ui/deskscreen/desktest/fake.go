@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library/librarytest"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
@@ -52,6 +53,7 @@ type Fake struct {
 	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
+	OfficialRows       []officialdocs.Row
 	// FirstPage is the letterhead of every document.
 	FirstPage letterhead.Letterhead
 	// Scans is the progress of text recognition in every document.

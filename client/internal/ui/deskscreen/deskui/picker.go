@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
@@ -66,7 +65,7 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.searchField, p.note, p.emptyText = input.NewTextField("", i18n.T("desk.find_name")), widget.NewText("", widget.StyleSecondary), emptyText
 	p.searchField.OnChanged = func(string) { p.refreshList() }
 	p.searchField.OnCancelled = onLeave
-	p.table = table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2})
+	p.table = table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2})
 	if p.MultiSelect {
 		p.table.OnSelectionChanged = p.readSelection
 	} else {
@@ -76,9 +75,9 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	if p.Header != nil {
 		objects = slices.Insert(objects, 0, p.Header)
 	}
-	p.body = pane.WideLayout(title, onLeave, widget.NewWrappingRow(theme.Gap, footer), objects...)
+	p.body = pane.WideLayout(title, onLeave, widget.DialogButtons(footer), objects...)
 	p.refreshList()
-	page := pane.Page{Object: p.body}
+	page := pane.Page{Object: p.body, IsPanel: true}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.InitialFocus = p.searchField.Focusable()
 	}
@@ -89,7 +88,7 @@ func (p *PersonPicker) refreshList() {
 	var rows []table.Row
 	var selected []string
 	for _, r := range SearchPeople(p.people, p.searchField.Text()) {
-		rows = append(rows, table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: r.Name, Bold: true}, {Text: r.FullPosition()}}})
+		rows = append(rows, table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: r.Name}, {Text: r.FullPosition()}}})
 		if p.selected[r.ID] {
 			selected = append(selected, string(r.ID))
 		}

@@ -71,7 +71,7 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
 	x.table = table.New(table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2}, table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
-		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
+		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1, Wraps: true})
 	x.table.OnSelectionChanged = func() {}
 	x.refresh()
 	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
@@ -163,7 +163,7 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)
+	return widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)
 }
 
 // rows returns a row for each listed file, with a drop-down of the agenda items.
@@ -201,7 +201,7 @@ func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
 		notes = append(notes, i18n.T("desk.file_twice"))
 	}
 	if len(notes) > 0 {
-		return table.Cell{Text: i18n.JoinWithDots(notes...), Color: theme.NoticeColor, Bold: true}
+		return table.Cell{Text: i18n.JoinWithDots(notes...), Color: theme.NoticeColor}
 	}
 	size := ""
 	if f.file.Size >= 0 {

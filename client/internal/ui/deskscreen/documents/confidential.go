@@ -3,8 +3,6 @@ package documents
 import (
 	"slices"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
@@ -49,24 +47,24 @@ func (d *Section) addConfidentialFiles(item meeting.ItemID) {
 	})
 }
 
-// handlingButtons returns the buttons for a document's rules. They also work after the meeting has closed.
-func (d *Section) handlingButtons(doc agenda.DocumentRow) []fyne.CanvasObject {
+// handlingMenu returns the actions for a document's rules. They also work after the meeting has closed.
+func (d *Section) handlingMenu(doc agenda.DocumentRow) []widget.MenuItem {
 	pages := d.handlingPages()
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("handling.title"), widget.ButtonTinted, func() {
+	menu := []widget.MenuItem{{Icon: icons.Lock, Label: i18n.T("handling.title"), Run: func() {
 		pages.EditRules(doc.Title, doc.Handling, func(rules meeting.Handling) error {
 			return d.meeting.Submit(meeting.SetDocumentHandling{Item: doc.Item, Document: doc.ID, Handling: rules})
 		})
-	}).WithIcon(icons.Lock)}
+	}}}
 	if doc.Handling.IsConfidential() {
-		buttons = append(buttons, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonTinted, func() {
+		menu = append(menu, widget.MenuItem{Icon: icons.Monitor, Label: i18n.T("handling.deliveries"), Run: func() {
 			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title, func() bool {
 				_, now, _ := d.findDocument(doc.Item, doc.ID)
 				return now.BlockedCode == protocol.CodeRecalled
 			})
-		}).WithIcon(icons.Monitor))
+		}})
 	}
 	if doc.Handling.Grade != "" {
-		buttons = append(buttons, widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, pages.OpenRegister).WithIcon(icons.List))
+		menu = append(menu, widget.MenuItem{Icon: icons.List, Label: i18n.T("handling.register"), Run: pages.OpenRegister})
 	}
-	return buttons
+	return menu
 }

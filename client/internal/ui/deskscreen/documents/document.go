@@ -18,7 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -49,106 +48,89 @@ func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agen
 	return i, i.Documents[at], true
 }
 
-// openDocument opens the page with a document's details and actions.
-func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
-	h := d.host
-	var signed []protocol.Signature
-	missed := map[string]bool{} // hashes whose signature lookup failed; they are not requested again
-	h.Push(func() (any, bool) {
-		i, doc, ok := d.findDocument(item, id)
-		doc.Progress.CachedPages = 0
-		if ok && !missed[doc.Hash] {
-			all, err := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
-			signed, missed[doc.Hash] = all, err != nil
+// DocumentModel returns everything that BuildDocument depends on, and whether the document exists.
+func (d *Section) DocumentModel(item meeting.ItemID, id meeting.DocumentID) (model any, exists bool) {
+	_, doc, ok := d.findDocument(item, id)
+	if !ok {
+		return nil, false
+	}
+	doc.Progress.CachedPages = 0
+	proposal, _ := d.proposeName(item, doc)
+	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
+	return []any{doc, d.signatures(item, doc), proposal, scan, d.meeting.View.CanEdit}, true
+}
+
+// BuildDocument returns the details of a document, with buttons for the first two actions of its Menu.
+func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fyne.CanvasObject {
+	_, doc, _ := d.findDocument(item, id)
+	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
+	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
+		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
+	if rules := handling.Summary(doc.Handling); rules != "" {
+		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
+	}
+	buttons, menu := widget.NewWrappingRow(8), d.Menu(item, id)
+	for _, action := range menu[:min(len(menu), 2)] {
+		buttons.Add(widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon))
+	}
+	objects = append(objects, buttons)
+	if signed := d.signatures(item, doc); len(signed) > 0 {
+		details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) })
+		objects = append(objects, details.WithIcon(pane.SignatureIcon(signed)))
+	}
+	if p, ok := d.proposeName(item, doc); ok {
+		objects = append(objects, d.proposalPanel(item, p))
+	}
+	return objects
+}
+
+// Menu returns what the user can do with a document.
+func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget.MenuItem) {
+	i, doc, exists := d.findDocument(item, id)
+	add := func(isOffered bool, icon icons.Name, label string, run func()) {
+		if isOffered && exists {
+			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
 		}
-		proposal, _ := d.proposeName(item, doc)
-		return []any{doc, signed, proposal, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
-	}, func() fyne.CanvasObject {
-		i, doc, _ := d.findDocument(item, id)
-		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetailsText(doc), widget.StyleSecondary)}
-		if doc.FileName != "" && doc.FileName != doc.Title {
-			objects = append(objects, deskui.TextLineWithIcon(icons.FileText, doc.FileName))
+	}
+	v, isOpenToAll := d.meeting.View, !doc.Handling.IsConfidential()
+	mayChange := v.CanEdit || v.CanAttachDocuments && doc.AddedAfterClose
+	add(d.options.OnOpenDocument != nil, icons.BookOpen, i18n.T("chair.read"), func() { d.options.OnOpenDocument(d.meeting.ID, item, id) })
+	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
+	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
+	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
+	add(v.CanEdit && isOpenToAll && admin.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
+		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
+	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
+	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
+	if exists && v.CanAttachDocuments {
+		out = append(out, d.handlingMenu(doc)...)
+	}
+	add(mayChange, icons.Trash2, i18n.T("common.remove"), func() { d.ConfirmRemove(item, id) })
+	return out
+}
+
+// ConfirmRemove asks, and then removes a document.
+func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
+	if _, doc, ok := d.findDocument(item, id); ok {
+		d.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"),
+			NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { d.removeDocument(item, doc) })
+	}
+}
+
+func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
+	d.options.FilePicker.PickFiles(false, func(files []admin.File) {
+		if len(files) > 0 {
+			d.replaceDocument(item, doc, files[0])
 		}
-		if rules := handling.Summary(doc.Handling); rules != "" {
-			objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
-		}
-		if len(signed) > 0 {
-			details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed))
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, details))
-		}
-		if p, ok := d.proposeName(item, doc); ok {
-			objects = append(objects, d.proposalPanel(item, p))
-		}
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, d.documentButtons(i, doc)...))
-		return pane.WideLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
 	})
 }
 
 // openSignatures shows the signatures of a document.
 func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
 	h := d.host
-	h.Push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
+	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
 		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures)...)...)
 	})
-}
-
-func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.CanvasObject {
-	h := d.host
-	var out []fyne.CanvasObject
-	add := func(label string, kind widget.ButtonKind, icon icons.Name, on bool, do func()) {
-		b := widget.NewButton(label, kind, do).WithIcon(icon)
-		b.SetEnabled(on)
-		out = append(out, b)
-	}
-	if d.options.OnOpenDocument != nil {
-		add(i18n.T("chair.read"), widget.ButtonTinted, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
-	}
-	if d.meeting.View.CanAttachDocuments {
-		out = append(out, d.handlingButtons(doc)...)
-	}
-	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttachDocuments && doc.AddedAfterClose) {
-		return out
-	}
-	add(i18n.T("desk.rename"), widget.ButtonTinted, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
-	if d.meeting.View.CanEdit {
-		d.addDocumentEditButtons(i, doc, add)
-	}
-	add(i18n.T("common.remove"), widget.ButtonDestructive, icons.Trash2, true, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-			func() {
-				h.Back()
-				d.removeDocument(i.ID, doc)
-			})
-	})
-	return out
-}
-
-// addDocumentEditButtons adds the buttons that change a document's content or position.
-func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
-	h := d.host
-	add(i18n.T("desk.replace"), widget.ButtonTinted, icons.Upload, true, func() {
-		d.options.FilePicker.PickFiles(false, func(files []admin.File) {
-			if len(files) > 0 {
-				h.Back()
-				d.replaceDocument(i.ID, doc, files[0])
-			}
-		})
-	})
-	if admin.IsConvertible(doc.FileName) && h.Save != nil && !doc.Handling.IsConfidential() {
-		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
-		add(i18n.T("desk.original", kind), widget.ButtonTinted, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
-	}
-	add(i18n.T("desk.turn"), widget.ButtonTinted, icons.RotateCw, !doc.Handling.IsConfidential(), func() { d.openRotateForm(i.ID, doc) })
-	for _, m := range []struct {
-		n    sortable.Direction
-		word string
-		icon icons.Name
-	}{{sortable.Up, i18n.T("common.up"), icons.ArrowUp}, {sortable.Down, i18n.T("common.down"), icons.ArrowDown}} {
-		to, ok := sortable.TargetOneStepAway(documentListNodes(i.Documents), string(doc.ID), m.n, true)
-		if len(i.Documents) > 1 {
-			add(m.word, widget.ButtonTinted, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
-		}
-	}
 }
 
 // downloadOriginalFile downloads the file from which a document was converted.

@@ -116,7 +116,7 @@ func TestReplaceDocumentPicksOneFile(t *testing.T) {
 		synctest.Wait()
 		b.TapCard("Giấy mời.pdf")
 		b.AssertCalls("replace b of i2 by Giấy mời.pdf")
-		if b.Host.Stack.Depth() != 0 {
+		if b.Host.Stack.Depth() != 1 {
 			t.Errorf("%d pages are left", b.Host.Stack.Depth())
 		}
 	})

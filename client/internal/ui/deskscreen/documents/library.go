@@ -43,7 +43,7 @@ func (d *Section) openLibraryPicker(item agenda.ItemRow) {
 	var choices []libraryChoice
 	query := input.NewTextField("", i18n.T("library.find_document"))
 	query.OnChanged = func(string) { d.host.Refresh() }
-	d.host.Push(func() (any, bool) {
+	d.host.PushPanel(func() (any, bool) {
 		choices = d.libraryChoices(query.Text())
 		return choices, true
 	}, func() fyne.CanvasObject {

@@ -53,7 +53,7 @@ func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.Canvas
 	accept := widget.NewButton(i18n.T("desk.proposed_accept"), widget.ButtonTinted, func() { d.acceptProposal(item, p) }).WithIcon(icons.Check)
 	return widget.NewPanel(widget.Column(8,
 		widget.NewText(i18n.T("desk.proposed_name"), widget.StyleSecondary),
-		widget.NewText(p.proposed.title, widget.StyleStrong),
+		widget.NewText(p.proposed.title, widget.StyleBody),
 		widget.NewText(i18n.T("desk.proposed_instead", p.current.title), widget.StyleSecondary),
 		widget.NewWrappingRow(theme.Gap, accept))).WithColors(theme.Background, theme.BorderColor)
 }

@@ -18,8 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/progress"
-	"phonghop/client/internal/ui/kit/sortable"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	desks "phonghop/shared/domain/secretariat"
@@ -59,8 +57,6 @@ type RoomAdmin interface{ People() admin.PeopleView }
 // Options connects a Section to the editor around it.
 type Options struct {
 	FilePicker *filepicker.Picker
-	// SelectedItemScroll returns the scroll container around the selected item, or nil if the item has its own page.
-	SelectedItemScroll func() *widget.Scroll
 	// OnSelectItem is called to show an item.
 	OnSelectItem func(meeting.ItemID)
 	// OnOpenDocument opens a document in the reader. It may be nil.
@@ -69,30 +65,23 @@ type Options struct {
 	OnOpenFile func(title string, file session.DocumentRef)
 }
 
-// Section shows the documents of a meeting's selected item. Use it only on the main goroutine.
+// Section provides the rows, details and actions of a meeting's documents. Use it only on the main goroutine.
 type Section struct {
-	// DocumentList holds the documents of the selected item.
-	DocumentList *sortable.List
-	// AddFilesButton adds files to the selected item. It is nil until an item that accepts files has been shown.
-	AddFilesButton *widget.Button
-
 	host            *pane.Host
 	meeting         *meetingedit.Session
 	services        Services
 	options         Options
 	uploads         *uploadTracker
-	shownDocuments  documentListModel // what List currently displays
-	announcedStamps []string          // IDs of uploads
+	unreadable      map[string]bool // hashes whose signatures could not be loaded; they are requested again after reconnecting
+	wasLive         bool
+	announcedStamps []string // IDs of uploads
 }
 
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
-	d := &Section{host: m.Host, meeting: m, services: services, options: options}
+	d := &Section{host: m.Host, meeting: m, services: services, options: options, unreadable: map[string]bool{}}
 	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*progress.Row{}, fileSizesByUploadID: map[string]int64{},
 		totalProgressRow: progress.NewRow(icons.Upload, i18n.T("desk.all_title"))}
-	d.DocumentList = sortable.NewList(m.Host.Lifecycle, options.SelectedItemScroll)
-	d.DocumentList.OnTap = func(id string) { d.openDocument(m.SelectedItemID, meeting.DocumentID(id)) }
-	d.DocumentList.OnMove = func(id string, to sortable.DropTarget) { d.moveDocument(m.SelectedItemID, meeting.DocumentID(id), to) }
 	return d
 }
 
@@ -110,79 +99,59 @@ func (d *Section) TotalProgressRow() fyne.CanvasObject {
 	return d.uploads.totalProgressRow
 }
 
-// Model returns the uploads, submissions and proposed names of an item. When this data changes, the caller must call Objects again.
-func (d *Section) Model(item meeting.ItemID) any {
-	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item), d.services.Library.HasShelves()}
+// ItemModel returns everything that BuildItemNotices depends on.
+func (d *Section) ItemModel(item meeting.ItemID) any {
+	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item)}
 }
 
-// BuildItemDocumentWidgets builds the submissions, documents and uploads of the selected item i, and the controls that
-// add files.
-func (d *Section) BuildItemDocumentWidgets(i agenda.ItemRow) (objects []fyne.CanvasObject) {
-	for _, p := range d.submissionsOf(i.ID).AwaitingReview { // submissions come first, because someone is waiting for a decision
-		objects = append(objects, d.submissionPanel(i.ID, p))
+// BuildItemNotices returns what needs attention among an item's documents: submissions, uploads and proposed names.
+func (d *Section) BuildItemNotices(item meeting.ItemID) (objects []fyne.CanvasObject) {
+	for _, p := range d.submissionsOf(item).AwaitingReview { // first, because someone is waiting for a decision
+		objects = append(objects, d.submissionPanel(item, p))
 	}
-	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinWithDots(i18n.T("desk.documents"), i18n.FormatNumber(len(i.Documents))), widget.StyleCardTitle))
-	if len(i.Documents) > 0 {
-		objects = append(objects, d.DocumentList)
+	objects = append(objects, d.uploads.buildProgressRows(item)...)
+	for _, p := range d.nameProposals(item) {
+		objects = append(objects, d.proposalPanel(item, p))
 	}
-	for _, p := range d.nameProposals(i.ID) {
-		objects = append(objects, d.proposalPanel(i.ID, p))
-	}
-	objects = append(objects, d.buildDocumentPreparerLines(i.ID)...)
-	rows := d.uploads.buildProgressRows(i.ID)
-	objects = append(objects, rows...)
-	if len(i.Documents) == 0 && len(rows) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
-	}
-	if d.meeting.View.CanAttachDocuments {
-		objects = append(objects, d.buildAttachControls(i))
-	}
-	return objects
+	return append(objects, d.buildDocumentPreparerLines(item)...)
 }
 
-// buildAttachControls builds the controls that add files to an item.
-func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
-	item := i.ID
-	attach := func(files []admin.File) {
-		if slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
-			d.unpackAndUploadFiles(files, nil, item)
-			return
+// AddMenu returns the ways to add documents to an item, or nothing if the user may not.
+func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
+	v, picker := d.meeting.View, d.options.FilePicker
+	add := func(isOffered bool, icon icons.Name, key string, run func()) {
+		if isOffered && v.CanAttachDocuments && i.CanReadDocuments {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
-		// Never propose another item for files that the user picked for a restricted one.
-		if len(files) > 1 && d.meeting.View.CanEdit && !i.Restricted && d.anyNamesAnotherItem(files, item) {
-			d.openFileAssignmentPage(files, item, nil)
-			return
-		}
-		d.attachFiles(item, files)
 	}
-	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonTinted, func() { d.options.FilePicker.PickFiles(true, attach) }).WithIcon(icons.Upload)
-	buttons := []fyne.CanvasObject{d.AddFilesButton}
-	if d.options.FilePicker.Chooser.CanPickFolder() && d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.ButtonTinted, func() {
-			d.options.FilePicker.PickFolder(func(files []admin.File) {
-				d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
-					if d.meeting.FileDropMessage = problem; len(files) > 0 {
-						d.openFileAssignmentPage(files, item, rejected)
-					}
-				})
-			})
-		}).WithIcon(icons.FolderOpen))
+	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []admin.File) { d.attachPicked(i, files) }) })
+	add(v.CanEdit && picker.Chooser.CanPickFolder(), icons.FolderOpen, "desk.add_folder", func() { d.attachFolder(i.ID) })
+	add(d.services.Library.HasShelves(), icons.BookOpen, "library.attach", func() { d.openLibraryPicker(i) })
+	add(true, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
+	add(v.CanEdit, icons.UserCheck, "approving.ask", func() { d.openDocumentRequestForm(i) })
+	return out
+}
+
+func (d *Section) attachPicked(i agenda.ItemRow, files []admin.File) {
+	switch {
+	case slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }):
+		d.unpackAndUploadFiles(files, nil, i.ID)
+	// Never propose another item for files that the user picked for a restricted one.
+	case len(files) > 1 && d.meeting.View.CanEdit && !i.Restricted && d.anyNamesAnotherItem(files, i.ID):
+		d.openFileAssignmentPage(files, i.ID, nil)
+	default:
+		d.attachFiles(i.ID, files)
 	}
-	if d.services.Library.HasShelves() {
-		buttons = append(buttons, widget.NewButton(i18n.T("library.attach"), widget.ButtonTinted, func() { d.openLibraryPicker(i) }).WithIcon(icons.BookOpen))
-	}
-	if d.meeting.View.CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.ButtonTinted, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
-	}
-	buttons = append(buttons, widget.NewButton(i18n.T("handling.add"), widget.ButtonTinted, func() { d.addConfidentialFiles(item) }).WithIcon(icons.Lock))
-	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)}
-	if !d.meeting.View.CanEdit {
-		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))
-	}
-	if filepicker.SupportsFileDrop() {
-		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).WithColors(theme.Background, theme.BorderColor))
-	}
-	return widget.Column(10, objects...)
+}
+
+func (d *Section) attachFolder(item meeting.ItemID) {
+	d.options.FilePicker.PickFolder(func(files []admin.File) {
+		d.options.FilePicker.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
+			if d.meeting.FileDropMessage = problem; len(files) > 0 {
+				d.openFileAssignmentPage(files, item, rejected)
+			}
+		})
+	})
 }
 
 // anyNamesAnotherItem reports whether the name of a file points to an agenda item other than the given one.

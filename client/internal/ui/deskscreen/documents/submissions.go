@@ -32,36 +32,6 @@ func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
 	return d.meeting.View.Submissions[at]
 }
 
-// OverdueOrUnapprovedSubmissions returns the items whose documents are overdue or await approval.
-func OverdueOrUnapprovedSubmissions(v admin.MeetingEditorView) (out []admin.ItemSubmissionsRow) {
-	if !v.CanEdit {
-		return nil
-	}
-	for _, r := range v.Submissions {
-		if r.Overdue || len(r.AwaitingReview) > 0 {
-			out = append(out, r)
-		}
-	}
-	return out
-}
-
-// BuildUrgentSubmissionCards returns the cards shown above the agenda. Each card either lets the user remind a person
-// whose documents are overdue, or opens a submitted document that awaits approval.
-func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	for _, r := range OverdueOrUnapprovedSubmissions(d.meeting.View) {
-		title := i18n.Join(". ", r.Number, r.Title)
-		if n := len(r.AwaitingReview); n > 0 {
-			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), ShowChevron: true},
-				func() { d.options.OnSelectItem(r.Item) }))
-			continue
-		}
-		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.TextLineWithIcon(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, datefmt.Day(r.DueDate))),
-			d.remindButton(r))).WithColors(theme.CardBackground, theme.NegativeColor))
-	}
-	return out
-}
-
 // remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
 // when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
@@ -79,7 +49,11 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 	if r.Submitter == "" {
 		return nil
 	}
-	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, datefmt.Day(r.DueDate)))}
+	icon, key := icons.UserCheck, "approving.from"
+	if r.Overdue {
+		icon, key = icons.TriangleAlert, "approving.late"
+	}
+	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icon, i18n.T(key, r.SubmitterName, datefmt.Day(r.DueDate)))}
 	if r.SubmissionExpected && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
@@ -96,7 +70,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 	}
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("approving.accept"), widget.ButtonFilled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("approving.accept"), widget.ButtonTinted, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() {
 				d.options.OnOpenFile(submission.FileName, session.DocumentRef{Meeting: d.meeting.ID, Item: item, Hash: submission.Hash})
 			}).WithIcon(icons.BookOpen),

@@ -11,8 +11,9 @@ import (
 
 func TestSubmissionActions(t *testing.T) {
 	suite.Run(t, desktest.ViewWithDocumentSubmissions(), func(b harness) {
+		b.UI.options.OnSelectItem("i4")
 		b.PressButton(i18n.T("approving.remind"))
-		b.TapCard("2. " + b.Fake.View.Items[1].Title) // above the agenda
+		b.UI.options.OnSelectItem("i2")
 		b.PressButton(i18n.T("approving.accept"))
 		var opened session.DocumentRef
 		b.UI.options.OnOpenFile = func(_ string, file session.DocumentRef) { opened = file }

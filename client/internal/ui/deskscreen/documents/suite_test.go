@@ -1,12 +1,16 @@
 package documents
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -22,13 +26,12 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 	m.Host.Refresh = func() {
 		m.Reload()
 		d.UpdateUploads()
-		d.RefreshList()
-		base.RebuildIfChanged([]any{m.SelectedItemID, d.Model(m.SelectedItemID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
-			objects := d.BuildUrgentSubmissionCards()
-			if i, ok := m.FindItem(m.SelectedItemID); ok {
-				objects = append(objects, d.BuildItemDocumentWidgets(i)...)
-			}
-			return pane.FormLayout("", func() {}, d.TotalProgressRow(), objects...)
+		i, _ := m.FindItem(m.SelectedItemID)
+		rows := d.Rows(i)
+		base.RebuildIfChanged([]any{rows, d.ItemModel(i.ID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
+			list := table.New(table.Column{Width: 200, Stretch: 1}, table.Column{Width: 200}, table.Column{Width: 100})
+			list.SetRows(rows)
+			return pane.FormLayout("", func() {}, d.TotalProgressRow(), slices.Concat(d.BuildItemNotices(i.ID), buttonsFor(d.AddMenu(i)), []fyne.CanvasObject{list})...)
 		})
 		m.Host.Stack.Refresh()
 	}
@@ -41,4 +44,18 @@ func firstVersionOfB() meeting.ReplaceDocument {
 	doc, _ := desktest.FakeWithDraftMeeting().FindDocument("m", "i2", "b")
 	v := doc.Versions[0]
 	return meeting.ReplaceDocument{Item: "i2", Document: "b", Hash: v.Hash, Name: v.Name, Pages: v.Pages}
+}
+
+func buttonsFor(menu []widget.MenuItem) (out []fyne.CanvasObject) {
+	for _, item := range menu {
+		out = append(out, widget.NewButton(item.Label, widget.ButtonTinted, item.Run))
+	}
+	return out
+}
+
+// openDocument shows the details of a document, and its whole menu as buttons.
+func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
+	d.host.Push(func() (any, bool) { return d.DocumentModel(item, id) }, func() fyne.CanvasObject {
+		return pane.FormLayout("", d.host.Back, nil, append(d.BuildDocument(item, id), buttonsFor(d.Menu(item, id)[2:])...)...)
+	})
 }

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
@@ -23,6 +24,7 @@ func TestEditAgendaInPlace(t *testing.T) {
 			t.Fatalf("selected %q", b.UI.Meeting.SelectedItemID)
 		}
 		b.EditCell(digitalPlan, 1, " Đề án  06 ")
+		desktest.AdvanceTime(time.Second)
 		b.EditCell("Đề án 06", 3, "nhiều")
 		if !b.ShowsText(i18n.T("desk.minutes_range", meeting.MaxMinutes)) {
 			t.Error("no error for invalid minutes")
@@ -57,32 +59,33 @@ func TestInlineEditorSurvivesRemoteChangesWhileTyping(t *testing.T) {
 
 func TestAgendaTableWithKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Canvas.Focus(b.UI.agendaTable)
-		b.PressKeys(fyne.KeyDown, fyne.KeyDown)
-		b.UI.agendaTable.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyUp, Modifier: fyne.KeyModifierAlt})
-		if b.UI.Meeting.SelectedItemID != "i3" {
-			t.Errorf("selected %q", b.UI.Meeting.SelectedItemID)
+	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+		alt := func(key fyne.KeyName) {
+			b.UI.agenda.table.TypedShortcut(&desktop.CustomShortcut{KeyName: key, Modifier: fyne.KeyModifierAlt})
 		}
-		b.PressKeys(fyne.KeySpace, fyne.KeyDown, fyne.KeySpace, fyne.KeyDelete)
+		b.Canvas.Focus(b.UI.agenda.table)
+		b.PressKeys(fyne.KeyDown, fyne.KeyDown) // over the first item's document
+		alt(fyne.KeyUp)
+		b.PressKeys(fyne.KeyDown)
+		alt(fyne.KeyDown)
+		b.PressKeys(fyne.KeyDelete)
+		b.PressButton(i18n.T("common.remove"))
+		b.PressKeys(fyne.KeyEnd, fyne.KeyDelete)
 		b.PressButton(i18n.T("desk.delete_item"))
-		b.UI.Undo()
-		b.AssertCalls(meeting.MoveItem{ID: "i3", Before: "i2"}, meeting.RemoveItem{ID: "i3"}, meeting.RemoveItem{ID: "i4"},
-			meeting.RestoreItem{ID: "i4", Before: "i5"}, meeting.RestoreItem{ID: "i3", Before: "i4"})
+		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"}, meeting.MoveDocument{Item: "i2", Document: "b"},
+			meeting.RemoveDocument{Item: "i2", Document: "b"}, meeting.RemoveItem{ID: "i6"})
 	})
 }
 
-func TestSetPresenterOfSeveralItems(t *testing.T) {
+func TestDetailsChangeThePresenterAndTheUnit(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.TickRows(digitalPlan, "Kết luận phiên họp")
-		b.PressButton(i18n.T("desk.item_presenter"))
+		b.TapCard(digitalPlan)
+		b.OpenDropDown(i18n.T("desk.item_unit"))
+		b.PickOption("Sở Y tế")
+		b.OpenDropDown(i18n.T("desk.item_presenter"))
 		b.PickOption("Trần Anh Tuấn")
-		if items := b.Fake.View.Items; items[3].ReporterID != "tuan" || items[5].ReporterID != "tuan" {
+		if i := b.Fake.View.Items[3]; i.Unit != "Sở Y tế" || i.ReporterID != "tuan" {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
-		}
-		b.UI.Undo()
-		if items := b.Fake.View.Items; items[3].ReporterID != "" || items[5].ReporterID != "" {
-			t.Errorf("calls after one undo = %q", b.Fake.RecordedCalls)
 		}
 	})
 }

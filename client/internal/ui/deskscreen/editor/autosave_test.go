@@ -59,7 +59,7 @@ func TestConcurrentItemEdits(t *testing.T) {
 		b.AssertCalls(itemChange("i1", written, "Sở Y tế", 40))
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp C")
 		b.Fake.View.Form.Title = "Phiên họp của người khác"
 		b.Host.Refresh()

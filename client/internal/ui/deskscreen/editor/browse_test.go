@@ -13,7 +13,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
 		b.TapCard("Đề án chuyển đổi số")
-		b.PressButton(i18n.T("desk.add_documents"))
+		addDocuments(b, "desk.add_documents")
 		synctest.Wait()
 		b.TapCard("Kỳ họp tháng 11")
 		synctest.Wait()
@@ -27,7 +27,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		b.AssertCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i1", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
 		// The file chooser reopens in the folder that was used last. If a folder cannot be read, the chooser shows an
 		// error, and the user can still go to other folders.
-		b.PressButton(i18n.T("desk.add_documents"))
+		addDocuments(b, "desk.add_documents")
 		synctest.Wait()
 		b.PressButton("USB")
 		synctest.Wait()
@@ -47,7 +47,7 @@ func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
 		suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 			b.UI.options.FilePicker.Chooser, b.UI.options.FilePicker.LastFolder = desktest.FakeFileDialogWithBrowser{}, "/many"
 			b.TapCard("Đề án chuyển đổi số")
-			b.PressButton(i18n.T(button))
+			addDocuments(b, button)
 			synctest.Wait()
 			if button == "desk.add_documents" {
 				b.PressButton(i18n.T("files.all"))

@@ -8,37 +8,65 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/meetingedit"
-	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
-// openPageToFixPublishProblem opens the page on which the user can fix a problem found by the checks before
-// publishing. It always makes a visible change, so that the user sees a response to the tap.
-func (ed *Editor) openPageToFixPublishProblem(c admin.PublishProblem) {
+// NextStep implements shell.MeetingDesk.
+func (ed *Editor) NextStep() pane.Step {
+	v := ed.Meeting.View
+	lacks := func(key string) bool {
+		return slices.ContainsFunc(v.PublishProblems, func(p admin.PublishProblem) bool { return p.MessageKey == key })
+	}
+	switch {
+	case lacks("desk.lacking_chair"):
+		return pane.Step{Label: i18n.T("desk.step_people"), Missing: i18n.T("desk.lacking_chair"), Run: ed.choosePeople}
+	case lacks("desk.lacking_items"):
+		return pane.Step{Label: i18n.T("desk.step_agenda"), Missing: i18n.T("desk.lacking_items"), Run: func() { ed.show(ed.agendaTab); ed.openPastePage() }}
+	}
+	step := ed.invitations.NextStep()
+	if step.Run != nil && ed.shownTab != ed.invitationTab { // the secretary first sees who gets what
+		step.Label, step.Run = i18n.T("desk.step_send"), func() { ed.show(ed.invitationTab) }
+	}
+	if n := len(v.PublishProblems); n == 1 {
+		step.Missing = publishProblemText(v.PublishProblems[0])
+	} else if n > 1 {
+		step.Missing = i18n.T("desk.more_problems", publishProblemText(v.PublishProblems[0]), n-1)
+	}
+	return step
+}
+
+func (ed *Editor) choosePeople() {
+	ed.show(ed.peopleTab)
+	ed.participants.StartAdding()
+}
+
+// fixPublishProblem leads to the place where the user can fix a problem found by the checks before publishing.
+func (ed *Editor) fixPublishProblem(c admin.PublishProblem) {
 	switch {
 	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
-	case c.MessageKey == "desk.lacking_reporter" && len(c.Items) > 0:
-		ed.choosePresenter(c.Items[0])
-	case c.MessageKey == "desk.lacking_invitation":
-		ed.openGuestInvitations()
 	case len(c.Items) > 0:
-		ed.selectItemAndFocusAddFiles(ed.nextItemAfterSelection(c.Items))
+		ed.showItem(ed.nextItemAfterSelection(c.Items))
+	case c.MessageKey == "desk.lacking_invitation":
+		ed.showItem(ed.Meeting.SelectedItemID)
+		ed.Meeting.SetNotice(i18n.T("desk.invite_guests_help"))
 	case c.MessageKey == "desk.lacking_items":
-		ed.openNewItem()
+		ed.show(ed.agendaTab)
 	case c.MessageKey == "desk.lacking_rules":
 		ed.options.OnOpenRules()
 	case c.MessageKey == "desk.lacking_issuing":
 		ed.options.OnOpenIssuing(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_time":
 		ed.detailsForms.Open()
+	case c.MessageKey == "desk.lacking_unit_admin":
+		ed.participants.OpenInvitedUnits()
 	default:
-		ed.participantPages.OpenParticipantList()
+		ed.show(ed.peopleTab)
 	}
 }
 
@@ -57,56 +85,43 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 	return items[0]
 }
 
-// selectItemAndFocusAddFiles closes the pages that cover the editor, selects an agenda item and focuses the item's
-// add-files button. On a wide screen the item may already be visible, and the moved focus is then the only visible
-// response.
-func (ed *Editor) selectItemAndFocusAddFiles(id meeting.ItemID) {
-	h := ed.host
-	for ed.isCoveredByPage() && h.Stack.Back() {
-		continue
-	}
-	ed.selectItem(id)
-	if ed.isWide() && ed.documentsSection.AddFilesButton != nil {
-		pane.Focus(ed.documentsSection.AddFilesButton, ed.documentsSection.AddFilesButton)
-	}
-}
-
-// choosePresenter lets the user pick the presenter of an item, saves the choice and returns to the previous page.
-func (ed *Editor) choosePresenter(id meeting.ItemID) {
-	i, ok := ed.Meeting.FindItem(id)
-	if !ok || !i.CanReadDocuments {
-		return
-	}
-	h := ed.host
-	if ed.isAtLeast(minWidthForTable) && !ed.isCoveredByPage() {
-		ed.agendaTable.Edit(string(id), presenterColumn)
-		return
-	}
-	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(false), nil)
-	p.OnPick = func(who meeting.PersonID) {
-		h.Back()
-		ed.setPresenter([]string{string(id)}, who)
-	}
-	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
-	cancel := widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, h.Back)
-	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
-}
-
-// buildPublishProblemCards returns one card for each problem found by the checks before publishing. Not every problem
-// blocks publishing. Tapping a card opens the page where the user can fix that problem.
-func (ed *Editor) buildPublishProblemCards(list []admin.PublishProblem) []fyne.CanvasObject {
-	if len(list) == 0 {
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
-	}
-	objects := []fyne.CanvasObject{form.NewControlLabel(i18n.T("desk.checks"))}
-	for _, c := range list {
-		sub := ""
-		if c.BlocksPublishing {
-			sub = i18n.T("desk.check_blocks")
+// checks returns the invitation tab's list of what to check: before publishing what is missing, and afterwards the devices.
+func (ed *Editor) checks() display.Section {
+	v := ed.Meeting.View
+	isDraft := v.Phase == meeting.Draft && v.CanEdit
+	return display.Section{Model: []any{isDraft, v.PublishProblems, v.DocumentDeadline, v.DocumentDeadlinePassed, ed.readiness.counts}, Draw: func() []fyne.CanvasObject {
+		if !isDraft {
+			return ed.readiness.build()
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishProblemText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openPageToFixPublishProblem(c) }))
+		list := widget.Column(0)
+		for _, c := range v.PublishProblems {
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishProblemText(c), IsWaiting: c.BlocksPublishing}
+			if c.BlocksPublishing {
+				data.Subtitle = i18n.T("desk.check_blocks")
+			}
+			list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
+		}
+		if len(v.PublishProblems) == 0 {
+			list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
+		}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("desk.checks"), widget.StyleStrong), list, widget.NewText(documentDeadlineText(v), widget.StyleSecondary)}
+	}}
+}
+
+// documentDeadlineText gives the deadline for documents, or "". It adds a warning if the holidays of the deadline's year are
+// not known yet, because the date may then be wrong.
+func documentDeadlineText(v admin.MeetingEditorView) string {
+	if v.DocumentDeadline.IsZero() {
+		return ""
 	}
-	return objects
+	text := i18n.T("desk.due", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
+	if v.DocumentDeadlinePassed {
+		text = i18n.T("desk.overdue", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
+	}
+	if v.DeadlineUncertain {
+		text += ". " + i18n.T("vote.ahead.deadline_lunar")
+	}
+	return text
 }
 
 func publishProblemText(c admin.PublishProblem) string {

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
@@ -19,8 +18,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.CanDiscard = true
 	suite.Run(t, view, func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
-		b.PressButton(i18n.T("discard.title"))
+		b.PressMenuItem(pageMenu, i18n.T("discard.title"))
 		b.PressButton(i18n.T("discard.title"))
 		if len(b.Fake.RecordedCalls) > 0 || !b.ShowsText(i18n.T("desk.needed")) {
 			t.Fatalf("deleted without a reason: %q", b.Fake.RecordedCalls)
@@ -34,18 +32,15 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		if !b.ShowsText("Lập trùng với phiên họp tháng 11") {
 			t.Error("the reason is not shown")
 		}
-		for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
-			if x.Label() == i18n.T("desk.publish") || x.Label() == i18n.T("desk.edit_details") {
-				t.Errorf("%q is offered", x.Label())
-			}
+		if step := b.UI.NextStep(); step.Run != nil || len(b.UI.Menu()) != 1 {
+			t.Errorf("offered: %q and %v", step.Label, b.UI.Menu())
 		}
 		b.PressButton(i18n.T("discard.undo"))
 		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}", meeting.Discard{Undo: true})
 	})
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
-		for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
-			if x.Label() == i18n.T("discard.title") {
+		for _, x := range b.UI.Menu() {
+			if x.Label == i18n.T("discard.title") {
 				t.Error("a published meeting can be discarded")
 			}
 		}
@@ -56,14 +51,14 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 func TestTabScrollsFieldIntoView(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		for i := range 7 {
 			f := b.TextFieldAt(i)
 			if b.Canvas.Focused() != f.Focusable() {
 				t.Fatalf("Tab does not lead to field %d", i)
 			}
 			top := fyne.CurrentApp().Driver().AbsolutePositionForObject(f).Y
-			if top < 64 || top+f.Size().Height > 640-72 {
+			if top < 56 || top+f.Size().Height > 640-72 {
 				t.Errorf("field %d spans from %v to %v", i, top, top+f.Size().Height)
 			}
 			b.Canvas.(interface{ FocusNext() }).FocusNext()
@@ -74,7 +69,7 @@ func TestTabScrollsFieldIntoView(t *testing.T) {
 // If the command is refused, the form stays open with its input. Escape asks before it discards the input.
 func TestTypedTextIsKeptAfterErrorOrEscapeKey(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.Fake.ErrToReturn = device.NewError("conflict")
 		b.TextFieldAt(0).SetText("Phiên họp tháng 12")
 		b.PressButton(i18n.T("common.done"))

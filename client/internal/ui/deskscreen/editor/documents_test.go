@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/progress"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -52,16 +53,15 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 func TestManageItemDocuments(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
-		b.PressButton(i18n.T("desk.add_documents"))
+		addDocuments(b, "desk.add_documents")
 		b.PressButton(i18n.T("desk.dismiss_file"))
+		b.PressRowMenuItem("Tờ trình 12/TTr-STC", i18n.T("common.down"))
 		b.TapCard("Tờ trình 12/TTr-STC")
-		b.PressButton(i18n.T("common.down"))
-		b.PressButton(i18n.T("desk.rename"))
+		b.PressMenuItem("desk.row_actions", i18n.T("desk.rename"))
 		b.TextFieldAt(0).SetText("Tờ trình về dự toán")
 		b.PressButton(i18n.T("common.done"))
 		b.PressButton(i18n.T("desk.replace"))
-		b.TapCard("Phụ lục 1 Thu ngân sách")
-		b.PressButton(i18n.T("common.remove"))
+		b.PressRowMenuItem("Phụ lục 1 Thu ngân sách", i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls("attach Báo cáo.pdf to i2", "attach Phụ lục.pdf to i2", "cancel u2",
 			meeting.MoveDocument{Item: "i2", Document: "b"},
@@ -118,6 +118,11 @@ func TestDropFiles(t *testing.T) {
 		b.PressButton(i18n.N("desk.files_send", 1)) // the other file matches no item
 		b.AssertCalls("attach 3. Bao cao.pdf to i3")
 	})
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.ShowTab("agenda.people") // no item is in view
+		b.UI.DropFiles(uris[2:])
+		b.AssertCalls()
+	})
 	closed := desktest.DraftMeetingView()
 	closed.CanEdit, closed.CanAttachDocuments = false, false
 	suite.Run(t, closed, func(b harness) {
@@ -135,20 +140,13 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 	scan.ID, scan.Title, scan.AddedAfterClose = "scan", "Thông báo kết luận", true
 	closed.Items[0].Documents = append(slices.Clone(closed.Items[0].Documents), scan)
 	suite.Run(t, closed, func(b harness) {
-		b.TapCard(closed.Items[0].Title)
-		if !b.ShowsText(i18n.T("desk.add_documents")) {
-			t.Error("the add button is missing")
+		offers := func(rowID, key string) bool {
+			return slices.ContainsFunc(b.UI.agenda.rowMenu([]string{rowID}), func(i widget.MenuItem) bool { return i.Label == i18n.T(key) })
 		}
-		b.TapCard(closed.Items[0].Documents[0].Title)
-		if b.ShowsText(i18n.T("common.remove")) {
-			t.Error("a document of the meeting can be removed")
+		if !offers("i1", "desk.add_documents") || offers("i1", "common.edit") || offers("i1/a", "common.remove") || offers("i1/scan", "desk.replace") {
+			t.Error("a closed meeting offers the wrong actions")
 		}
-		b.Host.Stack.HandleEscape()
-		b.TapCard(scan.Title)
-		if b.ShowsText(i18n.T("desk.replace")) {
-			t.Error("a document of a closed meeting can be replaced")
-		}
-		b.PressButton(i18n.T("common.remove"))
+		b.PressRowMenuItem(scan.Title, i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls(meeting.RemoveDocument{Item: closed.Items[0].ID, Document: "scan"})
 	})
@@ -158,7 +156,7 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 func TestAddedNoticeWaitsForUploads(t *testing.T) {
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.selectItem("i2")
-		b.PressButton(i18n.T("desk.add_documents"))
+		addDocuments(b, "desk.add_documents")
 		b.Fake.View.Uploads = []admin.Upload{{ID: "up2", Item: "i2", Stage: admin.UploadSending}}
 		b.Host.Refresh()
 		desktest.AdvanceTime(3 * pane.NoticeDuration) // a slow upload
@@ -176,7 +174,7 @@ func TestFilesPickedForRestrictedItemStayThere(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
 		b.UI.selectItem("i5")
-		b.PressButton(i18n.T("desk.add_documents"))
+		addDocuments(b, "desk.add_documents")
 		synctest.Wait()
 		b.TapCard("Kỳ họp tháng 11")
 		synctest.Wait()

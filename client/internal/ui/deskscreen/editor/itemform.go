@@ -20,6 +20,12 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote, meeting.ItemOther}
+
+func itemKindLabels() []string {
+	return []string{i18n.T("desk.kind_report"), i18n.T("desk.kind_discuss"), i18n.T("desk.kind_decide"), i18n.T("desk.kind_vote"), i18n.T("desk.kind_other")}
+}
+
 // itemFields holds the fields of the agenda item form.
 type itemFields struct {
 	editor               *Editor
@@ -47,7 +53,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
 		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
-	x.editTracker.BaseValue, f.UseFullWidth = values, true
+	x.editTracker.BaseValue = values
 	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
 		x.restrictedParentItem = &p
 	}
@@ -107,7 +113,7 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	if x.restrictedParentItem != nil {
 		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
-	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.unit.Object(), widget.Column(0, x.presenter.Field)),
+	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
 		widget.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
 }
 

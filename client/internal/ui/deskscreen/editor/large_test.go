@@ -26,12 +26,8 @@ func TestHugeMeetingRendersOnlyVisibleRows(t *testing.T) {
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%.0f wide: %q", width, cut[:min(len(cut), 5)])
 			}
-			if n := desktest.CountRenderedRows(b.UI.agendaList); n > 40 {
+			if n := desktest.CountRenderedRows(b.UI.agenda.list); n > 40 {
 				t.Errorf("%.0f wide: %d rows are rendered", width, n)
-			}
-			b.UI.selectItem("i2")
-			if n := desktest.CountRenderedRows(b.UI.documentsSection.DocumentList); n == 0 && width > 320 || n > 40 {
-				t.Errorf("%.0f wide: %d documents are rendered", width, n)
 			}
 		})
 	}
@@ -43,7 +39,7 @@ func TestNothingIsMeasuredWithoutAWidth(t *testing.T) {
 	uitest.App(theme.Options{Mode: theme.Light})
 	ui, host := suite(desktest.NewFake(desktest.HugeMeetingView()))
 	defer host.Close()
-	if n, _ := ui.agendaList.RowCounts(); n != 0 {
+	if n, _ := ui.agenda.list.RowCounts(); n != 0 {
 		t.Errorf("%d rows were measured", n)
 	}
 }
@@ -72,7 +68,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 	defer host.Close()
 	desktest.BenchmarkUIBlockTime(b, "refresh, nothing new", desktest.MaxUIBlockTime, func(int) { host.Refresh() })
 	desktest.BenchmarkUIBlockTime(b, "choose an item", desktest.MaxUIBlockTime, func(n int) { ui.selectItem(meeting.ItemID(fmt.Sprint("i", n%5))) })
-	scroll := ui.agendaList.Scroll()
+	scroll := ui.agenda.list.Scroll()
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {

@@ -39,3 +39,13 @@ func (j joinedPanels) Close() {
 		p.Close()
 	}
 }
+
+// VotesPanel is the component of the editor that shows the votes of one item.
+type VotesPanel interface {
+	// Attach sets the stack on which the panel opens its pages.
+	Attach(stack *pane.Stack)
+	Object() fyne.CanvasObject
+	// Refresh shows the votes of an item and reports whether anything was rebuilt.
+	Refresh(meetingID string, item agenda.ItemRow) bool
+	Close()
+}

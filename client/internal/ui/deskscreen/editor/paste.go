@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/agendatext"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -59,24 +60,27 @@ func (ed *Editor) addItem(f admin.ItemForm) (meeting.ItemID, error) {
 }
 
 // newQuickAddField returns the field below the agenda table in which Enter adds an item.
-func (ed *Editor) newQuickAddField() *input.TextField {
-	f := input.NewTextField("", i18n.T("desk.quick_add"))
-	f.SetText(ed.quickAddText)
-	f.OnChanged = func(typed string) { ed.quickAddText = typed }
+func (a *agendaView) newQuickAddField() *input.TextField {
+	hint := i18n.T("desk.quick_add")
+	if filepicker.SupportsFileDrop() {
+		hint = i18n.T("desk.quick_add_or_drop")
+	}
+	f := input.NewTextField("", hint)
+	f.SetText(a.quickAddText)
+	f.OnChanged = func(typed string) { a.quickAddText = typed }
 	f.OnSubmitted = func(typed string) {
 		item := admin.ItemForm{Kind: meeting.ItemDiscuss}
 		if problem := cleanInto(&item.Title, typed, 1, meeting.MaxTitle); problem != "" {
 			f.SetError(problem)
-			ed.content.Refresh()
+			a.content.Refresh()
 			return
 		}
-		_, err := ed.addItem(item)
+		_, err := a.addItem(item)
 		if err == nil {
 			f.SetText("")
 		}
-		ed.Meeting.ShowCommandResult(err)
-		if s := ed.agendaList.Scroll(); s != nil && f.HasFocus() {
-			s.ScrollIntoView(f)
+		if a.Meeting.ShowCommandResult(err); f.HasFocus() {
+			a.scroll.ScrollIntoView(f)
 		}
 	}
 	return f
@@ -97,12 +101,12 @@ type pastePage struct {
 // openPastePage opens the page, filled from the clipboard if that seems to hold an agenda.
 func (ed *Editor) openPastePage() {
 	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 5), problems: pane.NewComponent(),
-		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4}, table.Column{Title: i18n.T("desk.item_presenter"), Width: 170, Stretch: 1},
+		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4, Wraps: true}, table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Stretch: 1, Wraps: true},
 			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{Title: i18n.T("desk.item_unit"), Width: 150, Stretch: 1})}
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
 	p.text.OnChanged, p.text.OnCancelled, p.text.OnSubmitted = p.parse, ed.host.Back, func(string) { p.add() }
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton)
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton)
 	p.page = pane.WideLayout(i18n.T("desk.paste_agenda"), ed.host.Back, widget.Column(8, p.problems.Object(), buttons),
 		widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary), p.text, p.preview)
 	p.refreshPreview()

@@ -25,8 +25,7 @@ func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 			{Person: person, DeviceReport: done},
 			{Person: "not-invited", Online: true, DeviceReport: done},
 		}
-		desktest.AdvanceTime(readinessPollInterval)
-		b.Host.Refresh()
+		b.ShowTab("desk.tab_invitation")
 		b.Canvas.(test.WindowlessCanvas).Resize(fyne.NewSize(1024, 768))
 		if !slices.ContainsFunc(uitest.VisibleElements(b.Canvas), func(e uitest.Element) bool { return strings.Contains(e.Text, i18n.T("desk.devices_ready", 1, 3)) }) {
 			t.Error("the count is not on the first screen")
@@ -44,6 +43,7 @@ func TestCancelledMeetingShowsNoReplies(t *testing.T) {
 		v := desktest.ViewWithInvitationReplies()
 		v.CancellationReason = reason
 		suite.Run(t, v, func(b harness) {
+			b.ShowTab("desk.tab_invitation")
 			if got := b.ShowsText(i18n.T("rsvp.list")); got != want {
 				t.Errorf("cancellation reason %q: replies shown = %t", reason, got)
 			}

@@ -14,7 +14,7 @@ import (
 
 // Every kind of edit can be undone and redone.
 func TestUndo(t *testing.T) {
-	assertUndoable := suite.NewUndoRedoChecker(func(b harness) { b.TapIconButton(i18n.T("common.undo")) }, func(b harness) { b.TapIconButton(i18n.T("common.redo")) })
+	assertUndoable := suite.NewUndoRedoChecker(func(b harness) { b.UI.Undo() }, func(b harness) { b.UI.Redo() })
 	details := func(place string) meeting.Describe {
 		return description("Phiên họp thường kỳ tháng 11", place)
 	}
@@ -27,7 +27,7 @@ func TestUndo(t *testing.T) {
 		[]any{meeting.MoveItem{ID: "i3", Parent: "i2"}}, []any{meeting.MoveItem{ID: "i3", Before: "i4"}},
 		[]any{meeting.MoveItem{ID: "i3", Parent: "i2"}})
 	assertUndoable(t, "details", func(b harness) {
-		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp B")
 		b.PressButton(i18n.T("common.done"))
 	}, []any{details("Phòng họp B")}, []any{details("Phòng họp A, Trụ sở Ủy ban nhân dân thành phố")}, []any{details("Phòng họp B")})
@@ -75,13 +75,12 @@ func TestNothingToUndo(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.ErrToReturn = device.NewError("forbidden")
 		b.UI.moveItemOneStep("i2", sortable.Up)
-		b.TapIconButton(i18n.T("common.undo"))
+		b.UI.Undo()
 		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"})
 	})
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
-		b.UI.openPublishPage()
-		b.PressButton(i18n.T("desk.publish"))
+		send(b, "desk.send_as_is")
 		b.UI.Undo()
 		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"}, meeting.Publish{})
 		if !b.ShowsText(i18n.T("desk.undo_not", i18n.T("desk.did_publish"))) {
@@ -149,7 +148,7 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.View.Form
-		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp C")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.Fake.View.Form.Title, b.Fake.View.Form.Place = "Phiên họp của người khác", "Phòng họp D"

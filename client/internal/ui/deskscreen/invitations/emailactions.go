@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -24,7 +23,7 @@ import (
 
 // sendInvitationEmails sends invitation e-mails. The list then shows their delivery status.
 func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
-	inv.lastActionMessage, request.ID = "", cmp.Or(request.ID, uuid.NewString())
+	request.ID = cmp.Or(request.ID, uuid.NewString())
 	inv.loadStatus(protocol.MailInvitations.With(request, inv.meeting.ID), nil)
 }
 
@@ -34,14 +33,9 @@ func (inv *Pages) confirmAndWithdrawInvitations() {
 		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
 }
 
-func (inv *Pages) setNotice(message string) {
-	inv.lastActionMessage = message
-	inv.host.Refresh()
-}
-
 // downloadPhoneList saves the participants' phone list on the device.
 func (inv *Pages) downloadPhoneList() {
-	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("emails.phones_file"), inv.setNotice)
+	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("emails.phones_file"))
 }
 
 // openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
@@ -54,7 +48,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		}
 		return inv.status.Value.People[n], true
 	}
-	h.Push(func() (any, bool) {
+	h.PushPanel(func() (any, bool) {
 		p, ok := find()
 		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
 	}, func() fyne.CanvasObject {
@@ -76,7 +70,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!inv.status.IsPending())
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
-		if inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
+		if inv.isAvailable() && inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
 		if inv.services.Agenda.Meetings().CanAdminister {
@@ -87,7 +81,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
 		}
 		message := []fyne.CanvasObject{widget.NewText(i18n.T("emails.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
-		return pane.WideLayout(inv.title(), h.Back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), deskui.PanelsSideBySide(objects, message))
+		return pane.FormLayout(i18n.T("desk.column_delivery"), h.Back, pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...), append(objects, message...)...)
 	})
 }
 
@@ -119,7 +113,7 @@ func (inv *Pages) editContact(invitee protocol.Invitee) {
 	inv.latestContactEditNumber++
 	seq := inv.latestContactEditNumber
 	pane.Fetch(inv.host, protocol.ListContacts.At(), func(found protocol.Contacts, err error) {
-		if seq != inv.latestContactEditNumber || !inv.pageOpen {
+		if seq != inv.latestContactEditNumber || !inv.isShown {
 			return
 		}
 		if inv.status.Err = err; err == nil {

@@ -23,5 +23,5 @@ func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 	}
 	retry := widget.NewButton(i18n.N("emails.retry_all", len(request.People)), widget.ButtonTinted, func() { inv.sendInvitationEmails(request) }).WithIcon(icons.RefreshCw)
 	retry.SetEnabled(!inv.status.IsPending())
-	return []fyne.CanvasObject{retry}
+	return []fyne.CanvasObject{widget.NewWrappingRow(0, retry)}
 }

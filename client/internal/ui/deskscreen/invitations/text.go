@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
@@ -23,20 +22,19 @@ import (
 type invitationTextPage struct {
 	*Pages
 	document                 pane.Remote[protocol.ReportText]
-	lastActionMessage        string // result of the last action
 	fingerprintAtLastRequest string // invitationFingerprint at the last request
 }
 
-// OpenInvitationText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
-func (inv *Pages) OpenInvitationText() {
+// openText shows the invitation, with buttons to copy it or to download it as a document or calendar entry.
+func (inv *Pages) openText() {
 	p := &invitationTextPage{Pages: inv}
-	inv.host.Push(func() (any, bool) {
+	inv.host.PushPanel(func() (any, bool) {
 		v := inv.meeting.View
 		if current := invitationFingerprint(v); v.Exists && current != p.fingerprintAtLastRequest {
 			p.fingerprintAtLastRequest = current
 			p.load()
 		}
-		return []any{v.Form, p.text(), device.ErrorCode(p.document.Err), p.lastActionMessage}, v.Exists
+		return []any{v.Form, p.text(), device.ErrorCode(p.document.Err), inv.meeting.NoticesModel()}, v.Exists
 	}, p.build)
 }
 
@@ -87,11 +85,6 @@ func plainText(t protocol.ReportText) string {
 // stylesThatStartSection is the set of paragraph styles that begin a new section of the invitation text.
 var stylesThatStartSection = map[string]bool{"title": true, "heading": true, "signature": true, "recipients": true}
 
-func (p *invitationTextPage) notify(message string) {
-	p.lastActionMessage = message
-	p.host.Refresh()
-}
-
 func (p *invitationTextPage) build() fyne.CanvasObject {
 	title, back := i18n.T("desk.invitation"), p.host.Back
 	switch {
@@ -100,68 +93,41 @@ func (p *invitationTextPage) build() fyne.CanvasObject {
 		if device.ErrorCode(p.document.Err) == session.CodeNetwork {
 			reason = i18n.T("desk.invitation_offline")
 		}
-		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { p.load(); p.notify("") }).WithIcon(icons.RefreshCw)
-		return pane.FormLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, retry)), widget.NewText(i18n.T("reports.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
+		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, p.load).WithIcon(icons.RefreshCw)
+		return pane.FormLayout(title, back, widget.DialogButtons(retry), widget.NewText(i18n.T("reports.text_failed"), widget.StyleHeading), widget.NewText(reason, widget.StyleBody))
 	case p.text() == "":
 		return pane.FormLayout(title, back, nil, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil))
 	}
-	var notices []fyne.CanvasObject
-	if p.lastActionMessage != "" {
-		notices = append(notices, lastActionBanner(p.lastActionMessage))
-	}
-	return pane.WideLayout(title, back, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, p.buttons()...), notices...),
+	return pane.WideLayout(title, back, pane.FooterWithNotices(widget.DialogButtons(p.buttons()...), p.meeting.Notices()...),
 		widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(p.text(), widget.StyleBody)))
 }
 
-func (p *invitationTextPage) buttons() []fyne.CanvasObject {
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.ButtonFilled, func() {
-		fyne.CurrentApp().Clipboard().SetContent(p.text())
-		p.recordDocumentCopy()
-		p.notify(i18n.T("desk.copied"))
-	}).WithIcon(icons.Copy)}
-	if p.host.Save == nil {
-		return buttons
+func (p *invitationTextPage) buttons() (buttons []fyne.CanvasObject) {
+	add := func(key string, download func()) {
+		if p.host.Save != nil {
+			buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, download).WithIcon(icons.Download))
+		}
 	}
-	add := func(key string, icon icons.Name, onTapped func()) {
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, onTapped).WithIcon(icon))
-	}
-	add("reports.pdf", icons.Download, func() { p.downloadInvitationDocument("pdf", p.notify) })
-	add("reports.word", icons.Download, func() { p.downloadInvitationDocument("docx", p.notify) })
-	if !p.meeting.View.Form.Starts.IsZero() {
-		add("desk.invitation_ics", icons.Calendar, func() {
-			p.download(protocol.GetMeetingCalendar.At(p.meeting.ID), i18n.T("invitation.file"), func(result string) {
-				p.reloadStatus() // the server has recorded the download
-				p.notify(result)
-			})
+	for _, format := range []struct{ key, extension string }{{"reports.pdf", ".pdf"}, {"reports.word", ".docx"}} {
+		add(format.key, func() {
+			p.recordDocumentCopy()
+			p.download(protocol.GetReport.At(p.meeting.ID, protocol.ReportInvitation+format.extension), "")
 		})
 	}
-	if !p.status.Value.Mail { // otherwise the button is on the e-mail page
-		add("emails.phones", icons.Download, func() { p.download(protocol.GetPhoneList.At(p.meeting.ID), i18n.T("emails.phones_file"), p.notify) })
+	if !p.meeting.View.Form.Starts.IsZero() {
+		add("desk.invitation_ics", func() { p.download(protocol.GetMeetingCalendar.At(p.meeting.ID), i18n.T("invitation.file")) })
 	}
-	return buttons
+	return append(buttons, widget.NewButton(i18n.T("desk.invitation_copy"), widget.ButtonFilled, func() {
+		fyne.CurrentApp().Clipboard().SetContent(p.text())
+		p.meeting.ShowUndoNotice(i18n.T("desk.copied"))
+		p.recordDocumentCopy()
+	}).WithIcon(icons.Copy))
 }
 
-// downloadInvitationDocument downloads the invitation as a generated document, for signing or editing.
-func (inv *Pages) downloadInvitationDocument(format string, notify func(text string)) {
-	inv.recordDocumentCopy()
-	inv.download(protocol.GetReport.At(inv.meeting.ID, protocol.ReportInvitation+"."+format), "", notify)
-}
-
-// download saves a file on the device, and passes the outcome to notify. An empty name means the server's.
-func (inv *Pages) download(request protocol.Request[protocol.File], name string, notify func(text string)) {
+// download saves a file on the device. An empty name means the server's.
+func (inv *Pages) download(request protocol.Request[protocol.File], name string) {
 	inv.host.Download(request, name, func(err error) {
-		if err != nil {
-			notify(i18n.ErrorMessage(err))
-		} else {
-			notify("") // Host.Save has said where the file is
-		}
+		inv.reloadStatus() // the server records some downloads
+		inv.meeting.ShowCommandResult(err)
 	})
-}
-
-// lastActionBanner shows the result of a page's last action, which is either the confirmation of a copy or an error.
-func lastActionBanner(message string) fyne.CanvasObject {
-	if message == i18n.T("desk.copied") {
-		return widget.NewBanner(widget.BannerSuccess, message, "", nil)
-	}
-	return widget.NewBanner(widget.BannerError, message, "", nil)
 }

@@ -37,7 +37,7 @@ Nơi nhận:
 
 func showInvitationOffline(b harness) {
 	b.Fake.ErrToReturn = device.NewError("network")
-	b.UI.OpenInvitationText()
+	b.UI.openText()
 }
 
 func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
@@ -57,7 +57,7 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.HoldRequests = true
-		b.UI.OpenInvitationText()
+		b.UI.openText()
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("common.loading")) {
 			t.Error("the loading state is not shown")
@@ -83,7 +83,7 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			saved = name + " " + string(data)
 			done(nil)
 		}
-		b.UI.OpenInvitationText()
+		b.UI.openText()
 		b.PressButton(i18n.T("desk.invitation_copy"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != fakeServerInvitationText || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
@@ -94,10 +94,6 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 		}
 		b.PressButton(i18n.T("desk.invitation_ics"))
 		if saved != "giay-moi.ics /v1/meetings/m/calendar" {
-			t.Errorf("saved: %q", saved)
-		}
-		b.PressButton(i18n.T("emails.phones")) // shown here if the room has no mail server
-		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved: %q", saved)
 		}
 	})

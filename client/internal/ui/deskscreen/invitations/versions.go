@@ -37,19 +37,6 @@ func describeHeldVersion(invitee protocol.Invitee) string {
 	return cmp.Or(describeChanges(invitee.Changes), i18n.T("emails.old"))
 }
 
-// OutdatedBanner returns a warning for the top of the editor if anybody holds an old invitation, and nil otherwise. It
-// depends on EmailCardModel.
-func (inv *Pages) OutdatedBanner() []fyne.CanvasObject {
-	message, holders := i18n.T("emails.old"), inv.countEmails("old")
-	if !inv.isAvailable() || holders == 0 && len(inv.outdatedCopyBanners()) == 0 {
-		return nil
-	}
-	if holders > 0 {
-		message = i18n.N("emails.old_count", holders)
-	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, message, i18n.T("emails.update"), inv.OpenEmails)}
-}
-
 // outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
 // After a cancellation only the short text can be taken again, so the other forms are omitted once that is current.
 func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
@@ -84,7 +71,7 @@ func textMessageFor(status protocol.Invitations, person meeting.PersonID) string
 func (inv *Pages) copyTextMessage(person meeting.PersonID) {
 	clipboard, copied := fyne.CurrentApp().Clipboard(), textMessageFor(inv.status.Value, person)
 	clipboard.SetContent(copied)
-	inv.lastActionMessage = i18n.T("desk.copied")
+	inv.meeting.ShowUndoNotice(i18n.T("desk.copied"))
 	taken := protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: person}
 	inv.loadStatus(protocol.AddInvitationCopy.With(taken, inv.meeting.ID), func(found protocol.Invitations) {
 		if recorded := textMessageFor(found, person); recorded != copied {

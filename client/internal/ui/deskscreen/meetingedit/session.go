@@ -24,11 +24,8 @@ type Session struct {
 	RefusalCode     string // error code of the last command that has no form of its own
 	FileDropMessage string // message about the last file drop
 	History         UndoHistory
-	// IsEditorClosedOrCovered is true after the user has left this meeting's editor, and also while the editor of
-	// another meeting is open on top of it.
-	IsEditorClosedOrCovered bool
-	commands                device.Submitter
-	loadView                func(meetingID string) admin.MeetingEditorView
+	commands        device.Submitter
+	loadView        func(meetingID string) admin.MeetingEditorView
 }
 
 // New creates the editing session of a meeting. The load function must return the meeting's current view model. Call

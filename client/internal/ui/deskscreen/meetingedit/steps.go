@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -66,13 +65,13 @@ func (m *Session) inSequence(commands []func() error) func() error {
 // NoticesModel returns everything that Notices depends on.
 func (m *Session) NoticesModel() any {
 	v := m.View
-	return []any{v.Status.ConnState, v.Status.EndErrorCode, v.CanEdit, m.RefusalCode, m.FileDropMessage, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
+	return []any{v.CanEdit, m.RefusalCode, m.FileDropMessage, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
 }
 
-// Notices returns the banners for the bottom of a page: the connection state, the last refusal, the message about
+// Notices returns the banners for the bottom of a page: the last refusal, the message about
 // dropped files, and the last step with its undo button.
 func (m *Session) Notices() []fyne.CanvasObject {
-	banners := deskui.ConnectionBanners(m.View.Status)
+	var banners []fyne.CanvasObject
 	if m.RefusalCode != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.Refusal(m.RefusalCode), i18n.T("common.close"), func() { m.ShowCommandResult(nil) }))
 	}

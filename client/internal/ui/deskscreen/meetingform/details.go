@@ -1,17 +1,12 @@
 package meetingform
 
 import (
-	"fyne.io/fyne/v2"
-
-	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -38,15 +33,6 @@ func (d *DetailsForms) openDiscardForm() {
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
-}
-
-// BuildDiscardedDraftPanel shows who deleted the draft and why, with a button to restore it.
-func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
-	v := d.meeting.View.DraftDeletion
-	at := v.At.Local()
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
-		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.DeletedBy, datefmt.Time(at)+" "+datefmt.Date(at)), widget.StyleSecondary),
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.ButtonFilled, func() { d.meeting.ShowCommandResult(d.meeting.Submit(meeting.Discard{Undo: true})) }).WithIcon(icons.Undo2)))).WithColors(theme.CardBackground, theme.NegativeColor)
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
@@ -94,14 +80,6 @@ func (d *DetailsForms) Open() {
 	objects := x.objects()
 	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
 		objects = append(x.organizerFields(), x.title.Field, x.kind.Object(), x.formOfAddress.Object(i18n.T("desk.address")), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
-	}
-	if d.meeting.View.CanDiscard {
-		objects = append(objects, widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.ButtonDestructive, func() {
-			if x.form.Flush() {
-				x.form.Close()
-				d.openDiscardForm()
-			}
-		}).WithIcon(icons.Trash2))))
 	}
 	x.form.Open(i18n.T("desk.details"), i18n.T("common.done"), objects...)
 }

@@ -4,10 +4,20 @@
 package meetingform
 
 import (
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // Services holds the feature services that the package uses.
@@ -76,4 +86,32 @@ func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 	}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects(unfinished.component.Object())...)
 	unfinished.refresh()
+}
+
+// OpenFromList opens the form for a new meeting or, with isCopy, first the list of the meetings that the user can copy.
+func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
+	own := func(rows []agenda.MeetingRow) []agenda.MeetingRow {
+		return slices.DeleteFunc(rows, func(m agenda.MeetingRow) bool {
+			return !m.IsInCurrentRoom() || !slices.Contains(m.Roles, meeting.Secretary)
+		})
+	}
+	if !isCopy {
+		mf.OpenNewMeetingForm(own(slices.Clone(v.Past)))
+		return
+	}
+	sources, list := own(slices.Concat(v.Past, v.Running, v.Upcoming)), table.NewRegister()
+	rows := make([]table.Row, len(sources))
+	for i, m := range sources {
+		when := table.Cell{Text: form.FormatDate(m.Starts), SortKey: table.TimeKey(m.Starts)}
+		rows[i] = table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: m.Title}, when}}
+	}
+	list.Table.OnActivated = func(id string) {
+		i, _ := strconv.Atoi(id)
+		mf.host.Back()
+		mf.OpenCopyMeetingForm(sources[i], false)
+	}
+	list.Empty = func() fyne.CanvasObject { return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil) }
+	list.Set([]table.Column{{Title: i18n.T("schedule.meeting"), Width: 200, Stretch: 1, Wraps: true}, {Title: i18n.T("schedule.time"), Width: 130}}, rows)
+	help := widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)
+	mf.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.copy_from"), mf.host.Back, help, list.Object())})
 }

@@ -16,43 +16,51 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ScheduleModel returns the data that BuildScheduleSection depends on.
-func (d *DetailsForms) ScheduleModel() any {
+// NoticesModel returns the data that Notices depends on.
+func (d *DetailsForms) NoticesModel() any {
 	v := d.meeting.View
-	return []any{v.CancellationReason, v.Conflicts, v.LateAdvanceVotes, v.CanCancel, v.CanReschedule}
+	return []any{v.DraftDeletion, v.Conflicts, v.LateAdvanceVotes}
 }
 
-// BuildScheduleSection returns why the meeting was cancelled, its conflicts, and the buttons that reschedule or cancel
-// it. onChanged is called after either has succeeded, to show who has been notified.
-func (d *DetailsForms) BuildScheduleSection(onChanged func()) (objects []fyne.CanvasObject) {
+// Notices returns banners for a deleted draft, for conflicts, and for advance votes that end too late.
+func (d *DetailsForms) Notices() []fyne.CanvasObject {
 	v := d.meeting.View
-	if v.CancellationReason != "" {
-		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("schedule.cancelled"), widget.StyleHeading),
-			widget.NewText(i18n.T("rsvp.because", v.CancellationReason), widget.StyleBody))).WithColors(theme.CardBackground, theme.NegativeColor))
+	if deleted := v.DraftDeletion; !deleted.At.IsZero() {
+		at := deleted.At.Local()
+		text := i18n.JoinWithDots(i18n.T("discard.done"), deleted.Reason, deleted.DeletedBy, datefmt.Time(at)+" "+datefmt.Date(at))
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, text, i18n.T("discard.undo"), func() {
+			d.meeting.ShowCommandResult(d.meeting.Submit(meeting.Discard{Undo: true}))
+		})}
 	}
-	objects = append(objects, ConflictBanners(v.Conflicts)...)
+	banners := conflictBanners(v.Conflicts)
 	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
 		deadline := vote.Deadline.Local()
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)), "", nil))
+		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)), "", nil))
 	}
-	var buttons []fyne.CanvasObject
+	return banners
+}
+
+// Menu returns the actions that reschedule, cancel or delete the meeting. onChanged is called after one of the first two has
+// succeeded, to show who has been notified.
+func (d *DetailsForms) Menu(onChanged func()) (out []widget.MenuItem) {
+	v := d.meeting.View
 	if v.CanReschedule {
-		buttons = append(buttons, widget.NewButton(i18n.T("schedule.move"), widget.ButtonTinted, func() { d.OpenRescheduleForm(onChanged) }).WithIcon(icons.Calendar))
+		out = append(out, widget.MenuItem{Icon: icons.Calendar, Label: i18n.T("schedule.move"), Run: func() { d.OpenRescheduleForm(onChanged) }})
 	}
 	if v.CanCancel {
-		buttons = append(buttons, widget.NewButton(i18n.T("schedule.cancel"), widget.ButtonTinted, func() { d.openCancelForm(onChanged) }).WithIcon(icons.X))
+		out = append(out, widget.MenuItem{Icon: icons.X, Label: i18n.T("schedule.cancel"), Run: func() { d.openCancelForm(onChanged) }})
 	}
-	if len(buttons) > 0 {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	if v.CanDiscard {
+		out = append(out, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("discard.title"), Run: d.openDiscardForm})
 	}
-	return objects
+	return out
 }
 
 // maxConflictBanners limits the warnings that are shown together.
 const maxConflictBanners = 3
 
-// ConflictBanners returns a warning for each of the first few conflicts.
-func ConflictBanners(conflicts []admin.ScheduleConflict) (out []fyne.CanvasObject) {
+// conflictBanners returns a warning for each of the first few conflicts.
+func conflictBanners(conflicts []admin.ScheduleConflict) (out []fyne.CanvasObject) {
 	for _, c := range conflicts[:min(len(conflicts), maxConflictBanners)] {
 		var lines []string
 		if c.SamePlace {
@@ -81,7 +89,7 @@ func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string
 			if len(conflicts) == 0 {
 				return nil
 			}
-			return widget.Column(8, ConflictBanners(conflicts)...)
+			return widget.Column(8, conflictBanners(conflicts)...)
 		}) {
 			x.form.Refresh()
 		}
@@ -106,7 +114,7 @@ func addReasonInput(f *form.Form) *form.Input {
 
 func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f := form.New(d.forms.host, "cancel", d.meeting.ID)
-	f.UseFullWidth, f.DismissLabel = true, i18n.T("common.back")
+	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
 	f.Save = func() error {
 		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},
@@ -123,7 +131,7 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 	old := d.meeting.View.Form
 	f := form.New(d.forms.host, "reschedule", d.meeting.ID)
-	f.UseFullWidth, f.DismissLabel = true, i18n.T("common.back")
+	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
 	x := addScheduleInputs(d.forms, f, old)
 	f.OnModelChange = x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)

@@ -13,46 +13,48 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 // rosterPanelWidth is the width of the roster beside the participants, at 100 % scale.
 const rosterPanelWidth = 460
 
-// listPage is the table of a meeting's participants. On a wide screen, the roster from which to add people is beside
-// it.
-type listPage struct {
+// listTab is the table of a meeting's participants. On a wide screen, the roster from which to add people is beside it.
+type listTab struct {
 	*Pages
-	content, header, actions, notices *pane.Component
-	table                             *table.Table
-	roster                            *rosterPanel // nil unless it is shown beside the table
+	content          *pane.Component
+	toolbar, notices *pane.Component
+	table            *table.Table
+	roster           *rosterPanel // nil unless it is shown beside the table
 }
 
-// OpenParticipantList lists the participants of the meeting.
-func (pp *Pages) OpenParticipantList() {
-	l := &listPage{Pages: pp, content: pane.NewSpaceFillingComponent(), header: pane.NewComponent(), actions: pane.NewComponent(), notices: pane.NewComponent(),
-		table: table.New(table.Column{})}
-	if l.refresh() {
-		pp.host.Stack.Push(pane.Page{Object: l.content.Object(), Refresh: l.refresh, Undo: pp.meeting.Undo, Redo: pp.meeting.Redo})
+// NewTab returns the tab that lists the participants. Call it once.
+func (pp *Pages) NewTab() pane.Tab {
+	pp.tab = &listTab{Pages: pp, content: pane.NewSpaceFillingComponent(), toolbar: pane.NewComponent(), notices: pane.NewComponent(), table: table.New(table.Column{})}
+	pp.tab.table.IsSortable, pp.tab.table.Menu = true, pp.tab.menu
+	return pp.tab
+}
+
+// StartAdding puts the cursor into the search of the roster, which opens first in a narrow window. The tab must be shown.
+func (pp *Pages) StartAdding() {
+	if r := pp.tab.roster; r != nil {
+		pane.Focus(pp.host.Stack.Object(), r.search.Focusable())
+	} else {
+		pp.addPeople()
 	}
 }
 
-func (l *listPage) refresh() bool {
-	v := l.meeting.View
-	l.content.RebuildIfChanged(v.CanEdit, func() fyne.CanvasObject {
-		return pane.PageLayout(i18n.T("desk.people"), l.host.Back, nil, widget.WithNotices(pane.NewResponsive(l.build), l.notices.Object()))
-	})
-	changed := l.refreshList()
-	if l.roster != nil {
-		changed = l.roster.refresh() || changed
-	}
-	if l.notices.RebuildIfChanged(l.meeting.NoticesModel(), func() fyne.CanvasObject { return pane.BannerStack(l.meeting.Notices()) }) || changed {
+func (l *listTab) Object() fyne.CanvasObject { return l.content.Object() }
+
+func (l *listTab) Refresh() {
+	l.content.RebuildIfChanged(l.meeting.View.CanEdit, func() fyne.CanvasObject { return pane.NewResponsive(l.build) })
+	if changed := l.refreshList(); l.roster != nil && l.roster.refresh() || changed {
 		l.content.Object().Refresh()
 	}
-	return v.Exists
 }
 
-func (l *listPage) build(wide bool) fyne.CanvasObject {
-	l.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 150, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
+func (l *listTab) build(wide bool) fyne.CanvasObject {
+	l.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 190, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
 		table.Column{Title: i18n.T("desk.column_role"), Width: 200, Stretch: 1})
 	l.table.OnSelectionChanged, l.table.OnActivated, l.table.OnDelete, l.roster = nil, nil, nil, nil
 	if l.meeting.View.CanEdit {
@@ -67,33 +69,27 @@ func (l *listPage) build(wide bool) fyne.CanvasObject {
 		}
 	}
 	l.refreshList()
-	scroll := widget.NewScroll(widget.WithPadding(16, 12, widget.Column(8, l.header.Object(), l.table)))
+	scroll := widget.NewScroll(widget.Column(0, l.table))
 	l.table.SetParentScroll(scroll)
-	list := widget.NewTopMiddleBottomLayout(nil, scroll, l.actions.Object())
+	list := widget.NewBar(widget.NewTopMiddleBottomLayout(l.toolbar.Object(), widget.WithNotices(scroll, l.notices.Object()), nil))
 	if l.roster == nil {
 		return list
 	}
 	return pane.WithSidebar(list, l.roster.object, rosterPanelWidth)
 }
 
-// refreshList updates the participants' half of the page and reports whether it changed.
-func (l *listPage) refreshList() bool {
+// refreshList updates the participants' half of the tab and reports whether it changed.
+func (l *listTab) refreshList() bool {
 	v := l.meeting.View
-	changed := l.header.RebuildIfChanged([]any{v.People, v.CanEdit, l.roster == nil, v.MemberUpdates}, func() fyne.CanvasObject {
+	changed := l.notices.RebuildIfChanged([]any{v.People, v.CanEdit, v.MemberUpdates}, func() fyne.CanvasObject {
 		l.table.SetRows(l.rows())
-		header := widget.Row(theme.Gap, 0, widget.WithPadding(0, 8, widget.NewText(l.meeting.ParticipantSummary(), widget.StyleStrong)))
-		if v.CanEdit && l.roster == nil {
-			header.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonFilled, l.addPeople).WithIcon(icons.Plus))
-		}
-		if banner := l.memberUpdateBanner(); banner != nil {
-			return widget.Column(8, banner, header)
-		}
-		return header
+		return l.memberUpdateBanner()
 	})
-	return l.actions.RebuildIfChanged([]any{len(l.table.Selection()) > 0, v.CanEdit, l.services.RoomAdmin.People().CanEditLists, len(v.InvitedUnits)}, l.buildActions) || changed
+	model := []any{l.meeting.ParticipantSummary(), len(l.table.Selection()), v.CanEdit, l.roster == nil, len(v.InvitedUnits)}
+	return l.toolbar.RebuildIfChanged(model, l.buildToolbar) || changed
 }
 
-func (l *listPage) rows() []table.Row {
+func (l *listTab) rows() []table.Row {
 	var labels, details []string
 	for _, o := range rolePresetOptions() {
 		labels, details = append(labels, o.Label), append(details, o.Detail)
@@ -102,12 +98,12 @@ func (l *listPage) rows() []table.Row {
 	for i, p := range l.meeting.View.People {
 		role := table.Cell{Text: rolesText(p.Participant), Options: labels, OptionDetails: details}
 		if p.HasRole(meeting.Chair) || p.HasRole(meeting.Secretary) {
-			role.Color, role.Bold = theme.AccentColor, true
+			role.Color = theme.AccentColor
 		}
 		if l.meeting.View.CanEdit {
 			role.OnChoose = func(preset int) { l.setRoles(l.participants([]string{string(p.Person)}), rolePresets[preset]) }
 		}
-		rows[i] = table.Row{ID: string(p.Person), Cells: []table.Cell{{Text: p.Name, Bold: true}, {Text: l.participantDetails(p)}, role}}
+		rows[i] = table.Row{ID: string(p.Person), Cells: []table.Cell{{Text: p.Name, SortKey: text.NameSortKey(p.Name)}, {Text: l.participantDetails(p)}, role}}
 	}
 	return rows
 }
@@ -133,42 +129,50 @@ func (pp *Pages) participants(ids []string) (out []admin.ParticipantRow) {
 	return out
 }
 
-// buildActions builds the buttons below the table. They are not above it, where they would move the rows when they
-// appear.
-func (l *listPage) buildActions() fyne.CanvasObject {
-	if !l.meeting.View.CanEdit {
-		return nil
+// buildToolbar builds one row whose height does not depend on the selection, so that selecting moves no row.
+func (l *listTab) buildToolbar() fyne.CanvasObject {
+	v, buttons := l.meeting.View, widget.NewWrappingRow(6)
+	if v.CanEdit && l.roster == nil {
+		buttons.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonTinted, l.addPeople).WithIcon(icons.Plus))
 	}
-	var buttons []fyne.CanvasObject
-	if len(l.table.Selection()) > 0 {
-		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
-		roles.OnTapped = func() {
-			dropdown.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(roles)
+	if v.CanEdit {
+		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonTinted, l.showRoles).WithIcon(icons.ChevronDown)
+		roles.SetEnabled(len(l.table.Selection()) > 0)
+		buttons.Add(roles)
+	}
+	if v.CanEdit && len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
+		buttons.Add(widget.NewButton(i18n.T("units.invited_count", len(v.InvitedUnits)), widget.ButtonPlain, l.OpenInvitedUnits))
+	}
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
+	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), l.menu(l.table.Selection())...) }
+	more.Hidden = !v.CanEdit
+	return widget.WithPadding(theme.Gap, 8, widget.Row(8, 0, buttons, widget.NewText(l.meeting.ParticipantSummary(), widget.StyleSecondary), more))
+}
+
+func (l *listTab) showRoles() {
+	dropdown.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(l.toolbar.Object())
+}
+
+// menu returns the actions for some participants. Without any, it offers to save all of them as a group.
+func (l *listTab) menu(ids []string) (out []widget.MenuItem) {
+	people := l.participants(ids)
+	add := func(isOffered bool, icon icons.Name, key string, run func()) {
+		if isOffered && l.meeting.View.CanEdit {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
-		buttons = append(buttons, roles, widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() { l.confirmRemove(l.table.Selection()) }))
 	}
-	if l.services.RoomAdmin.People().CanEditLists {
-		buttons = append(buttons, widget.NewButton(i18n.T("groups.save"), widget.ButtonTinted, l.saveSelectionAsGroup))
-	}
-	if len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
-		buttons = append(buttons, widget.NewButton(i18n.T("units.invited_count", len(l.meeting.View.InvitedUnits)), widget.ButtonTinted, l.openInvitedUnits))
-	}
-	if len(buttons) == 0 {
-		return nil
-	}
-	return widget.WithPadding(16, 10, widget.NewWrappingRow(8, buttons...))
+	add(len(people) == 1, icons.Pencil, "desk.person_role", func() { l.editParticipant(people[0]) })
+	add(l.services.RoomAdmin.People().CanEditLists, icons.Users, "groups.save", func() {
+		if len(people) == 0 {
+			people = l.meeting.View.People
+		}
+		l.openSaveGroupForm(people)
+	})
+	add(len(people) > 0, icons.Trash2, "common.remove", func() { l.confirmRemove(ids) })
+	return out
 }
 
-// saveSelectionAsGroup saves the selected participants, or all if none is selected.
-func (l *listPage) saveSelectionAsGroup() {
-	people := l.participants(l.table.Selection())
-	if len(people) == 0 {
-		people = l.meeting.View.People
-	}
-	l.openSaveGroupForm(people)
-}
-
-func (l *listPage) confirmRemove(ids []string) {
+func (l *listTab) confirmRemove(ids []string) {
 	people := l.participants(ids)
 	who := i18n.N("desk.audience_count", len(people))
 	if len(people) == 1 {

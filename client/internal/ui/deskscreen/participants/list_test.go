@@ -16,7 +16,7 @@ import (
 
 func TestParticipants(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.TickRows("Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng")
 		b.PressButton(i18n.T("desk.other_role"))
 		b.PickOption(i18n.T("role.item_guest"))
@@ -42,7 +42,7 @@ func TestParticipants(t *testing.T) {
 func TestFocusSurvivesRemoteChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		people, id := b.FindRow("Lê Thu Hà")
 		b.Canvas.Focus(people)
 		people.SetCursor(id)
@@ -65,7 +65,7 @@ func TestFocusSurvivesRemoteChanges(t *testing.T) {
 
 func TestChangeRolesInTable(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.PressCell("Nguyễn Quốc Bảo", 2)
 		b.PickOption(i18n.T("role.whole_meeting_guest"))
 		if p := b.Fake.View.People[4]; !p.WholeMeetingGuest || len(p.Roles) > 0 {
@@ -85,9 +85,9 @@ func TestChangeRolesInTable(t *testing.T) {
 
 func TestRemoveSeveralParticipants(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà")
-		b.PressButton(i18n.T("common.remove"))
+		b.PressMenuItem("desk.row_actions", i18n.T("common.remove"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls(meeting.RemoveParticipant{Person: "tuan"}, meeting.RemoveParticipant{Person: "ha"})
@@ -101,7 +101,7 @@ func TestAddChairmanOnPhone(t *testing.T) {
 	f.Roster.Org.Bodies = map[org.BodyID]org.Body{
 		"b": {ID: "b", IssuesForOtherMeetings: true, Members: []org.Membership{{Person: "hung", Role: org.Chairman}}}}
 	suite.RunWithFake(t, f, desktest.PhoneWindowSize, func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.PressButton(i18n.T("desk.add_person"))
 		b.TapCard("Phạm Thị Ngọc Ánh")
 		b.TextFieldAt(0).SetText("hung")
@@ -117,7 +117,7 @@ func TestAddChairmanOnPhone(t *testing.T) {
 
 func TestChairmanIsChosenInAnOfficeWithoutBodies(t *testing.T) {
 	suite.RunWithFake(t, desktest.NewFake(desktest.EmptyMeetingView()), desktest.WideWindowSize, func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.TapCard("Phạm Thị Ngọc Ánh")
 		b.PressButton(i18n.T("desk.members_with_chairman", "Phạm Thị Ngọc Ánh"))
 		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}})
@@ -128,7 +128,7 @@ func TestSavedGroups(t *testing.T) {
 	f := desktest.FakeWithDraftMeeting()
 	f.SavedGroups = []admin.Group{{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}}}
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.PressButton(i18n.T("groups.add"))
 		b.PickOption("Ủy ban") // a participant keeps the role that they have
 		b.PressButton(i18n.T("groups.add"))
@@ -136,7 +136,7 @@ func TestSavedGroups(t *testing.T) {
 		b.PickOption("Ủy ban")
 		b.PressButton(i18n.T("common.delete"))
 		b.TickRows("Nguyễn Văn Minh", "Lê Thu Hà")
-		b.PressButton(i18n.T("groups.save"))
+		b.PressMenuItem("desk.row_actions", i18n.T("groups.save"))
 		b.TextFieldAt(0).SetText("Thường trực")
 		b.PressButton(i18n.T("common.save"))
 		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}}, "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")

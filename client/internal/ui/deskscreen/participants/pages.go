@@ -47,6 +47,7 @@ type Pages struct {
 	host     *pane.Host
 	meeting  *meetingedit.Session
 	services Services
+	tab      *listTab
 }
 
 // New creates the pages for a meeting.

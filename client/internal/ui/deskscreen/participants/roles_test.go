@@ -72,7 +72,7 @@ func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 // A meeting's only secretary cannot be removed from the meeting. The form stays open and shows the error.
 func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.TapCard("Đỗ Thị Lan")
 		b.Fake.ErrToReturn = device.NewError("in_use")
 		b.PressButton(i18n.T("desk.remove_participant"))

@@ -35,10 +35,10 @@ type rosterPanel struct {
 // newRosterPanel creates the panel. It calls onAdding, which may be nil, before it adds people.
 func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 	r := &rosterPanel{Pages: pp, onAdding: onAdding, search: input.NewTextField("", i18n.T("desk.find_name")), buttons: pane.NewComponent(), emptyNote: pane.NewComponent(),
-		table: table.New(table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1})}
+		table: table.New(table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1})}
 	r.table.OnSelectionChanged = func() { r.refresh(); r.object.Refresh() }
 	r.search.OnChanged = func(string) { r.refresh(); r.object.Refresh() }
-	r.search.OnCancelled = pp.host.Back
+	r.search.OnCancelled = pp.host.Back // does nothing beside the table
 	r.search.OnSubmitted = r.selectFirstMatch
 	scroll := widget.NewScroll(widget.WithPadding(16, 12, widget.Column(8, r.buttons.Object(), r.search, r.table, r.emptyNote.Object())))
 	r.table.SetParentScroll(scroll)
@@ -53,7 +53,7 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	addAs := func(preset int) { r.addToMeeting(r.withPreset(r.table.Selection(), rolePresets[preset])) }
 	other := widget.NewButton(i18n.T("desk.other_role"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
 	other.OnTapped = func() { dropdown.Menu{Options: rolePresetOptions(), OnPicked: addAs}.ShowBelow(other) }
-	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonFilled, func() { addAs(0) })
+	member := widget.NewButton(i18n.T(rolePresets[0].labelKey), widget.ButtonTinted, func() { addAs(0) })
 	guest := widget.NewButton(i18n.T(rolePresets[1].labelKey), widget.ButtonTinted, func() { addAs(1) })
 	r.addLabel, r.addButtons = widget.NewText("", widget.StyleStrong), []*widget.Button{member, guest, other}
 	r.chairmanOffer = pane.NewComponent()
@@ -87,7 +87,7 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 // addPeople opens the roster on a page of its own, for narrow screens.
 func (pp *Pages) addPeople() {
 	r := pp.newRosterPanel(pp.host.Back)
-	pp.host.Stack.Push(pane.Page{Object: pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object), Refresh: func() bool {
+	pp.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object), Refresh: func() bool {
 		if r.refresh() {
 			r.object.Refresh()
 		}

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -24,15 +25,6 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
-
-// InvitationReplySummary returns a one-line summary of the replies to the invitation.
-func InvitationReplySummary(v admin.InvitationResponsesView) string {
-	return i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
-}
-
-// replyDisplayOrder is the order in which invitees are listed, grouped by their reply to the invitation. The groups
-// that need the secretary's attention come first.
-var replyDisplayOrder = []meeting.RSVPReply{"", meeting.SendsSubstitute, meeting.Absent, meeting.Coming}
 
 func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
@@ -46,66 +38,48 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	return i18n.T("rsvp.none"), icons.Clock
 }
 
-// OpenInvitationReplies lists who will attend and who will not, with reasons, and offers to remind those who have not
-// replied.
-func (pp *Pages) OpenInvitationReplies() {
-	h := pp.host
-	done := ""
-	h.Push(func() (any, bool) {
-		return []any{pp.meeting.View.InvitationResponses, pp.meeting.RefusalCode, done}, pp.meeting.View.Exists
-	}, func() fyne.CanvasObject {
-		v := pp.meeting.View.InvitationResponses
-		objects := []fyne.CanvasObject{widget.NewText(InvitationReplySummary(v), widget.StyleHeading)}
-		var notices []fyne.CanvasObject
+// ReplyCells returns a table cell with the reply of each person who is asked for one. Pressing it shows the details.
+func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
+	v, cells := pp.meeting.View.InvitationResponses, map[meeting.PersonID]table.Cell{}
+	for _, row := range v.Rows {
+		label, _ := replyLabelAndIcon(row.Answer.Reply)
+		cell := table.ChipCell(label, widget.ChipNeutral)
 		switch {
-		case pp.meeting.RefusalCode != "":
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
-		case done != "":
-			notices = append(notices, widget.NewBanner(widget.BannerSuccess, done, "", nil))
-		case !v.RemindedAt.IsZero() && v.UnansweredCount > 0:
-			objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(v.RemindedAt.Local()), datefmt.Time(v.RemindedAt.Local())), widget.StyleSecondary))
+		case row.Answer.Reply == "":
+			cell = table.Cell{Text: label, Color: theme.SecondaryTextColor}
+		case row.Answer.Reply == meeting.Coming:
+			cell.Chip = widget.ChipPositive
+		case row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "":
+			cell = table.ChipCell(i18n.T("rsvp.no_account"), widget.ChipWaiting)
 		}
-		for _, r := range replyDisplayOrder {
-			objects = append(objects, pp.buildReplyCards(v, r)...)
-		}
-		var footer fyne.CanvasObject
-		if v.CanRecordResponses && v.UnansweredCount > 0 {
-			footer = widget.NewWrappingRow(theme.Gap,
-				widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonTinted, func() {
-					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
-					done = i18n.T("desk.copied")
-					h.Refresh()
-				}).WithIcon(icons.Copy),
-				widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonFilled, func() {
-					err := pp.meeting.Submit(meeting.RemindInvited{})
-					if err == nil {
-						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("rsvp.remind_done"))
-					}
-					pp.meeting.ShowCommandResult(err)
-				}).WithIcon(icons.Bell))
-		}
-		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(footer, notices...), deskui.CardsInTwoColumns(objects...)...)
-	})
+		cell.OnPress = func() { pp.openReplyOfPerson(row.ID) }
+		cells[row.ID] = cell
+	}
+	return cells
 }
 
-// buildReplyCards returns a heading and one card for each person who gave reply r.
-func (pp *Pages) buildReplyCards(v admin.InvitationResponsesView, r meeting.RSVPReply) []fyne.CanvasObject {
-	label, icon := replyLabelAndIcon(r)
-	var out []fyne.CanvasObject
-	for _, row := range v.Rows {
-		if row.Answer.Reply != r {
-			continue
-		}
-		var open func()
-		if v.CanRecordResponses {
-			open = func() { pp.openReplyOfPerson(row.ID) }
-		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: replyDetailsText(row), Chips: buildReplyChips(row), ShowChevron: v.CanRecordResponses, Compact: true}, open))
+// BuildReplySummary counts the replies, and offers to remind those who have not replied.
+func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
+	m, v := pp.meeting, pp.meeting.View.InvitationResponses
+	counts := i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
+	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
+		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
 	}
-	if len(out) == 0 {
-		return nil
+	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("rsvp.list"), widget.StyleStrong), widget.NewText(counts, widget.StyleSecondary))}
+	if !v.CanRecordResponses || v.UnansweredCount == 0 {
+		return out
 	}
-	return append([]fyne.CanvasObject{form.NewControlLabel(i18n.JoinWithDots(label, i18n.FormatNumber(len(out))))}, out...)
+	return append(out, widget.NewWrappingRow(6, widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonTinted, func() {
+		err := m.Submit(meeting.RemindInvited{})
+		if err == nil {
+			m.ShowUndoNotice(i18n.T(m.View.Status.ConfirmationMessageKey("rsvp.remind_done")))
+		}
+		m.ShowCommandResult(err)
+	}).WithIcon(icons.Bell), widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonPlain, func() {
+		fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
+		m.ShowUndoNotice(i18n.T("desk.copied"))
+		pp.host.Refresh()
+	})))
 }
 
 // replyDetailsText returns a person's position and unit and the details of their reply.
@@ -121,16 +95,6 @@ func replyDetailsText(row admin.InviteeResponseRow) string {
 		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))
 	}
 	return i18n.Join("\n", row.FullPosition(), said)
-}
-
-func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
-	if row.IsMember {
-		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
-	}
-	if row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "" {
-		out = append(out, widget.NewChip(i18n.T("rsvp.no_account"), widget.ChipWaiting))
-	}
-	return out
 }
 
 // peopleWithoutReplyText lists the people who have not replied, one per line, so that they can be contacted by other
@@ -158,7 +122,7 @@ func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.InviteeResponseRo
 // behalf, or create an account for the stand-in who will replace the person.
 func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 	h := pp.host
-	h.Push(func() (any, bool) { row, ok := pp.findReplyOfPerson(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
+	h.PushPanel(func() (any, bool) { row, ok := pp.findReplyOfPerson(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
 		row, _ := pp.findReplyOfPerson(id)
 		label, icon := replyLabelAndIcon(row.Answer.Reply)
 		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary)}
@@ -167,7 +131,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		}
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
-		if row.Answer.Reply == meeting.SendsSubstitute {
+		if row.Answer.Reply == meeting.SendsSubstitute && pp.meeting.View.InvitationResponses.CanRecordResponses {
 			if row.StandInName != "" {
 				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
 			} else if pp.services.Agenda.Meetings().CanAdminister {
@@ -176,12 +140,15 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 				objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
 			}
 		}
+		if !pp.meeting.View.InvitationResponses.CanRecordResponses {
+			return pane.FormLayout(i18n.T("rsvp.list"), h.Back, nil, objects...)
+		}
 		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
 		actions := []fyne.CanvasObject{form.NewControlLabel(i18n.T("rsvp.note_down")), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
 			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))}
-		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), deskui.PanelsSideBySide(objects, actions))
+		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), append(objects, actions...)...)
 	})
 }
 

@@ -10,8 +10,7 @@ import (
 
 func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.UI.OpenInvitationReplies()
-		b.TapCard("Lê Thu Hà")
+		b.UI.ReplyCells()["ha"].OnPress()
 		b.PressButton(i18n.T("rsvp.coming"))
 		b.PressButton(i18n.T("rsvp.absent"))
 		b.TextFieldAt(0).SetText("Trùng lịch")
@@ -25,8 +24,7 @@ func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
 // PIN is shown once.
 func TestCreateStandInAccount(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.UI.OpenInvitationReplies()
-		b.TapCard("Trần Anh Tuấn")
+		b.UI.ReplyCells()["tuan"].OnPress()
 		b.PressButton(i18n.T("rsvp.make_account"))
 		if b.TextFieldAt(0).Text() != "Phạm Thị Chi" || b.TextFieldAt(1).Text() != "Phó Chánh Văn phòng" {
 			t.Errorf("the fields are not prefilled: %q, %q", b.TextFieldAt(0).Text(), b.TextFieldAt(1).Text())
@@ -45,8 +43,7 @@ func TestStandInKeepsExistingAccount(t *testing.T) {
 	v.NonParticipants = []device.PersonRow{{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"}}
 	suite.Run(t, v, func(b harness) {
 		b.Fake.Roster.People = v.NonParticipants
-		b.UI.OpenInvitationReplies()
-		b.TapCard("Trần Anh Tuấn")
+		b.UI.ReplyCells()["tuan"].OnPress()
 		b.PressButton(i18n.T("rsvp.make_account"))
 		b.PressButton(i18n.T("common.add"))
 		b.AssertCalls("chi (Phạm Thị Chi) stands in for tuan")
@@ -57,11 +54,9 @@ func TestRepliesAreReadOnlyWithoutPermission(t *testing.T) {
 	v := desktest.ViewWithInvitationReplies()
 	v.InvitationResponses.CanRecordResponses = false
 	suite.Run(t, v, func(b harness) {
-		b.UI.OpenInvitationReplies()
-		for _, l := range desktest.ButtonLabels(b.Canvas) {
-			if l == i18n.N("rsvp.remind", 1) || l == i18n.T("rsvp.copy_names") {
-				t.Errorf("offered: %q", l)
-			}
+		b.UI.ReplyCells()["tuan"].OnPress()
+		if buttons := desktest.ButtonLabels(b.Canvas); len(buttons) > 0 || len(b.UI.BuildReplySummary()) != 1 {
+			t.Errorf("offered: %q, or a reminder", buttons)
 		}
 	})
 }

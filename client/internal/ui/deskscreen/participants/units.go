@@ -2,7 +2,6 @@ package participants
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -38,10 +37,10 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	})
 }
 
-// openInvitedUnits lists the invited units with the people whom they have named.
-func (pp *Pages) openInvitedUnits() {
-	pp.host.Push(func() (any, bool) {
-		return []any{pp.meeting.View.InvitedUnits, pp.meeting.NoticesModel()}, pp.meeting.View.CanEdit
+// OpenInvitedUnits lists the invited units with the people whom they have named.
+func (pp *Pages) OpenInvitedUnits() {
+	pp.host.PushPanel(func() (any, bool) {
+		return []any{pp.meeting.View.UnitRows, pp.meeting.NoticesModel()}, pp.meeting.View.CanEdit
 	}, func() fyne.CanvasObject {
 		invite := widget.NewButton(i18n.T("units.invite"), widget.ButtonFilled, nil).WithIcon(icons.Plus)
 		invite.OnTapped = func() { pp.showUnitsToInvite(invite) }
@@ -69,23 +68,21 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 	room, invited := pp.services.RoomAdmin.Org().Room, pp.meeting.View.InvitedUnits
 	var rows []table.Row
-	for _, id := range slices.SortedFunc(maps.Keys(invited), func(a, b org.UnitID) int {
-		return cmp.Or(cmp.Compare(invited[a].Name, invited[b].Name), cmp.Compare(a, b))
-	}) {
-		named := table.Cell{Text: deskui.PersonNames(room, invited[id].Attendees)}
-		if named.Text == "" {
-			named = table.Cell{Text: i18n.T("units.not_named"), Color: theme.NoticeColor}
-			if !slices.ContainsFunc(room.Org.Path(id), func(u org.Unit) bool { return deskui.PersonNames(room, u.Admins) != "" }) {
-				named.Text = i18n.T("units.no_admin")
-			}
+	for _, u := range pp.meeting.View.UnitRows {
+		id, named := u.ID, table.Cell{Text: i18n.Join(", ", u.AttendeeNames...)}
+		if u.IsUnreachable() {
+			named = table.Cell{Text: i18n.T("units.no_admin"), Color: theme.NegativeColor}
+		} else if named.Text == "" {
+			named = table.Cell{Text: i18n.T("units.not_named"), Color: theme.SecondaryTextColor}
 		}
 		withdraw := func() {
 			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.InviteUnit{Unit: id, Withdraw: true}))
 		}
-		rows = append(rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: invited[id].Name, Bold: true, Color: theme.AccentColor}, named,
+		rows = append(rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: u.Name, Color: theme.AccentColor}, named,
 			{Text: i18n.T("units.withdraw"), Icon: icons.X, Color: theme.NegativeColor, OnPress: withdraw}}})
 	}
-	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("units.named"), Width: 200, Stretch: 2}, table.Column{Width: 160})
+	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 150, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("units.named"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Width: 150})
 	t.SetRows(rows)
 	t.OnActivated = func(id string) {
 		unit, day := org.UnitID(id), meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())

@@ -3,6 +3,7 @@ package participants
 import (
 	"testing"
 
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -12,12 +13,13 @@ import (
 func fakeWithInvitedUnit() *desktest.Fake {
 	f := desktest.FakeWithUnits()
 	f.View.InvitedUnits = map[org.UnitID]meeting.UnitInvitation{"economy": {Name: "Phòng Kinh tế"}}
+	f.View.UnitRows = []admin.InvitedUnitRow{{ID: "economy", Name: "Phòng Kinh tế"}}
 	return f
 }
 
 func TestInviteUnits(t *testing.T) {
 	suite.RunWithFake(t, fakeWithInvitedUnit(), desktest.WideWindowSize, func(b harness) {
-		b.UI.OpenParticipantList()
+		b.UI.openList()
 		b.PressButton(i18n.T("units.invited_count", 1))
 		b.PressButton(i18n.T("units.invite"))
 		b.PickOption("Văn phòng HĐND và UBND")
@@ -29,5 +31,5 @@ func TestInviteUnits(t *testing.T) {
 		b.AssertCalls(meeting.InviteUnit{Unit: "office"}, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{"chi"}},
 			meeting.InviteUnit{Unit: "economy", Withdraw: true})
 	})
-	suite.TakeScreenshot(t, "invited-units", fakeWithInvitedUnit, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openInvitedUnits() })
+	suite.TakeScreenshot(t, "invited-units", fakeWithInvitedUnit, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitedUnits() })
 }

@@ -11,18 +11,13 @@ import (
 // Body displays the rows of a List in place of its cards. table.Table implements it.
 type Body interface {
 	fyne.CanvasObject
-	// RowTops returns the top of each row at a width, followed by the bottom of the last.
-	RowTops(width float32) []float32
 	SetParentScroll(*widget.Scroll)
 }
 
-// SetBody makes the list show only its drag handles, beside body, which must have the same rows. With nil, the list
-// shows cards again. Call SetRows afterwards.
-func (l *List) SetBody(body Body) {
-	if l.body != body {
-		l.body, l.rowOffsets = body, nil
-		clear(l.widgetsByRowID)
-	}
+// SetBody makes the list show only its drag handles, beside body. rowTops returns the top of each of the list's rows in
+// a body of that width, followed by the bottom of the last. Call it before SetRows.
+func (l *List) SetBody(body Body, rowTops func(width float32) []float32) {
+	l.body, l.bodyRowTops = body, rowTops
 }
 
 func (l *List) bodyX() float32 {
@@ -47,5 +42,5 @@ func (l *List) layoutHandle(i int, r Row) {
 		l.widgetsByRowID[r.ID] = w
 	}
 	w.row, w.card.Hidden, w.handle.Hidden = r, true, !l.reorderable
-	render.Place(w.handle, 0, l.rowOffsets[i], theme.Scaled(dragHandleWidth), l.rowOffsets[i+1]-l.rowOffsets[i])
+	render.Place(w.handle, 0, l.rowOffsets[i], theme.Scaled(dragHandleWidth), min(l.rowOffsets[i+1]-l.rowOffsets[i], theme.ScaledControl(51)))
 }

@@ -49,6 +49,7 @@ type List struct {
 	dropIndicator  *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
 	drag           *dragState
 	body           Body // nil if the rows are cards
+	bodyRowTops    func(width float32) []float32
 }
 
 // cachedRowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part
@@ -147,7 +148,7 @@ func (l *List) measure(width float32) {
 	}
 	l.width, l.scale = width, theme.Scale()
 	if l.body != nil {
-		l.rowOffsets = l.body.RowTops(width - l.bodyX())
+		l.rowOffsets = l.bodyRowTops(width - l.bodyX())
 		return
 	}
 	l.rowOffsets = make([]float32, 0, len(l.rows)+1)
@@ -280,12 +281,8 @@ func sameLayout(a, b Row) bool {
 
 // HandleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
 func (l *List) HandleShortcut(id string, s fyne.Shortcut) bool {
-	key, ok := s.(*desktop.CustomShortcut)
-	if !ok || key.Modifier != fyne.KeyModifierAlt || !l.reorderable {
-		return false
-	}
-	dir, ok := map[fyne.KeyName]Direction{fyne.KeyUp: Up, fyne.KeyDown: Down, fyne.KeyRight: Indent, fyne.KeyLeft: Outdent}[key.KeyName]
-	if !ok || !l.AllowNesting && (dir == Indent || dir == Outdent) {
+	dir, ok := DirectionOf(s)
+	if !ok || !l.reorderable || !l.AllowNesting && (dir == Indent || dir == Outdent) {
 		return false
 	}
 	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.ForbidParentChange); ok {
@@ -470,4 +467,12 @@ func (r *listRenderer) Refresh() {
 		r.Layout(r.list.Size())
 	}
 	canvas.Refresh(r.list)
+}
+
+// DirectionOf returns the direction of a shortcut that consists of Alt and an arrow key.
+func DirectionOf(s fyne.Shortcut) (dir Direction, ok bool) {
+	if key, isKey := s.(*desktop.CustomShortcut); isKey && key.Modifier == fyne.KeyModifierAlt {
+		dir, ok = map[fyne.KeyName]Direction{fyne.KeyUp: Up, fyne.KeyDown: Down, fyne.KeyRight: Indent, fyne.KeyLeft: Outdent}[key.KeyName]
+	}
+	return dir, ok
 }

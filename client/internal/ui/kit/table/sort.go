@@ -2,7 +2,6 @@ package table
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -16,18 +15,25 @@ type order struct{ column, direction int }
 // TimeKey returns the Cell.SortKey of a time. The zero time comes first.
 func TimeKey(t time.Time) string { return t.UTC().Format(time.DateTime) }
 
-// number matches digits with any thousands separators, which are dots in Vietnamese and commas in English.
-var number = regexp.MustCompile(`[0-9]+([.,][0-9]{3}\b)*`)
-
+// sortKey pads numbers with zeros, so that they are ordered by value. Thousands are separated by dots in Vietnamese and by
+// commas in English.
 func (c Cell) sortKey() string {
 	if c.SortKey != "" {
 		return c.SortKey
 	}
-	const width = 12
-	return text.SortKey(number.ReplaceAllStringFunc(c.Text, func(n string) string {
-		n = strings.ReplaceAll(strings.ReplaceAll(n, ".", ""), ",", "")
-		return strings.Repeat("0", max(width-len(n), 0)) + n
-	}))
+	const digits, width = "0123456789", 12
+	var padded strings.Builder
+	rest := c.Text
+	for at := strings.IndexAny(rest, digits); at >= 0; at = strings.IndexAny(rest, digits) {
+		before, after := rest[:at], strings.TrimLeft(rest[at:], digits)
+		number := rest[at : len(rest)-len(after)]
+		for len(after) > 3 && (after[0] == '.' || after[0] == ',') && len(strings.TrimLeft(after[1:], digits)) == len(after)-4 {
+			number, after = number+after[1:4], after[4:]
+		}
+		padded.WriteString(before + strings.Repeat("0", max(width-len(number), 0)) + number)
+		rest = after
+	}
+	return text.SortKey(padded.String() + rest)
 }
 
 // apply returns rows in this order, and leaves its argument unchanged.

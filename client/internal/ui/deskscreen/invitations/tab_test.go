@@ -1,0 +1,29 @@
+package invitations
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestReceivesCellFollowsTheAudiences(t *testing.T) {
+	items := desktest.DraftMeetingView().Items // item 5 is restricted to lan
+	items[1].Audience = []meeting.PersonID{"guest"}
+	guest := []meeting.Role{meeting.Guest}
+	for want, p := range map[string]meeting.Participant{
+		i18n.T("desk.all_items"):             {Person: "lan"},
+		i18n.T("desk.all_items_except", "5"): {Person: "ha", WholeMeetingGuest: true},
+		i18n.T("desk.some_items", "2"):       {Person: "guest", Roles: guest},
+		i18n.T("desk.no_items"):              {Person: "bao", Roles: guest},
+	} {
+		if got := receivesCell(items, p).Text; got != want {
+			t.Errorf("%s receives %q, want %q", p.Person, got, want)
+		}
+	}
+	items[4].CanReadDocuments, items[4].Audience = false, nil
+	if got, want := receivesCell(items, meeting.Participant{Person: "lan"}).Text, i18n.T("desk.some_items", "1, 2, 3, 4, 6"); got != want {
+		t.Errorf("with an unknown audience: %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,18 @@
+package roster
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/org"
+)
+
+// UnitRecipients returns who receives the invitations of a unit: its administrators who are neither removed nor locked, or
+// else those of the closest unit above it that has any.
+func (s State) UnitRecipients(unit org.UnitID) (admins []PersonID) {
+	for _, u := range s.Org.Path(unit) {
+		if active := slices.DeleteFunc(slices.Clone(u.Admins), func(id PersonID) bool { return s.RemovedPersonIDs[id] || s.Locked[id] }); len(active) > 0 {
+			admins = active
+		}
+	}
+	return admins
+}
