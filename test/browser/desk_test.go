@@ -15,7 +15,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 		b.waitFor("the cache responds", func() bool { return eval[bool](b, `window.cached !== null`) })
 		return eval[bool](b, `window.cached`)
 	}
-	const agendaDepth, deskDepth = 2, 3
+	const agendaDepth = 2
 	waitForDepth := func(depth int) {
 		b.waitFor("the screen is open", func() bool { return eval[int](b, `history.state ? history.state.index : 0`) == depth })
 	}
@@ -31,7 +31,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	loads := b.countPageLoads()
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
-	waitForDepth(deskDepth)
+	waitForDepth(agendaDepth)
 	b.waitFor("the desk is cached", isDeskCached)
 	b.saveScreenshot("desk-loaded")
 

@@ -89,6 +89,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.tapAndWait(button("desk.title"), func() bool { return loads.Load() > 0 })
 	b.waitForClient()
 	field := textBox("desk.kind")
+	b.tapAndExpect(button("common.more_actions"), button("desk.edit_details"))
 	b.tapAndExpect(button("desk.edit_details"), field)
 	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 620, DeviceScaleFactor: b.scale, Mobile: true})
 	eval[int](b, `(document.activeElement.blur(), 0)`)

@@ -30,7 +30,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 		step{"the secretary opens the meeting editor", w.openSecretaryWindow},
 		step{"the server is killed during the conversion", func() error {
 			return runAll(
-				w.tabToAndPressEnter(w.label("desk.add_folder"), send),
+				w.chooseFromMenu("desk.documents", "desk.add_folder", send),
 				w.tabToAndPressEnter(send, w.label("desk.files_sort")),
 				waitUntilButtonAcceptsInput,
 				w.tabToAndPressEnter(send, w.label("desk.reading_file")),

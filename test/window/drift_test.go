@@ -33,8 +33,8 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			place := c.label("desk.place")
 			c.run(
 				step{"a drag on a button scrolls", func() error {
-					return runAll(c.openNextMeeting(w), c.tapButton(w, c.label("desk.title")),
-						c.dragUp(w, c.label("schedule.move"), "widget.Button"))
+					return runAll(c.openNextMeeting(w), c.tap(w, c.label("common.more_actions")),
+						c.dragUp(w, c.label("schedule.move"), "widget.Card"))
 				}},
 				step{"a drag on a text field scrolls", func() error {
 					return runAll(c.tap(w, c.label("schedule.move")), c.dragUp(w, place, "input.TextField"))

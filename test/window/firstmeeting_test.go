@@ -131,7 +131,7 @@ func (m *firstMeeting) signIn() (err error) {
 	if err != nil {
 		return err
 	}
-	return runAll(m.button("join.fingerprint_same"), m.click(m.label("signin.own")), m.see(secretaryName), m.typeText(m.secretary, secretaryPIN), m.key("Return"), m.button("desk.title"))
+	return runAll(m.button("join.fingerprint_same"), m.click(m.label("signin.own")), m.see(secretaryName), m.typeText(m.secretary, secretaryPIN), m.key("Return"))
 }
 
 func (m *firstMeeting) createMeeting() error {
@@ -141,7 +141,7 @@ func (m *firstMeeting) createMeeting() error {
 }
 
 func (m *firstMeeting) pasteStaff() error {
-	return runAll(m.click(m.label("desk.people"), "widget.Card"), m.copyInOtherProgram(staffList), m.button("desk.paste_people"), m.button("desk.paste_add.other", "10"),
+	return runAll(m.button("desk.step_people"), m.copyInOtherProgram(staffList), m.button("desk.paste_people"), m.button("desk.paste_add.other", "10"),
 		m.see(m.label("desk.paste_pins")), m.waitUntilTextGone(m.secretary, "/10"), m.button("desk.copy_list"), m.see(m.label("desk.copied")),
 		func() (err error) { m.pins, err = m.secretary.Clipboard(m.ctx); return err }, m.button("common.done"))
 }
@@ -150,31 +150,32 @@ func (m *firstMeeting) addParticipants() error {
 	return runAll(m.clickCheckbox("Nguyễn Văn An", false), m.clickCheckbox("Ngô Văn Hải", true),
 		m.button("desk.members_with_chairman", "Nguyễn Văn An"), m.see(m.label("desk.did_people.other", "7")),
 		m.clickCheckbox(m.label("desk.not_participants"), false), m.button("role.whole_meeting_guest"), m.see(m.label("desk.did_people.other", "3")),
-		m.screenshot("participants"), m.click(m.label("common.back")))
+		m.screenshot("participants"))
 }
 
 func (m *firstMeeting) pasteAgenda() error {
-	return runAll(m.copyInOtherProgram(agendaTable), m.button("desk.paste_agenda"), m.see(m.label("desk.add_items.other", "4")), m.screenshot("paste"), m.button("desk.add_items.other", "4"))
+	return runAll(m.copyInOtherProgram(agendaTable), m.button("desk.step_agenda"), m.see(m.label("desk.add_items.other", "4")), m.screenshot("paste"), m.button("desk.add_items.other", "4"))
 }
 
 func (m *firstMeeting) addFiles() error {
-	return runAll(m.button("desk.add_documents"), m.see("Quy che tiep dan.pdf"), m.button("files.all"), m.button("desk.files_send.other", "4"),
+	return runAll(m.button("desk.documents"), m.click(m.label("desk.add_documents")), m.see("Quy che tiep dan.pdf"), m.button("files.all"), m.button("desk.files_send.other", "4"),
 		m.see(m.label("desk.files_sort")), m.screenshot("files"), m.guarded("desk.files_send.other", "4"), m.see(m.label("desk.did_documents.other", "4")))
 }
 
 // requestDocument accepts the proposed person and deadline.
 func (m *firstMeeting) requestDocument() error {
-	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("approving.ask"), m.see(m.label("approving.due")), m.key("Return"))
+	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("desk.documents"), m.click(m.label("approving.ask")), m.see(m.label("approving.due")), m.key("Return"))
 }
 
 func (m *firstMeeting) prepareVote() error {
-	return runAll(m.click("Quy chế tiếp dân"), m.see(m.label("agenda.item", "4")), func() error { return m.secretary.ScrollDownAt(m.ctx, m.label("desk.add_documents")) },
+	return runAll(m.click("Quy chế tiếp dân"), m.see(m.label("agenda.item", "4")),
 		m.button("vote.desk.add"), m.see(m.label("vote.desk.question")), m.typeText(m.secretary, "Thong qua quy che"),
-		m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.add_item")), m.screenshot("editor"))
+		m.click(m.label("vote.kind.adoption")), m.screenshot("vote"), m.button("common.save"), m.see(m.label("desk.paste_agenda")), m.screenshot("editor"))
 }
 
 func (m *firstMeeting) publish() error {
-	return runAll(m.button("desk.publish"), m.see(m.label("desk.publish_ask")), m.guarded("desk.publish"), m.see(m.label("desk.did_publish")))
+	return runAll(m.button("desk.step_send"), m.see(m.label("desk.channel_app")), m.screenshot("invitation"), m.guarded("desk.next_step", ""),
+		m.guarded("desk.send_as_is"), m.see(m.label("desk.did_publish")))
 }
 
 // screenshot returns a step that saves the window in SCREENSHOT_DIR, if that variable is set.
@@ -228,8 +229,8 @@ func (m *firstMeeting) handIn() error {
 }
 
 func (m *firstMeeting) acceptDocument() error {
-	waiting := m.label("approving.wait.other", "1")
-	return runAll(m.handIn, m.click(waiting), m.button("approving.accept"), m.waitUntilTextGone(m.secretary, waiting))
+	waiting := m.label("approving.waits")
+	return runAll(m.handIn, m.click(m.label("agenda.title"), "widget.Tab"), m.click(waiting), m.button("approving.accept"), m.waitUntilTextGone(m.secretary, waiting))
 }
 
 func (m *firstMeeting) checkServer() error {

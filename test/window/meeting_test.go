@@ -21,8 +21,7 @@ func (c *scenario) addItem() (err error) {
 	s := c.secretary
 	return runAll(
 		c.openNextMeeting(s),
-		c.tapButton(s, c.label("desk.title")),
-		c.tap(s, c.label("desk.add_item")),
+		c.tapButton(s, c.label("desk.add_item_short")),
 		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, addedItemTitle),
 		func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") },

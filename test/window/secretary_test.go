@@ -127,22 +127,21 @@ func (w *keyboardSession) openSecretaryWindow() (err error) {
 	w.secretary = w.window
 	return runAll(
 		w.waitForText(w.window, w.meetingTitle),
-		w.tabToAndPressEnter(w.label("home.open_documents"), w.label("agenda.people")),
-		w.tabToAndPressEnter(w.label("desk.title"), w.label("desk.edit_details")),
+		w.tabToAndPressEnter(w.label("home.open_documents"), w.label("desk.paste_agenda")),
 	)
 }
 
 func (w *keyboardSession) copyMeeting() error {
 	return runAll(
-		w.tabToAndPressEnter(w.label("desk.copy_this"), w.label("desk.create")),
-		w.tabToAndPressEnter(w.label("desk.create"), w.label("desk.publish")),
+		w.chooseFromMenu("common.more_actions", "desk.copy_this", w.label("desk.create")),
+		w.tabToAndPressEnter(w.label("desk.create"), w.label("meetings.draft")),
 	)
 }
 
 func (w *keyboardSession) importDocuments() error {
 	send := w.label("desk.files_send.other", fmt.Sprint(documentCount))
 	return runAll(
-		w.tabToAndPressEnter(w.label("desk.add_folder"), send),
+		w.chooseFromMenu("desk.documents", "desk.add_folder", send),
 		w.tabToAndPressEnter(send, w.label("desk.files_sort")),
 		waitUntilButtonAcceptsInput,
 		w.tabToAndPressEnter(send, w.label("desk.did_documents.other", fmt.Sprint(documentCount))),
@@ -156,7 +155,7 @@ func (w *keyboardSession) importDocuments() error {
 func (w *keyboardSession) editAndUndo() error {
 	did := w.label("desk.did_details")
 	return runAll(
-		w.tabToAndPressEnter(w.label("desk.edit_details"), w.label("desk.saves_itself")),
+		w.chooseFromMenu("common.more_actions", "desk.edit_details", w.label("desk.saves_itself")),
 		w.typeText(w.window, "Moi "),
 		func() error { return w.pressAndWait(did, "Return") },
 		func() error { return w.pressAndWait(w.label("desk.undone", did), "ctrl+z") },
@@ -165,8 +164,15 @@ func (w *keyboardSession) editAndUndo() error {
 
 func (w *keyboardSession) publish() error {
 	return runAll(
-		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.publish_ask")),
-		waitUntilButtonAcceptsInput,
-		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.did_publish")),
+		w.tabToAndPressEnter(w.label("desk.step_send"), w.label("desk.channel_app")),
+		w.tabToAndPressEnter(w.label("desk.next_step", ""), w.label("desk.send_as_is")),
+		w.tabToAndPressEnter(w.label("desk.send_as_is"), w.label("desk.did_publish")),
 	)
+}
+
+// chooseFromMenu opens the menu of a button, and presses one of its entries.
+func (w *keyboardSession) chooseFromMenu(buttonKey, entryKey, want string) func() error {
+	return func() error {
+		return runAll(w.tabToAndPressEnter(w.label(buttonKey), w.label(entryKey)), w.tabToAndPressEnter(w.label(entryKey), want))
+	}
 }

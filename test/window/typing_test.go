@@ -34,8 +34,7 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 	}
 	return runAll(
 		c.openNextMeeting(s),
-		c.tapButton(s, c.label("desk.title")),
-		c.tap(s, c.label("desk.add_item")),
+		c.tapButton(s, c.label("desk.add_item_short")),
 		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, "Uyr ban nhaan daam"),
 		c.pressKeys(s, "BackSpace"),
@@ -43,7 +42,7 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 		waitForComposed("Ủy ban nhân dân tỉnh "+string(k)),
 		add,
 		c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k)),
-		c.tap(s, c.label("desk.add_item")),
+		c.tapButton(s, c.label("desk.add_item_short")),
 		c.waitForText(s, c.label("desk.item_minutes")),
 		c.typeText(s, string(k)+" quoocs gia mowis"),
 		waitForComposed(string(k)+" quốc gia mới"),

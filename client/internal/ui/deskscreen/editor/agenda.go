@@ -1,7 +1,6 @@
 package editor
 
 import (
-	"cmp"
 	"reflect"
 	"slices"
 
@@ -10,12 +9,14 @@ import (
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 
 	"fyne.io/fyne/v2"
@@ -118,7 +119,11 @@ func (a *agendaView) buildToolbar() fyne.CanvasObject {
 		add.SetEnabled(len(v.Items) > 0)
 		buttons.Add(add)
 	}
-	schedule := i18n.JoinWithDots(cmp.Or(i18n.FormatTimeRange(v.Form.Starts, v.Form.Ends), i18n.T("desk.no_time")), display.Truncate(v.Form.Place, 32))
+	schedule := i18n.T("desk.no_time")
+	if starts := v.Form.Starts.Local(); !starts.IsZero() {
+		schedule = i18n.JoinWithDots(datefmt.Date(starts), i18n.Join(" - ", datefmt.Time(starts), form.FormatTimeOfDay(v.Form.Ends)))
+	}
+	schedule = i18n.JoinWithDots(schedule, display.Truncate(v.Form.Place, 20))
 	when := fyne.CanvasObject(widget.NewText(schedule, widget.StyleSecondary))
 	if v.CanEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonPlain, a.openPastePage))

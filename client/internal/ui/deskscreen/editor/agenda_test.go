@@ -26,7 +26,7 @@ func isDropIndicatorVisible(l *sortable.List) bool {
 
 // The user drags an item by its drag handle, and a line marks where it will be dropped. Escape cancels the drag.
 func TestDragMovesItem(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), fyne.NewSize(1280, 1400), func(b harness) {
 		list := b.UI.agenda.list
 		dragTo := func(id string, dx float32, to string, fraction float32) {
 			g := desktest.RowDragHandle(list, id)

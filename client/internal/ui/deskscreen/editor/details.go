@@ -112,8 +112,7 @@ func (a *agendaView) rowMenu(ids []string) (out []widget.MenuItem) {
 		add(ok, icon, key, func() { a.moveItem(itemID, to) })
 	}
 	add(i.CanReadDocuments, icons.Pencil, "common.edit", func() { a.editItem(i) })
-	files := a.documents.AddMenu(i)
-	out = append(out, files[:min(len(files), 1)]...)
+	out = append(out, a.documents.AddMenu(i)...)
 	add(i.CanReadDocuments && i.Parent == "", icons.Plus, "desk.add_sub_item", func() { a.addSubItem(i) })
 	move(icons.ArrowUp, "desk.up", sortable.Up)
 	move(icons.ArrowDown, "desk.down", sortable.Down)

@@ -208,7 +208,7 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 		buttons.Add(widget.NewButton(i18n.T("desk.invitation_open"), widget.ButtonTinted, t.openDocument))
 	}
 	if t.isAvailable() && t.status.IsLoaded {
-		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }).WithIcon(icons.Copy))
+		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
 	more.OnTapped, more.Hidden = func() { widget.ShowMenu(pane.CanvasOf(more), t.menu()...) }, len(t.menu()) == 0
