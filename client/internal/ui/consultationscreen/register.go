@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -77,6 +78,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 // OpenRegister shows all of the user's consultations.
 func (a *Area) OpenRegister() {
 	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("consultation.search"))}
+	v.table = a.Shell.NewRegister(v.Title(), a.Open)
 	v.search.OnChanged, v.search.OnCancelled = func(string) { a.Shell.Update() }, a.Shell.GoBack
 	a.Shell.Push(v)
 }
@@ -89,6 +91,7 @@ type registerPage struct {
 	filter   int // index into registerFilters
 	search   *input.TextField
 	scroll   *widget.Scroll
+	table    *table.Register
 }
 
 var registerFilters = []struct {
@@ -98,6 +101,7 @@ var registerFilters = []struct {
 	{"consultation.filter_all", nil},
 	{"consultation.stage_open", []meeting.ConsultationStage{meeting.StageOpen}},
 	{"consultation.stage_closed", []meeting.ConsultationStage{meeting.StageClosed, meeting.StageCancelled}},
+	{"consultation.filter_drafts", []meeting.ConsultationStage{meeting.StageDraft, meeting.StageReturned, meeting.StageSubmitted}}, // for secretaries
 }
 
 func (v *registerPage) Title() string { return i18n.T("place.opinions") }
@@ -113,7 +117,13 @@ func (v *registerPage) Model() any {
 }
 
 // StartSearch implements shell.SearchShortcutHandler.
-func (v *registerPage) StartSearch() { v.Shell.Window.Canvas().Focus(v.search.Focusable()) }
+func (v *registerPage) StartSearch() {
+	if v.Shell.ShowsTables() && len(v.register.Rows) > 0 {
+		v.table.StartSearch()
+	} else {
+		v.Shell.Window.Canvas().Focus(v.search.Focusable())
+	}
+}
 
 func (v *registerPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) { v.filter = i; v.Shell.Update() }}
@@ -125,8 +135,14 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	for _, f := range registerFilters {
 		h.Tabs = append(h.Tabs, i18n.T(f.labelKey))
 	}
-	objects := []fyne.CanvasObject{v.search}
-	rows := v.register.Rows
+	if !v.register.CanCreate {
+		h.Tabs = h.Tabs[:len(h.Tabs)-1]
+	}
+	objects, rows := []fyne.CanvasObject{v.search}, v.register.Rows
+	if v.Shell.ShowsTables() && len(rows) > 0 {
+		v.table.Set(pollTable(rows))
+		return v.Shell.TablePage(h, v.register.Status, v.table)
+	}
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
 		objects = append(objects, v.buildCard(r))
 	}
@@ -137,4 +153,28 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
 	}
 	return v.Shell.ListPage(h, v.register.Status, v.scroll, objects...)
+}
+
+func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
+	rows := make([]table.Row, len(polls))
+	for i, r := range polls {
+		stage, answers, passed := meeting.ConsultationStage(r.Stage), "", ""
+		state := table.ChipCell(i18n.T(stageKeys[stage]), widget.ChipNeutral)
+		if r.NeedsAction {
+			state.Chip = widget.ChipWaiting
+		}
+		if r.NeedsAction && stage == meeting.StageOpen {
+			state.Text = i18n.T("consultation.needs_answer")
+		}
+		if !r.Sent.IsZero() {
+			answers = i18n.T("table.part_of", r.Answered, r.Asked)
+		}
+		if stage == meeting.StageClosed {
+			passed = i18n.T("table.part_of", r.Passed, r.Questions)
+		}
+		rows[i] = table.Row{ID: r.ID, Cells: []table.Cell{{Text: r.Title}, table.DateCell(r.Sent), table.DateCell(r.Deadline), {Text: answers}, {Text: passed}, state}}
+	}
+	return []table.Column{{Title: i18n.T("consultation.title"), Width: 150, Stretch: 1}, {Title: i18n.T("consultation.column_sent"), Width: 130},
+		{Title: i18n.T("consultation.column_deadline"), Width: 140}, {Title: i18n.T("consultation.column_answers"), Width: 140},
+		{Title: i18n.T("consultation.column_passed"), Width: 140}, {Title: i18n.T("schedule.state"), Width: 190, IsFilter: true}}, rows
 }

@@ -33,8 +33,9 @@ const (
 
 // OpenMeetings shows the list and the calendar of the user's meetings.
 func (a *Area) OpenMeetings() {
-	a.Shell.Push(&meetingsPage{Area: a, maxPast: pastMeetingsPageSize, scroll: pane.NewScroll(),
-		calendar: meetinglist.Calendar{OnOpen: func(id string) { a.openMeeting(a.findMeeting(id)) }, OnChange: a.Shell.Redraw}})
+	open := func(id string) { a.openMeeting(a.findMeeting(id)) }
+	a.Shell.Push(&meetingsPage{Area: a, maxPast: pastMeetingsPageSize, scroll: pane.NewScroll(), register: a.Shell.NewRegister(i18n.T("meetings.title"), open),
+		calendar: meetinglist.Calendar{OnOpen: open, OnChange: a.Shell.Redraw}})
 }
 
 type meetingsPage struct {
@@ -46,7 +47,7 @@ type meetingsPage struct {
 	tab, maxPast int
 	filter       reader.MeetingFilter // of the past meetings
 	calendar     meetinglist.Calendar
-	register     *table.Register // nil until the list is shown as a table
+	register     *table.Register
 	scroll       *widget.Scroll
 }
 
@@ -74,7 +75,8 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 		}
 	}
 	if all := slices.Concat(v.view.Running, v.view.Upcoming, v.view.Past); v.tab == listTab && len(all) > 0 && v.Shell.ShowsTables() {
-		return v.Shell.TablePage(h, v.view.Status, v.buildRegister(all))
+		v.register.Set(meetinglist.Table(all))
+		return v.Shell.TablePage(h, v.view.Status, v.register)
 	}
 	return v.Shell.ListPage(h, v.view.Status, v.scroll, v.buildTab()...)
 }
@@ -91,15 +93,6 @@ func (v *meetingsPage) buildTab() []fyne.CanvasObject {
 	}
 	return slices.Concat(v.meetingCards(v.view.Running...), section(i18n.T("meetings.coming"), v.meetingCards(v.view.Upcoming...)...),
 		section(i18n.T("meetings.past"), v.buildPast()...))
-}
-
-func (v *meetingsPage) buildRegister(all []agenda.MeetingRow) *table.Register {
-	if v.register == nil {
-		v.register = table.NewRegister()
-		v.register.Table.OnActivated = v.calendar.OnOpen
-	}
-	v.register.Set(meetinglist.Table(all))
-	return v.register
 }
 
 // buildPast lists the past meetings, latest first. A long list has filters, and is grouped by month.

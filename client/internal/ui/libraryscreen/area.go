@@ -54,7 +54,9 @@ type DocumentService interface {
 // Open shows the folders of a shelf.
 func (a *Area) Open(shelfID string) {
 	a.Library.Open()
-	a.Shell.Push(&Page{Area: a, ShelfID: shelfID, scroll: pane.NewScroll()})
+	v := &Page{Area: a, ShelfID: shelfID, scroll: pane.NewScroll()}
+	v.register = a.Shell.NewRegister(v.Title(), v.openRow)
+	a.Shell.Push(v)
 }
 
 // OpenFolder shows the documents of a folder.

@@ -2,14 +2,18 @@ package libraryscreen
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -20,9 +24,10 @@ type Page struct {
 	shell.BaseView
 	*Area
 	// ShelfID is the meeting ID of the shelf that is shown.
-	ShelfID string
-	shelves [2]library.Shelf // shared, private
-	scroll  *widget.Scroll
+	ShelfID  string
+	shelves  [2]library.Shelf // shared, private
+	scroll   *widget.Scroll
+	register *table.Register
 }
 
 // Model implements shell.View.
@@ -69,6 +74,10 @@ func (v *Page) Draw() fyne.CanvasObject {
 	}
 	if s.CanEdit {
 		h.Actions = append(h.Actions, v.newFolderButton(s, ""))
+	}
+	if v.Shell.ShowsTables() && len(s.Folders) > 0 {
+		v.register.Set(v.shelfTable(s))
+		return v.Shell.TablePage(h, s.Status, v.register)
 	}
 	objects := v.folderCards(s, "")
 	switch {
@@ -122,4 +131,34 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 
 func audienceChip(a library.Audience) *widget.Chip {
 	return widget.NewChip(i18n.N("library.readers", len(a.People)), widget.ChipNeutral).WithIcon(icons.Lock)
+}
+
+// shelfTable lists the documents of all folders. The ID of a row is "FOLDER/DOCUMENT", without the document for an empty folder.
+func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table.Row) {
+	for _, f := range s.Folders {
+		folder := table.Cell{Text: s.Path(f), Icon: icons.FolderOpen, Color: theme.AccentColor, OnPress: func() { v.OpenFolder(s.ID, f.ID) }}
+		if f.Audience.Restricted {
+			folder.Icon = icons.Lock
+		}
+		for _, d := range f.Documents {
+			rows = append(rows, table.Row{ID: string(f.ID) + "/" + string(d.ID), Cells: []table.Cell{{Text: d.Title}, folder, {Text: d.Kind},
+				table.DateCell(d.UploadedAt), {Text: i18n.FormatNumber(d.PageCount)}}})
+		}
+		if len(f.Documents) == 0 {
+			rows = append(rows, table.Row{ID: string(f.ID) + "/", Cells: []table.Cell{{Text: i18n.T("agenda.no_documents"), Color: theme.SecondaryTextColor}, folder}})
+		}
+	}
+	return []table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 2}, {Title: i18n.T("library.column_folder"), Width: 200, Stretch: 1, IsFilter: true},
+		{Title: i18n.T("desk.document_kind"), Width: 170, IsFilter: true}, {Title: i18n.T("library.column_added"), Width: 145},
+		{Title: i18n.T("library.column_pages"), Width: 125}}, rows
+}
+
+func (v *Page) openRow(id string) {
+	folderID, document, _ := strings.Cut(id, "/")
+	f, _ := v.shelf(v.ShelfID).Folder(meeting.ItemID(folderID))
+	if at := slices.IndexFunc(f.Documents, func(d agenda.DocumentRow) bool { return string(d.ID) == document }); at >= 0 {
+		v.OpenDocument(v.ShelfID, f.Documents[at])
+	} else {
+		v.OpenFolder(v.ShelfID, f.ID)
+	}
 }

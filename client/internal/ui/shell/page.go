@@ -6,9 +6,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,8 +30,30 @@ func (s *Shell) ListPage(h widget.PageHeader, status agenda.Status, scroll *widg
 // ShowsTables reports whether lists of records are tables, as they are with a mouse in a wide window.
 func (s *Shell) ShowsTables() bool { return s.navigationForm() == navigation.Sidebar }
 
+// NewRegister returns a register whose rows call open, and can be selected and exported to a file with the given title.
+func (s *Shell) NewRegister(title string, open func(id string)) *table.Register {
+	r := table.NewRegister()
+	if r.Table.OnActivated = open; s.Options.SaveFile == nil {
+		return r
+	}
+	export := widget.NewButton(i18n.T("table.export"), widget.ButtonTinted, func() {
+		s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult))
+	}).WithIcon(icons.Download)
+	r.Table.OnSelectionChanged = func() {
+		if n := len(r.Table.Selection()); n > 0 {
+			export.SetLabel(i18n.T("table.export_selected", i18n.FormatNumber(n)))
+		} else {
+			export.SetLabel(i18n.T("table.export"))
+		}
+		r.SetActions(export)
+	}
+	r.SetActions(export)
+	return r
+}
+
 // TablePage is like ListPage for a register.
 func (s *Shell) TablePage(h widget.PageHeader, status agenda.Status, r *table.Register) fyne.CanvasObject {
+	render.CallIfSet(r.Table.OnSelectionChanged) // new rows may have changed the selection
 	return widget.NewTopMiddleBottomLayout(s.Header(h), s.WithStatus(r.Object(), status), nil)
 }
 

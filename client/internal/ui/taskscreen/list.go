@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -42,9 +43,12 @@ type tasksPage struct {
 	showClosed bool
 	assigned   *taskBoard // nil unless its tab is selected
 	scroll     *widget.Scroll
+	register   *table.Register
 }
 
-func newTasksPage(a *Area) *tasksPage { return &tasksPage{Area: a, scroll: pane.NewScroll()} }
+func newTasksPage(a *Area) *tasksPage {
+	return &tasksPage{Area: a, scroll: pane.NewScroll(), register: a.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { a.OpenTask(task.ID(id)) })}
+}
 
 type tasksModel struct {
 	Board       tasks.Board
@@ -68,6 +72,10 @@ func (v *tasksPage) Title() string { return i18n.T("place.tasks") }
 func (v *tasksPage) StartSearch() { v.Shell.OpenPlace(shell.PlaceSearch) }
 
 func (v *tasksPage) Draw() fyne.CanvasObject {
+	if listed := v.listedTasks(); v.Shell.ShowsTables() && len(listed) > 0 {
+		v.register.Set(taskTable(listed))
+		return v.Shell.TablePage(v.header(), v.status, v.register)
+	}
 	var objects []fyne.CanvasObject
 	if v.assigned != nil {
 		objects = v.assigned.build()

@@ -2,9 +2,11 @@ package table
 
 import (
 	"cmp"
+	"encoding/binary"
 	"maps"
 	"slices"
 	"strings"
+	"unicode/utf16"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -83,7 +85,11 @@ func (r *Register) SetFilter(column int, text string) {
 }
 
 // StartSearch focuses the search field.
-func (r *Register) StartSearch() { pane.Focus(r.content, r.search.Focusable()) }
+func (r *Register) StartSearch() {
+	if r.search != nil {
+		pane.Focus(r.content, r.search.Focusable())
+	}
+}
 
 // Chosen returns the selected rows, or else all that are shown, in the order of the table.
 func (r *Register) Chosen() []Row {
@@ -186,4 +192,30 @@ type searchLayout struct{ pane.FillLayout }
 func (searchLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	width := min(theme.Scaled(280), 260)
 	return fyne.NewSize(width, widget.HeightFor(objects[0], width))
+}
+
+// CSV returns the column titles and the Chosen rows as a file for a spreadsheet program. It is UTF-16LE with tabs, because
+// Excel splits a file with commas only where the system's list separator is the comma, and in Vietnam it often is not.
+func (r *Register) CSV() []byte {
+	var b strings.Builder
+	line := func(cell func(column int) string) {
+		for i := range r.Table.columns {
+			value := cell(i)
+			if strings.IndexAny(strings.TrimSpace(value), "=+-@") == 0 { // it would be a formula
+				value = "'" + value
+			}
+			b.WriteString(map[bool]string{false: "\t"}[i == 0] + `"` + strings.ReplaceAll(value, `"`, `""`) + `"`)
+		}
+		b.WriteString("\r\n")
+	}
+	line(func(i int) string { return r.Table.columns[i].Title })
+	for _, row := range r.Chosen() {
+		cells := append(slices.Clip(row.Cells), make([]Cell, len(r.Table.columns))...)
+		line(func(i int) string { return cells[i].Text })
+	}
+	out := []byte{0xFF, 0xFE}
+	for _, unit := range utf16.Encode([]rune(b.String())) {
+		out = binary.LittleEndian.AppendUint16(out, unit)
+	}
+	return out
 }

@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
+	"golang.org/x/text/encoding/unicode"
 
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -124,4 +125,14 @@ func TestOnlyClampedTextHasATooltip(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestCSVHasTheChosenRowsAndNoFormula(t *testing.T) {
+	r, _, _ := showRegister(t, 0)
+	r.Set(registerColumns, []Row{{ID: "a", Cells: []Cell{{Text: "=1+1"}, {Text: "Về \"Tết\"\tmới"}}}, {ID: "b"}})
+	r.Table.SetSelection("a")
+	got, err := unicode.UTF16(unicode.BigEndian, unicode.ExpectBOM).NewDecoder().Bytes(r.CSV())
+	if want := "\"Số\"\t\"Trích yếu\"\t\"Trạng thái\"\r\n\"'=1+1\"\t\"Về \"\"Tết\"\"\tmới\"\t\"\"\r\n"; string(got) != want || err != nil {
+		t.Errorf("got %q, %v; want %q", got, err, want)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/shared/datefmt"
 	"phonghop/shared/text"
 )
 
@@ -62,3 +63,6 @@ func (t *Table) sortBy(column int) {
 	}
 	t.SetRows(t.givenRows)
 }
+
+// DateCell returns a cell with the local date of t, which is empty for the zero time.
+func DateCell(t time.Time) Cell { return Cell{Text: datefmt.Date(t.Local()), SortKey: TimeKey(t)} }
