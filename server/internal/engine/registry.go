@@ -270,7 +270,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	c.Actor.IsRoomSecretary, c.Actor.IsServer = who.IsSecretary(), false
 	c.Actor.IsOutsideIndependentLAN = reg.options.IsIndependentLAN == nil || !reg.options.IsIndependentLAN()
 	creation, create := c.Payload.(meeting.Create)
-	mayStart := create && mayCreate(who, creation.Purpose, id)
+	mayStart := create && reg.mayCreate(who, creation.Purpose, id)
 	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()})
 		return nil

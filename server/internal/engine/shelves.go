@@ -31,6 +31,7 @@ func (reg *Registry) HasPrivateShelf(person string) bool {
 func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).IsShelf() }
 
 // mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
-func mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector)
+func (reg *Registry) mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
+	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector ||
+		purpose == meeting.ForMeeting && reg.rosterActor.State().Org.AdministersAny(who.ID))
 }

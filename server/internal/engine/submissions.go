@@ -58,7 +58,7 @@ func (reg *Registry) MayUpload(person string) bool {
 	}
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
-		if len(s.body.SubmissionRequests[person]) > 0 {
+		if len(s.body.SubmissionRequests[person]) > 0 || slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			reg.mu.Unlock()
 			return true
 		}
@@ -67,7 +67,7 @@ func (reg *Registry) MayUpload(person string) bool {
 	return reg.tasks.hasOpenTask(person)
 }
 
-// MayPrepareMeetings reports whether person is a room secretary or a secretary of any meeting.
+// MayPrepareMeetings reports whether person is a room secretary, or a secretary of any meeting but a unit's draft.
 func (reg *Registry) MayPrepareMeetings(person string) bool {
 	if reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary() {
 		return true
@@ -75,7 +75,7 @@ func (reg *Registry) MayPrepareMeetings(person string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
-		if slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
+		if !s.body.IsUnitDraft && slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}
 	}

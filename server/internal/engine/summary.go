@@ -19,6 +19,8 @@ import (
 type meetingSummaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"roles_by_person"` // roles by person
+	// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
+	IsUnitDraft bool `json:"is_unit_draft,omitempty"`
 	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
 	RSVPByPerson map[string]string `json:"rsvp_by_person,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
@@ -51,6 +53,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
+		IsUnitDraft:    s.IsUnitDraft,
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),

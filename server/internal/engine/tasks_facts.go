@@ -23,7 +23,7 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 	}
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
-		if !s.body.isMeeting() {
+		if !s.body.isMeeting() || s.body.IsUnitDraft {
 			continue
 		}
 		ownRoles := s.body.RolesByPerson[string(person.ID)]

@@ -9,6 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -202,5 +203,27 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 		if got != want || s.Hall != "a" || !s.Rescheduled.At.IsZero() {
 			t.Errorf("%s: %s in %q, %+v", id, got, s.Hall, s.Rescheduled)
 		}
+	}
+}
+
+// The administrator chooses the roles of their own draft, so those must not let them act in a leader's name.
+func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
+	r := servertest.New(t)
+	admin, head := newUnits(t, r)
+	head.runCommand("own", meeting.Create{Description: meeting.Description{Title: "Giao ban", HostUnit: "audit"}})
+	head.runCommand("own", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	head.upload("bao-cao.pdf", servertest.PDF("report", 1))
+	socket := head.connect()
+	assign := func(id string) bool {
+		c := task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Báo cáo", Assigner: task.Party{Person: servertest.Chair}, Assignee: task.Party{Person: "auditor"}}
+		return socket.taskCommand(servertest.Guest, id, c).Type == protocol.TypeCommandDone
+	}
+	if assign("before") {
+		t.Error("a task was assigned in the chair's name")
+	}
+	head.expectStatus("GET", "/v1/register", nil, http.StatusForbidden)
+	admin.runCommand("own", meeting.TakeOver{})
+	if !assign("after") {
+		t.Error("the meeting's secretary cannot assign a task for its chair")
 	}
 }

@@ -53,7 +53,7 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 	case SpeakerClockSet:
 		s.ShowSpeakerClock = b.On
 	case MeetingTakenOver:
-		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
+		s.TakenOver, s.IsUnitDraft = AdminTakeoverRecord{e.By, e.At}, false
 	case official.Event:
 		s.Official = s.Official.Apply(b, e.action())
 	case MeetingDiscarded:

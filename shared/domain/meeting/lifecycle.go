@@ -37,7 +37,7 @@ type Description struct {
 	Hall roster.HallID `json:"hall,omitempty"`
 }
 
-// Commands that create and publish a meeting. Only secretaries may send them.
+// Commands that create and publish a meeting. Only secretaries may send them, but a unit's administrator may create a draft.
 type (
 	// Create creates the meeting as a draft. The person in Creator becomes the meeting's first secretary. The server
 	// fills in Creator from the room's list of people. If the meeting has a body, its members on the day of the meeting
@@ -59,6 +59,8 @@ type (
 	// Created is the first event of every meeting.
 	Created struct {
 		Description
+		// ByUnit is true if the creator is a unit's administrator and no room secretary; see State.IsUnitDraft.
+		ByUnit bool `json:"by_unit,omitempty"`
 	}
 	// Described records a new description of the meeting.
 	Described struct {
@@ -84,7 +86,8 @@ func (d *decision) createMeeting(c Create) error {
 	if c.Purpose.IsShelf() {
 		return d.createShelf(c)
 	}
-	if !d.actor.IsRoomSecretary {
+	byUnit := !d.actor.IsRoomSecretary
+	if byUnit && (c.Purpose != ForMeeting || !d.actor.Roster.Org.AdministersAny(d.actor.Person)) {
 		return newRefusal(NotAllowed, "meeting.create")
 	}
 	desc, err := d.normalizeDescription(c.Description)
@@ -103,7 +106,7 @@ func (d *decision) createMeeting(c Create) error {
 	if err != nil {
 		return err
 	}
-	d.emit("", Created{desc})
+	d.emit("", Created{desc, byUnit})
 	d.emit("", ParticipantSet{who})
 	d.addConsultationItem(desc)
 	d.addBodyMembers(desc, who)
@@ -114,6 +117,9 @@ func (d *decision) createMeeting(c Create) error {
 func (d *decision) publishMeeting() error {
 	if d.state.Phase != Draft {
 		return nil // already published
+	}
+	if d.state.IsUnitDraft {
+		return newRefusal(BadState, "unit_draft")
 	}
 	if d.state.defaultChair() == "" {
 		return newRefusal(NoChair, "participants")
@@ -167,7 +173,7 @@ func isPlausibleTime(t time.Time) bool {
 }
 
 func (s State) applyCreatedEvent(b Created) State {
-	s.Description = b.Description
+	s.Description, s.IsUnitDraft = b.Description, b.ByUnit
 	s.Phase = Draft
 	if s.People == nil {
 		s.People = map[PersonID]Participant{}

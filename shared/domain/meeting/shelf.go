@@ -109,7 +109,7 @@ func (d *decision) createShelf(c Create) error {
 	if err != nil {
 		return err
 	}
-	d.emit("", Created{desc})
+	d.emit("", Created{Description: desc})
 	if c.Purpose == ForPrivateLibrary {
 		owner, err := Participant{Person: d.actor.Person, Name: c.Creator.Name}.normalize()
 		d.emit("", ParticipantSet{owner})

@@ -47,6 +47,9 @@ func (d *decision) takeOver(c TakeOver) error {
 		who.Person, who.Roles = d.actor.Person, nil
 	}
 	if who.HasRole(Secretary) {
+		if d.state.IsUnitDraft {
+			d.emit("", MeetingTakenOver{})
+		}
 		return nil
 	}
 	who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)

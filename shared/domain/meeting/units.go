@@ -66,8 +66,8 @@ func (desc Description) Day(now time.Time) org.Date {
 	return org.DateOf(desc.Starts)
 }
 
-// normalizeDescription validates a description. An empty body or host unit keeps the current one, because older
-// clients do not send these fields. The body's unit is the default host.
+// normalizeDescription validates a description. An empty body or host unit keeps the current one.
+// The body's unit is the default host.
 func (d *decision) normalizeDescription(desc Description) (Description, error) {
 	old, structure := d.state.Description, d.actor.Roster.Org
 	desc.Body = cmp.Or(desc.Body, old.Body)
@@ -81,8 +81,21 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 		return desc, newRefusal(NotFound, "host_unit")
 	case desc.Hall != "" && desc.Hall != old.Hall && d.actor.Roster.Halls[desc.Hall].ID == "":
 		return desc, newRefusal(NotFound, "hall")
+	case !d.mayChooseOrganizers(desc):
+		return desc, newRefusal(NotAllowed, "host_unit")
 	}
 	return d.withHall(desc).normalize()
+}
+
+// mayChooseOrganizers reports whether the actor may give the meeting the host unit and the body of desc. In a unit's
+// draft, both must belong to the units that the actor administers (SPEC U14).
+func (d *decision) mayChooseOrganizers(desc Description) bool {
+	s, structure := d.state, d.actor.Roster.Org
+	if d.actor.IsRoomSecretary || s.Exists() && (!s.IsUnitDraft || desc.HostUnit == s.HostUnit && desc.Body == s.Body) {
+		return true
+	}
+	return structure.Administers(d.actor.Person, desc.HostUnit) &&
+		(desc.Body == "" || structure.Administers(d.actor.Person, structure.Bodies[desc.Body].Unit))
 }
 
 // participantOn returns a person on the roster as a participant without roles. ok is false if there is no such person.

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
@@ -112,4 +113,36 @@ func TestPublishingAppliesTheSeatMapOfTheHall(t *testing.T) { // [U7]
 	if !w.state.Seating.Equal(want) {
 		t.Errorf("%+v", w.state.Seating)
 	}
+}
+
+func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
+	create := func(host org.UnitID, body org.BodyID, purpose meeting.Purpose) meeting.Create {
+		return meeting.Create{Description: meeting.Description{Title: "Giao ban", HostUnit: host, Body: body, Purpose: purpose},
+			Creator: meeting.Participant{Name: "Trưởng phòng"}}
+	}
+	w := &meetingFixture{now: meetingStartTime}
+	expect := func(who meeting.PersonID, c meeting.Command, want string) {
+		t.Helper()
+		if got := commandPermissionOutcome(w.state, who, c); got != want {
+			t.Errorf("%s, %+v: %s, want %s", who, c, got, want)
+		}
+	}
+	expect("clerk", create("finance", "", meeting.ForMeeting), "not_allowed")
+	for _, c := range []meeting.Create{create("", "", meeting.ForMeeting), create("health", "", meeting.ForMeeting),
+		create("finance", "board", meeting.ForMeeting), create("finance", "", meeting.ForOpinions)} {
+		expect("head", c, "not_allowed")
+	}
+	w.mustDo(t, "head", create("audit", "", meeting.ForMeeting))
+	w.mustDo(t, "head", meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}}})
+	w.mustDo(t, "head", meeting.SetParticipant{Participant: meeting.Participant{Person: secretary, Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}})
+	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "finance"}}, "ok1")
+	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "health"}}, "not_allowed")
+	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", Body: "board"}}, "not_allowed")
+	expect("head", meeting.SubmitOfficial{OfficialRef: meeting.OfficialRef{Type: official.Invitation}, Version: 1}, "bad_state")
+	expect("head", meeting.TakeOver{}, "not_allowed")
+	expect("head", meeting.Publish{}, "bad_state")
+	expect(secretary, meeting.Publish{}, "bad_state")
+	w.mustDo(t, secretary, meeting.TakeOver{})
+	expect(secretary, meeting.TakeOver{}, "=")
+	expect("head", meeting.Publish{}, "ok1")
 }

@@ -49,7 +49,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	}
 	out.InvitationResponses = c.invitationResponses()
 	out.Submissions = c.submissions(out.Items)
-	out.PublishProblems = c.findPublishProblems(out)
+	out.PublishProblems, out.IsUnitDraft = c.findPublishProblems(out), s.IsUnitDraft
 	out.CanPublish = s.Phase == meeting.Draft && c.WouldAcceptCommand(meeting.Publish{})
 	for _, k := range out.PublishProblems {
 		out.CanPublish = out.CanPublish && !k.BlocksPublishing

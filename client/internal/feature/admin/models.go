@@ -41,6 +41,8 @@ type MeetingEditorView struct {
 	MemberUpdates []meeting.Participant
 	// CanPublish means that the meeting is a draft and no check blocks it.
 	CanPublish bool
+	// IsUnitDraft is meeting.State.IsUnitDraft.
+	IsUnitDraft bool
 	// CanEdit means that the user is a secretary of the meeting and it is neither closed nor deleted.
 	CanEdit bool
 	// CanDiscard means that the meeting is a draft that can be deleted. Discarded.At is non-zero if it was deleted.

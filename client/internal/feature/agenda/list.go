@@ -126,3 +126,6 @@ func (v MeetingsView) Next() MeetingRow {
 	}
 	return slices.MinFunc(all, func(a, b MeetingRow) int { return rank(a) - rank(b) })
 }
+
+// CanDraft reports whether the user may create a meeting: a room secretary, or a unit's administrator for that unit.
+func (v MeetingsView) CanDraft() bool { return v.CanCreate || v.AdministersUnit }

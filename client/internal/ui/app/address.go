@@ -137,7 +137,7 @@ func (a *App) openAddress(address string) {
 	case id == "":
 	case address == unitInvitationAddress:
 		a.openUnitInvitation()
-	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanCreate:
+	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():
 		a.Home.OpenNewMeeting(address == newMeetingAddresses[true])
 	case place == shell.PlaceOpinions:
 		a.Consultations.Open(id)

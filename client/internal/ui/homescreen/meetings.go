@@ -124,7 +124,7 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 
 // deskButton returns a secretary's button for a new meeting, or nil.
 func (a *Area) deskButton(v agenda.MeetingsView) *widget.Button {
-	if !v.CanCreate || a.OpenNewMeeting == nil {
+	if !v.CanDraft() || a.OpenNewMeeting == nil {
 		return nil
 	}
 	return widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { a.OpenNewMeeting(false) }).WithIcon(icons.Plus)

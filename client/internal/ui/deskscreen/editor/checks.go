@@ -27,6 +27,8 @@ func (ed *Editor) NextStep() pane.Step {
 		return pane.Step{Label: i18n.T("desk.step_people"), Missing: i18n.T("desk.lacking_chair"), Run: ed.choosePeople}
 	case lacks("desk.lacking_items"):
 		return pane.Step{Label: i18n.T("desk.step_agenda"), Missing: i18n.T("desk.lacking_items"), Run: func() { ed.show(ed.agendaTab); ed.openPastePage() }}
+	case v.IsUnitDraft && v.CanEdit:
+		return ed.participants.HandoverStep()
 	}
 	step := ed.invitations.NextStep()
 	if step.Run != nil && ed.shownTab != ed.invitationTab { // the secretary first sees who gets what

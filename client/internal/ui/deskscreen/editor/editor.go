@@ -156,7 +156,7 @@ func (ed *Editor) Menu() (out []widget.MenuItem) {
 	add(m.View.CanEdit && m.History.CanUndo() && ed.shownTab != nil, icons.Undo2, "common.undo", ed.Undo)
 	add(m.View.CanEdit && m.History.CanRedo() && ed.shownTab != nil, icons.Redo2, "common.redo", ed.Redo)
 	add(m.View.CanEdit, icons.Pencil, "desk.edit_details", ed.detailsForms.Open)
-	add(ed.services.Agenda.Meetings().CanCreate, icons.Copy, "desk.copy_this", ed.copyMeeting)
+	add(ed.services.Agenda.Meetings().CanDraft(), icons.Copy, "desk.copy_this", ed.copyMeeting)
 	return append(out, ed.detailsForms.Menu(func() { ed.options.ShowTab(ed.invitationTab) })...)
 }
 

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -188,6 +189,28 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 		b.ShowTab("desk.tab_invitation")
 		if b.TapCard("Lê Thu Hà"); !b.ShowsText(i18n.T("emails.late")) || b.ShowsText(i18n.T("emails.why.no_server")) {
 			t.Error("the abandoned e-mail is described as being retried")
+		}
+	})
+}
+
+func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	f.View, f.Units.Me.Person = desktest.ReadyToPublishView(), "hanh"
+	f.View.IsUnitDraft = true
+	clerk := roster.Person{ID: "clerk", Name: "Phạm Thị Thư", Kind: roster.KindPerson, Roles: roster.RoleList(roster.Secretary)}
+	f.Units.Room.People[clerk.ID] = clerk
+	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
+		if b.PressButton(i18n.T("desk.step_hand_over")); !b.ShowsText(clerk.Name) || b.ShowsText("Vũ Thị Chi") {
+			t.Error("the room's secretaries, and only they, must be offered")
+		}
+		b.Host.Back()
+		f.View.People = append(f.View.People, admin.ParticipantRow{Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary)})
+		if b.Host.Refresh(); b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
+			t.Errorf("the author's step is %+v", b.UI.NextStep())
+		}
+		f.Units.Me.Person = clerk.ID
+		if step := b.UI.NextStep(); step.Label != i18n.T("desk.step_accept") {
+			t.Errorf("the secretary's step is %+v", step)
 		}
 	})
 }

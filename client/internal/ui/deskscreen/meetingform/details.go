@@ -58,7 +58,7 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 // Open opens the autosaving form with the meeting's details.
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
-	x.addOrganizerFields(d.forms.services.RoomAdmin.Org().Room.Org, d.meeting.View.Form, false)
+	x.addOrganizerFields(d.forms.services.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
 	e := &meetingedit.FormEditTracker[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {

@@ -48,7 +48,7 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 	x := addScheduleInputs(mf, f, m)
 	x.title, x.kind = title, kind
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
-	x.addOrganizerFields(mf.services.RoomAdmin.Org().Room.Org, m, true)
+	x.addOrganizerFields(mf.services.RoomAdmin.Org(), m, true, true)
 	f.NonTextControlValues = func() any { return []any{x.formOfAddress.SelectedIndex(), x.body.Selected(), x.hostUnit.Selected()} }
 	return x
 }

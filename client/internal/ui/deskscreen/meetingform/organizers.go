@@ -2,6 +2,7 @@ package meetingform
 
 import (
 	"cmp"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -16,7 +17,11 @@ import (
 
 // addOrganizerFields creates the drop-downs for the body and the host unit. Once a meeting has one, it can only be
 // replaced, so the empty option is offered only if mayClear is set or the value is empty.
-func (x *meetingFields) addOrganizerFields(structure org.State, m admin.MeetingForm, mayClear bool) {
+// In a unit's draft, only the units that the user administers and their bodies are offered, and a unit is required.
+func (x *meetingFields) addOrganizerFields(v admin.OrgView, m admin.MeetingForm, mayClear, isUnitDraft bool) {
+	structure := v.Room.Org
+	isLimited := isUnitDraft && !v.Room.People[v.Me.Person].IsSecretary() && structure.AdministersAny(v.Me.Person)
+	isForeign := func(unit org.UnitID) bool { return isLimited && !structure.Administers(v.Me.Person, unit) }
 	var bodies []org.BodyID
 	var units []org.UnitID
 	if mayClear || structure.Bodies[m.Body].ID == "" {
@@ -26,15 +31,19 @@ func (x *meetingFields) addOrganizerFields(structure org.State, m admin.MeetingF
 		units = append(units, "")
 	}
 	for _, b := range structure.SortedBodies() {
-		if !b.Dissolved || b.ID == m.Body {
+		if !b.Dissolved && !isForeign(b.Unit) || b.ID == m.Body {
 			bodies = append(bodies, b.ID)
 		}
+	}
+	units = slices.DeleteFunc(append(units, deskui.ActiveUnits(structure, m.HostUnit)...), isForeign)
+	if isForeign(m.HostUnit) && len(units) > 0 {
+		m.HostUnit = units[0]
 	}
 	none := i18n.T("units.not_chosen")
 	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) dropdown.Option {
 		return dropdown.Option{Label: cmp.Or(structure.Bodies[id].Name, none)}
 	})
-	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), append(units, deskui.ActiveUnits(structure, m.HostUnit)...), m.HostUnit, deskui.UnitOption(structure, none))
+	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	x.hostUnit.OnChanged, x.body.OnChanged = x.form.ScheduleAutosave, func() {
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)

@@ -29,3 +29,18 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 	})
 	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
 }
+
+func TestUnitAdministratorChoosesOnlyAmongOwnUnits(t *testing.T) {
+	f := desktest.FakeWithUnits()
+	f.Units.Me.Person = "hanh"
+	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
+		x := newMeetingFields(b.UI.forms, "new", admin.MeetingForm{})
+		x.form.Open("", i18n.T("desk.create"), x.objects()...)
+		if x.body.HasChoice() || x.hostUnit.Selected() != "economy" {
+			t.Errorf("bodies are offered: %v; the host is %q", x.body.HasChoice(), x.hostUnit.Selected())
+		}
+		if x.hostUnit.Select("office"); x.hostUnit.Selected() == "office" {
+			t.Error("another unit is offered")
+		}
+	})
+}
