@@ -167,3 +167,29 @@ func TestAndroidAppStoresDataInItsPrivateFolder(t *testing.T) {
 		t.Errorf("data directory %q", got)
 	}
 }
+
+func TestWindowSizeIsRemembered(t *testing.T) {
+	a := test.NewTempApp(t)
+	reopen := func(closedAt fyne.Size, args ...string) fyne.Size {
+		s, err := parseArgs(append(args, "--data", "-"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		w := a.NewWindow("")
+		w.Resize(closedAt)
+		s.saveWindowSize(a.Preferences(), w)
+		return s.initialWindowSize(a.Preferences())
+	}
+	for i, c := range [][2]fyne.Size{
+		{reopen(fyne.NewSize(1300, 700)), fyne.NewSize(1300, 700)},
+		{reopen(fyne.NewSize(900, 600), "--size", "360x740"), fyne.NewSize(360, 740)},
+		{reopen(fyne.NewSize(900, 600), "--projector"), defaultWindowSize},
+		{new(settings).initialWindowSize(a.Preferences()), fyne.NewSize(1300, 700)},
+		{reopen(fyne.NewSize(3840, 2100)), fyne.NewSize(1920, 1040)},
+		{reopen(fyne.NewSize(100, 40)), defaultWindowSize},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("case %d: %v, want %v", i, c[0], c[1])
+		}
+	}
+}

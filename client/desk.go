@@ -26,6 +26,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
+	"phonghop/shared/domain/roster"
 )
 
 // deskConsoles returns the factories for the secretary's and administrator's screens.
@@ -57,7 +58,9 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			return auditscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
 		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
-			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
+			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, statsscreen.Callbacks{Header: nav.Header, IsCompact: nav.IsCompact,
+				CurrentUser: func() roster.Person { return ctrl.Device.SessionView().Me },
+				Save:        files.Save, OpenOfficeExport: nav.OpenOfficeExport})
 		},
 		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			screen := serverstatus.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)

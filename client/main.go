@@ -103,7 +103,7 @@ func run(settings settings) {
 
 	var inBackground atomic.Bool
 	window := a.NewWindow("phonghop")
-	window.Resize(settings.windowSize)
+	window.Resize(settings.initialWindowSize(a.Preferences()))
 	window.SetMaster()
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
@@ -138,6 +138,10 @@ func run(settings settings) {
 		if settings.Projector && settings.Size == "" {
 			window.SetFullScreen(true)
 		}
+	})
+	window.SetCloseIntercept(func() {
+		settings.saveWindowSize(a.Preferences(), window)
+		window.Close()
 	})
 	go ui.UpdateClocksUntilClosed()
 	defer startWatchdog(settings, ctrl, ui.Shell)()

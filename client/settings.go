@@ -64,11 +64,11 @@ func (s *settings) applyDefaults() error {
 	}
 	s.windowSize = defaultWindowSize
 	if s.Size != "" {
-		var w, h float32
-		if n, err := fmt.Sscanf(s.Size, "%fx%f", &w, &h); n != 2 || err != nil || w < 280 || h < 280 || w > 10000 || h > 10000 {
+		size, ok := parseWindowSize(s.Size)
+		if !ok {
 			return fmt.Errorf("--size %s: want two numbers from 280 to 10000, e.g. 1280x800", s.Size)
 		}
-		s.windowSize = fyne.NewSize(w, h)
+		s.windowSize = size
 	}
 	if s.Data == "" {
 		s.Data = defaultDataDir(runtime.GOOS)
@@ -77,6 +77,33 @@ func (s *settings) applyDefaults() error {
 		s.Data = ""
 	}
 	return nil
+}
+
+// parseWindowSize parses a size such as "1280x800". ok is false unless both numbers are from 280 to 10000.
+func parseWindowSize(text string) (size fyne.Size, ok bool) {
+	_, err := fmt.Sscanf(text, "%fx%f", &size.Width, &size.Height)
+	return size, err == nil && min(size.Width, size.Height) >= 280 && max(size.Width, size.Height) <= 10000
+}
+
+// remembersWindowSize reports whether the user chooses the size of the window, and no option or device does.
+func (s *settings) remembersWindowSize() bool {
+	return !inBrowser && s.Size == "" && !s.Projector && !fyne.CurrentDevice().IsMobile()
+}
+
+// initialWindowSize returns the size that the window had when it was last closed, or else the one from the options. Fyne does
+// not tell the size of the screen, so the limit is a window that fits a Full HD screen.
+func (s *settings) initialWindowSize(appPrefs fyne.Preferences) fyne.Size {
+	prefs := s.preferencesForDataDir(appPrefs)
+	if size, ok := parseWindowSize(prefs.String(windowSizePreferenceKey + prefs.keySuffix)); ok && s.remembersWindowSize() {
+		return size.Min(fyne.NewSize(1920, 1040))
+	}
+	return s.windowSize
+}
+
+func (s *settings) saveWindowSize(appPrefs fyne.Preferences, window fyne.Window) {
+	if prefs, size := s.preferencesForDataDir(appPrefs), window.Canvas().Size(); s.remembersWindowSize() && !window.FullScreen() {
+		prefs.SetString(windowSizePreferenceKey+prefs.keySuffix, fmt.Sprintf("%.0fx%.0f", size.Width, size.Height))
+	}
 }
 
 // checkDisplayIsAvailable returns an error if there is no display on which to open a window. Without this check, Fyne
@@ -132,6 +159,7 @@ const (
 	reduceMotionPreferenceKey = "reduce-motion"
 	mousePreferenceKey        = "mouse"
 	contrastPreferenceKey     = "contrast"
+	windowSizePreferenceKey   = "window-size"
 )
 
 // perDataDirPreferences keeps a separate set of preferences for each data directory. Client instances with different

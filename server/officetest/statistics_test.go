@@ -18,7 +18,7 @@ func reportOnQuarter(o *office) (check func()) {
 		var got, forMember protocol.Statistics
 		o.call(chair, http.MethodGet, "/v1/statistics?"+quarter, nil, &got)
 		got.Total.Minutes = (got.Total.Minutes + 5) / 10 * 10 // the server's clock runs on between the commands
-		if want := (protocol.MeetingFigures{Meetings: 3, Sittings: 3, Minutes: 360, Expected: 15, Attended: 14, Pages: 30, PagesNotPrinted: 140}); got.Total != want {
+		if want := (protocol.MeetingFigures{Meetings: 3, Sittings: 3, Minutes: 360, TimedMeetings: 3, Speeches: 3, MeetingsWithSpeeches: 3, Expected: 15, Attended: 14, Pages: 30, PagesNotPrinted: 140}); got.Total != want {
 			o.t.Errorf("totals: %+v, want %+v", got.Total, want)
 		}
 		if want := (protocol.UnitFigures{Documents: 3, LateDocuments: 1, TasksOnTime: 1, TasksLate: 1, TasksOpen: 1}); got.UnitTotal != want || got.RestrictedItems != 3 {

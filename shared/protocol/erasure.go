@@ -23,7 +23,7 @@ const (
 const (
 	CodeOfficialRecord = "official_record" // the file is an adopted text, or part of an official document or of a member's answer
 	CodeUsedElsewhere  = "used_elsewhere"  // the file is used in more places than the request confirms
-	CodeSecondPerson   = "second_person"   // the person who asked for an erasure cannot approve it
+	CodeSecondPerson   = "second_person"   // an erasure or an export of the office needs another person's approval
 )
 
 // ErasableFiles is the response of GET /v1/erasable-files.

@@ -1,6 +1,9 @@
 package protocol
 
-import "strings"
+import (
+	"strings"
+	"time"
+)
 
 // Endpoints for exports. See [X1] and [X2].
 const (
@@ -8,6 +11,28 @@ const (
 	GetExportStatus Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
 	DownloadExport  Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
 )
+
+// Endpoints for the approval of an ExportOffice by a second person. See [X9].
+const (
+	ListExportApprovals    Endpoint[None, ExportApprovals] = "GET /v1/export-approvals"
+	RequestExportApproval  Endpoint[None, ExportApprovals] = "POST /v1/export-approvals"
+	ApproveExport          Endpoint[None, ExportApprovals] = "PUT /v1/export-approvals/{person}"
+	WithdrawExportApproval Endpoint[None, ExportApprovals] = "DELETE /v1/export-approvals/{person}"
+)
+
+// ExportApprovals is the response of the routes under /v1/export-approvals.
+type ExportApprovals struct {
+	// SecondPerson is true if the security profile requires an approval.
+	SecondPerson bool             `json:"second_person,omitempty"`
+	Requests     []ExportApproval `json:"requests,omitempty"`
+}
+
+// ExportApproval is a room secretary's request to export the office's content. It waits while ApprovedBy is empty.
+type ExportApproval struct {
+	RequestedBy string    `json:"requested_by"`
+	ApprovedBy  string    `json:"approved_by,omitempty"`
+	Expires     time.Time `json:"expires"`
+}
 
 // ExportKind is what an export contains (SPEC section X).
 type ExportKind string
@@ -18,12 +43,14 @@ const (
 	ExportForms   ExportKind = "forms"   // the paper attendance sheet and ballots of a meeting, as one PDF
 	ExportArchive ExportKind = "archive" // a closed meeting as an archive package after Circular 05/2025/TT-BNV
 	ExportData    ExportKind = "data"    // everything that the caller may read, of one meeting or of all, as a ZIP file
+	ExportOffice  ExportKind = "office"  // like ExportData, with the unrestricted content of the whole office
 )
 
 // ExportRequest is the body of POST /v1/exports.
 type ExportRequest struct {
 	Kind ExportKind `json:"kind"`
-	// Meeting may be empty only for ExportData, which then covers all of the caller's meetings.
+	// Meeting may be empty only for ExportData, which then covers all of the caller's meetings. It must be empty
+	// for ExportOffice.
 	Meeting string `json:"meeting,omitempty"`
 	// Notes adds the caller's private annotations to a pack, and Forms adds the paper forms.
 	Notes bool `json:"notes,omitempty"`

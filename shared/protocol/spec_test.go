@@ -173,6 +173,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"ErasableFiles":        reflect.TypeFor[protocol.ErasableFiles](),
 	"EraseFile":            reflect.TypeFor[protocol.EraseFileRequest](),
 	"Erasures":             reflect.TypeFor[protocol.Erasures](),
+	"ExportApprovals":      reflect.TypeFor[protocol.ExportApprovals](),
 	"Statistics":           reflect.TypeFor[protocol.Statistics](),
 	"TaskFigures":          reflect.TypeFor[protocol.TaskStats](),
 	"TaskCalendar":         reflect.TypeFor[protocol.TaskCalendar](),

@@ -42,6 +42,8 @@ type Statistics struct {
 	StatisticsQuery
 	// At is when the figures were computed.
 	At time.Time `json:"at"`
+	// WholeOffice is true if the figures cover all meetings, and not only those that the requester chaired or prepared.
+	WholeOffice bool `json:"whole_office,omitempty"`
 	// Cancelled and Unfinished count the meetings that were called off, and those that were opened but not closed.
 	// The other figures leave them out.
 	Cancelled       int `json:"cancelled,omitempty"`
@@ -56,23 +58,55 @@ type Statistics struct {
 	// Months has an entry for each month of the period up to At, and Meetings one for each meeting, oldest first.
 	Months   []MonthFigures      `json:"months,omitempty"`
 	Meetings []MeetingStatistics `json:"meetings,omitempty"`
+	// Polls has an entry for each request for written opinions that is not restricted, oldest first.
+	Polls []PollStatistics `json:"polls,omitempty"`
 	// People are in order of precedence, and Units are sorted by name.
 	People []PersonFigures `json:"people,omitempty"`
 	Units  []UnitFigures   `json:"units,omitempty"`
+}
+
+// Share is a part of a whole. Without a whole there is no figure, which is not the same as 0 %.
+type Share struct{ Part, Whole int }
+
+// IsKnown reports whether there is a figure.
+func (s Share) IsKnown() bool { return s.Whole > 0 }
+
+// Rounded returns a known share on a scale from 0 to full, such as 100. It gives 0 or full only if that is exact.
+func (s Share) Rounded(full int) int {
+	n := (2*full*s.Part + s.Whole) / (2 * s.Whole)
+	if s.Part > 0 && s.Part < s.Whole {
+		return min(max(n, 1), full-1)
+	}
+	return n
 }
 
 // MeetingFigures are the figures of one meeting, or their sum over several.
 type MeetingFigures struct {
 	Meetings int `json:"meetings,omitempty"`
 	Sittings int `json:"sittings,omitempty"`
-	// Minutes is the length of the sittings without breaks. It is rounded for each meeting.
-	Minutes int `json:"minutes,omitempty"`
-	// Expected counts each member once for each sitting, and Attended counts those who attended.
-	Expected int `json:"expected,omitempty"`
-	Attended int `json:"attended,omitempty"`
-	Pages    int `json:"pages,omitempty"`
-	// PagesNotPrinted is an estimate: each document's pages times the attendees who could read it.
+	// Minutes is the length of the sittings without breaks. It is rounded for each meeting, and covers only the
+	// TimedMeetings: those that were opened and closed while they took place.
+	Minutes       int `json:"minutes,omitempty"`
+	TimedMeetings int `json:"timed_meetings,omitempty"`
+	// Speeches covers only the MeetingsWithSpeeches: those in which the chair gave the floor in the program.
+	Speeches             int `json:"speeches,omitempty"`
+	MeetingsWithSpeeches int `json:"meetings_with_speeches,omitempty"`
+	// Each member of each sitting is in Expected if their presence or absence was recorded, and otherwise in Unrecorded.
+	Unrecorded int `json:"unrecorded,omitempty"`
+	Expected   int `json:"expected,omitempty"`
+	Attended   int `json:"attended,omitempty"`
+	Pages      int `json:"pages,omitempty"`
+	// PagesNotPrinted is an estimate: each document's pages times the attendees who could read it. It leaves out the
+	// meetings whose Attendance is not known.
 	PagesNotPrinted int `json:"pages_not_printed,omitempty"`
+}
+
+// Attendance returns the share of the members who attended. It is known only if most members' attendance was recorded.
+func (f MeetingFigures) Attendance() Share {
+	if f.Expected <= f.Unrecorded {
+		return Share{}
+	}
+	return Share{f.Attended, f.Expected}
 }
 
 // MonthFigures are the figures of the meetings that ended in one month.
@@ -81,13 +115,31 @@ type MonthFigures struct {
 	MeetingFigures
 }
 
-// MeetingStatistics names a meeting and gives its figures.
+// MeetingStatistics names a meeting and gives its figures. ID and Title are empty if all its items are restricted.
 type MeetingStatistics struct {
-	ID    string    `json:"id"`
-	Title string    `json:"title"`
+	ID    string    `json:"id,omitempty"`
+	Title string    `json:"title,omitempty"`
 	Ended time.Time `json:"ended"`
 	MeetingFigures
 }
+
+// PollStatistics names a request for written opinions and gives its figures.
+type PollStatistics struct {
+	ID    string    `json:"id"`
+	Title string    `json:"title"`
+	Ended time.Time `json:"ended"`
+	Replies
+	Questions VoteCounts `json:"questions,omitzero"`
+}
+
+// Replies counts the forms for written opinions that were sent, and those that were answered in time.
+type Replies struct {
+	Asked    int `json:"asked,omitempty"`
+	Answered int `json:"answered,omitempty"`
+}
+
+// ReplyRate returns the share of the forms that were answered.
+func (r Replies) ReplyRate() Share { return Share{r.Answered, r.Asked} }
 
 // VoteCounts counts announced votes. A secret ballot is counted only in Secret, whatever its result.
 type VoteCounts struct {
@@ -119,18 +171,25 @@ type PersonFigures struct {
 	Person   string `json:"person"`
 	Name     string `json:"name"`
 	Position string `json:"position,omitempty"`
-	// Sittings counts the sittings in which the person was a member. Attended and Excused are separate parts of it,
-	// and Late is a part of Attended.
-	Sittings int `json:"sittings,omitempty"`
-	Attended int `json:"attended,omitempty"`
-	Late     int `json:"late,omitempty"`
-	Excused  int `json:"excused,omitempty"`
+	// Sittings counts the sittings in which the person was a member and their presence or absence was recorded, and
+	// Unrecorded the others. Attended and Excused are separate parts of Sittings, and Late is a part of Attended.
+	Unrecorded int `json:"unrecorded,omitempty"`
+	Sittings   int `json:"sittings,omitempty"`
+	Attended   int `json:"attended,omitempty"`
+	Late       int `json:"late,omitempty"`
+	Excused    int `json:"excused,omitempty"`
 
-	Speeches        int          `json:"speeches,omitempty"`
-	SpeakingSeconds int          `json:"speaking_seconds,omitempty"`
-	Votes           BallotCounts `json:"votes,omitzero"`
-	Opinions        BallotCounts `json:"opinions,omitzero"`
+	// MeetingsWithSpeeches counts the person's meetings in which speeches were recorded. If it is 0, Speeches is not known.
+	MeetingsWithSpeeches int          `json:"meetings_with_speeches,omitempty"`
+	Speeches             int          `json:"speeches,omitempty"`
+	SpeakingSeconds      int          `json:"speaking_seconds,omitempty"`
+	Votes                BallotCounts `json:"votes,omitzero"`
+	Opinions             BallotCounts `json:"opinions,omitzero"`
+	Replies
 }
+
+// Attendance returns the share of the recorded sittings that the member attended.
+func (p PersonFigures) Attendance() Share { return Share{p.Attended, p.Sittings} }
 
 // OtherAbsences returns the number of sittings that the member missed without a recorded reason.
 func (p PersonFigures) OtherAbsences() int { return p.Sittings - p.Attended - p.Excused }
@@ -146,7 +205,13 @@ type UnitFigures struct {
 	TasksLate    int `json:"tasks_late,omitempty"`
 	TasksOverdue int `json:"tasks_overdue,omitempty"`
 	TasksOpen    int `json:"tasks_open,omitempty"`
+	TasksUndated int `json:"tasks_undated,omitempty"`
 }
 
 // Tasks returns the number of tasks.
-func (u UnitFigures) Tasks() int { return u.TasksOnTime + u.TasksLate + u.TasksOverdue + u.TasksOpen }
+func (u UnitFigures) Tasks() int { return u.OnTime().Whole + u.TasksOpen + u.TasksUndated }
+
+// OnTime returns the share of the tasks that were done on time, among those that are done or overdue and have a due date.
+func (u UnitFigures) OnTime() Share {
+	return Share{u.TasksOnTime, u.TasksOnTime + u.TasksLate + u.TasksOverdue}
+}

@@ -49,6 +49,9 @@ func Parse(pasted string) []Item {
 	lines := splitLines(pasted)
 	entries, isTable := parseTable(lines)
 	if !isTable {
+		for i := range lines {
+			lines[i] = withoutBreaks(lines[i])
+		}
 		entries = parseList(lines)
 	}
 	entries = cleanEntries(entries)
@@ -95,7 +98,12 @@ func splitLines(pasted string) (lines []string) {
 	return lines
 }
 
-// joinParagraphs puts the paragraphs of a table cell on one line.
+// paragraphBreak separates the paragraphs of a cell. It counts as white space, so cleanText removes it.
+const paragraphBreak = "\f"
+
+func withoutBreaks(s string) string { return strings.ReplaceAll(s, paragraphBreak, " ") }
+
+// joinParagraphs puts the paragraphs of a table cell on one line, with paragraphBreak between them.
 func joinParagraphs(paragraphs []string) string {
 	var b strings.Builder
 	for _, p := range paragraphs {
@@ -109,7 +117,7 @@ func joinParagraphs(paragraphs []string) string {
 		if s := b.String(); s != "" && style == bullet && !strings.ContainsAny(s[len(s)-1:], ":;.") {
 			b.WriteString(";")
 		}
-		b.WriteString(" " + rest)
+		b.WriteString(paragraphBreak + rest)
 	}
 	return strings.TrimSpace(b.String())
 }

@@ -146,6 +146,52 @@ func TestFindPresenter(t *testing.T) {
 	}
 }
 
+func TestColumnWithUnitAndPresenter(t *testing.T) {
+	people := []meeting.Participant{
+		{Person: "trach", Name: "Nguyễn Hữu Trạch", Position: "Giám đốc Sở Tài chính"},
+		{Person: "khoat", Name: "Lê Bá Khoát", Position: "Giám đốc", Unit: "Sở Xây dựng"},
+		{Person: "deputy", Name: "Vũ Văn Khoát", Position: "Phó Giám đốc", Unit: "Sở Xây dựng"},
+		{Person: "mai", Name: "Tạ Thị Mai", Position: "Giám đốc", Unit: "Sở Văn hóa, Thể thao và Du lịch"},
+		{Person: "mai2", Name: "Tạ Thị Mai", Position: "Trưởng phòng", Unit: "Phòng Văn hóa - Xã hội"},
+	}
+	for cell, want := range map[string]string{ // the person and the unit
+		"Sở Tài chính, đ/c Nguyễn Hữu Trạch":             "trach|Sở Tài chính",
+		"Sở Tài chính - Ông Nguyễn Hữu Trạch, Giám đốc":  "trach|Sở Tài chính",
+		"Sở Tài chính (Nguyễn Hữu Trạch)":                "trach|Sở Tài chính",
+		"Sở Tài chính: đ/c Trạch trình bày":              "trach|Sở Tài chính",
+		"Sở Tài chính Đ/c Trạch":                         "trach|Sở Tài chính",
+		"Sở Tài chính/Giám đốc":                          "trach|Sở Tài chính",
+		"Sở Tài chính":                                   "trach|Sở Tài chính",
+		"Đ/c Nguyễn Hữu Trạch (Sở Tài chính)":            "trach|Sở Tài chính",
+		"Nguyễn Hữu Trạch – Sở Tài chính":                "trach|Sở Tài chính",
+		"Đ/c Nguyễn Hữu Trạch, Giám đốc Sở Tài chính":    "trach|",
+		"Giám đốc Sở Tài chính":                          "trach|",
+		"Lãnh đạo Sở Tài chính":                          "trach|",
+		"Sở Xây dựng\nLê Bá Khoát":                       "khoat|Sở Xây dựng",
+		"Ông Lê Bá Khoát\n(Sở Xây dựng)":                 "khoat|Sở Xây dựng",
+		"\"Sở Xây dựng\nGiám đốc\"":                      "khoat|Sở Xây dựng",
+		"Phó Giám đốc Sở Xây dựng":                       "deputy|",
+		"Sở Văn hóa, Thể thao và Du lịch, bà Tạ Thị Mai": "mai|Sở Văn hóa, Thể thao và Du lịch",
+		"Đ/c Mai - Phòng Văn hóa - Xã hội":               "mai2|Phòng Văn hóa - Xã hội",
+		"Trưởng phòng Văn hóa - Xã hội":                  "mai2|",
+		"Bảo hiểm xã hội tỉnh":                           "|Bảo hiểm xã hội tỉnh",
+		"Sở Xây dựng":                                    "|Sở Xây dựng",
+		"Sở Xây dựng, đ/c Khoát":                         "|Sở Xây dựng",
+		"Sở Tài chính, đ/c Phạm Văn Lạ":                  "|Sở Tài chính",
+		"Phòng Tư pháp, Trưởng phòng":                    "|Phòng Tư pháp",
+		"Bà Tạ Thị Mai":                                  "|",
+		"Nguyễn Hữu Trạch, Lê Bá Khoát":                  "|",
+		"Đ/c Trạch, đ/c Mai":                             "|",
+	} {
+		for _, heading := range []string{"Đơn vị, người trình bày", "Cơ quan chủ trì/Người báo cáo"} {
+			items := Parse("STT\tNội dung\t" + heading + "\n1\tBáo cáo\t" + cell + "\n2\tKết luận\t\n")
+			if got := string(FindPresenter(items[0], people)) + "|" + items[0].Unit; got != want || len(items) != 2 {
+				t.Errorf("%q gives %q, want %q: %+v", cell, got, want, items)
+			}
+		}
+	}
+}
+
 // Every parsed item must be one that the meeting accepts.
 func FuzzParse(f *testing.F) {
 	for _, c := range cases {

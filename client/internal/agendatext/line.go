@@ -71,10 +71,15 @@ var (
 	roleLabel       = pattern(`^\s*` + roleExpr)
 	startsAsPerson  = pattern(`^\s*` + personExpr)
 	startsAsUnit    = pattern(`^\s*` + unitExpr)
-	trailingVerb    = pattern(`^\s*(?:do )?(.*?)\s+` + verbExpr + `[\s.;]*$`)
-	presenterTail   = pattern(`(?:(?:\s[-–—]|[:;.]\s)\s*|,?\s+do\s+)(` + personExpr + `|` + unitExpr + `|` + roleExpr + `)`)
-	presenterHead   = pattern(`^\s*((?:` + personExpr + `|` + unitExpr + `).{0,120}?)\s*\b` + verbExpr + `\s`)
+	// partSeparator captures what stands between a unit and a person. fullName matches three to five capitalized words.
+	partSeparator = pattern(`(?:^|[^đ])([,;:(/\f]|\s[-–—]|[–—]|\sđ/c|\sđồng chí)`)
+	fullName      = pattern(`^(?-i:\p{Lu}\p{Ll}*(?: \p{Lu}\p{Ll}*){2,4})\s*(?:[,;:()/–—-]|$)`)
+	trailingVerb  = pattern(`^\s*(?:do )?(.*?)\s+` + verbExpr + `[\s.;]*$`)
+	presenterTail = pattern(`(?:(?:\s[-–—]|[:;.]\s)\s*|,?\s+do\s+)(` + personExpr + `|` + unitExpr + `|` + roleExpr + `)`)
+	presenterHead = pattern(`^\s*((?:` + personExpr + `|` + unitExpr + `).{0,120}?)\s*\b` + verbExpr + `\s`)
 )
+
+const separatorRunes = " \f,;:(/-–—"
 
 // setTime reads a match of timeExpr.
 func (e *entry) setTime(match []string) {
@@ -104,18 +109,38 @@ func namesPresenter(s string) bool {
 	return roleLabel().MatchString(s) || startsAsPerson().MatchString(s) || startsAsUnit().MatchString(s)
 }
 
-// setPresenter stores s as the unit if it names a department, and otherwise as the presenter.
-func (e *entry) setPresenter(s string) {
+// setPresenter stores the parts of s that name a department as the unit, and the others as the presenter.
+func (e *entry) setPresenter(s string) { e.setPresenterOrUnit(s, false) }
+
+// setPresenterOrUnit is like setPresenter. isUnit says what s is if it starts like neither a person nor a department.
+func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 	label := roleLabel().FindString(s)
 	s = strings.TrimSpace(s[len(label):])
 	if m := trailingVerb().FindStringSubmatch(s); m != nil {
 		s = m[1]
 	}
-	if label = strings.ToLower(label); startsAsUnit().MatchString(s) || strings.Contains(label, "đơn vị") || strings.Contains(label, "cơ quan") {
-		e.Unit = cmp.Or(e.Unit, s)
-		return
+	label = strings.ToLower(label)
+	isUnit = isUnit || strings.Contains(label, "đơn vị") || strings.Contains(label, "cơ quan")
+	texts, start := map[bool]string{}, 0 // by isUnit
+	for _, at := range append(partSeparator().FindAllStringSubmatchIndex(s, -1), []int{0, 0, len(s), len(s)}) {
+		part := s[start:at[2]] // with the separator before it
+		switch bare := strings.TrimLeft(part, separatorRunes); {
+		case startsAsUnit().MatchString(bare):
+			isUnit = true
+		case startsAsPerson().MatchString(bare) || fullName().MatchString(bare):
+			isUnit = false
+		}
+		texts[isUnit], start = texts[isUnit]+part, at[2]
 	}
-	e.Presenter = cmp.Or(e.Presenter, s)
+	e.Unit, e.Presenter = cmp.Or(e.Unit, trimPart(texts[true])), cmp.Or(e.Presenter, trimPart(texts[false]))
+}
+
+// trimPart removes the separators around a part of a text, with the half of any brackets that enclosed it.
+func trimPart(s string) string {
+	if s = strings.TrimLeft(s, separatorRunes); strings.Count(s, ")") > strings.Count(s, "(") {
+		return strings.Replace(s, ")", "", 1)
+	}
+	return s
 }
 
 // takeDetails reads a note such as "Phòng Kinh tế báo cáo, 15 phút" and reports whether it was one.

@@ -1,14 +1,23 @@
 package agendatext
 
 import (
+	"slices"
 	"strings"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
-// honorific matches the form of address before a name, in a text from words.
-var honorific = pattern(`^ (đ c|đc|đồng chí|ông|bà|mr|mrs|ms) `)
+// These match a text from words.
+var (
+	leadingHonorific = pattern(`^ (đ c|đc|đồng chí|ông|bà|mr|mrs|ms) `)
+	anybodyOf        = pattern(`^ (đại diện lãnh đạo|đại diện|lãnh đạo) `)
+	// headOfAnyUnit matches a title that says nothing without its unit.
+	headOfAnyUnit = pattern(`^ (phó )?(giám đốc|trưởng)( sở| phòng| ban)? $`)
+)
+
+// honorific matches a form of address in pasted text. "Ông" and "Bà" also occur in the names of places.
+var honorific = pattern(`đ/c|đồng chí|(?:^|[,;]| và) *(?:ông|bà) `)
 
 // words returns the words of s in lower case, each with a space on both sides, so that strings.Contains matches only
 // whole words.
@@ -20,40 +29,67 @@ func words(s string) string {
 // FindPresenter returns the participant whom an item names, by full name, given name, job title or department. It
 // returns "" if nobody or more than one participant fits.
 func FindPresenter(item Item, people []meeting.Participant) meeting.PersonID {
-	var best meeting.PersonID
-	bestScore := 0
+	var best meeting.Participant
+	bestScore, isTie := 0, false
 	for _, p := range people {
 		switch score := presenterScore(item, p); {
 		case score > bestScore:
-			best, bestScore = p.Person, score
+			best, bestScore, isTie = p, score, false
 		case score == bestScore:
-			best = ""
+			isTie = true
 		}
 	}
-	return best
+	rest := strings.Replace(words(item.Presenter), words(best.Name), " ", 1)
+	namesAnother := slices.ContainsFunc(people, func(p meeting.Participant) bool { return hasFullName(rest, p) })
+	if isTie || namesAnother || len(honorific().FindAllString(item.Presenter, 2)) > 1 {
+		return ""
+	}
+	return best.Person
+}
+
+func hasFullName(named string, p meeting.Participant) bool {
+	name := words(p.Name)
+	return strings.Count(name, " ") > 2 && strings.Contains(named, name)
+}
+
+// belongsTo reports whether a unit, as a text from words, is the participant's own or the end of their job title.
+func belongsTo(p meeting.Participant, unit string) bool {
+	return strings.TrimSpace(unit) != "" && (unit == words(p.Unit) || strings.HasSuffix(words(p.Position), unit))
 }
 
 // presenterScore returns how well a participant fits the item, or 0 if not at all.
 func presenterScore(item Item, p meeting.Participant) int {
-	named, name, position := words(item.Presenter), words(p.Name), words(p.Position)
-	if strings.TrimSpace(named) == "" {
-		return score(item.Unit != "" && words(item.Unit) == words(p.Unit), 1)
+	named, name, position, isOfUnit := words(item.Presenter), words(p.Name), words(p.Position), belongsTo(p, words(item.Unit))
+	bare := leadingHonorific().ReplaceAllString(named, " ")
+	if unit := anybodyOf().ReplaceAllString(bare, " "); strings.TrimSpace(unit) == "" {
+		return score(isOfUnit, 1)
+	} else if unit != bare && belongsTo(p, unit) {
+		return 1
 	}
-	// The longer of two names that both match is the right one. The job title decides between namesakes.
-	byName := 100 + 2*len(name) + score(strings.Contains(named, position), 1)
-	bare := honorific().ReplaceAllString(named, " ")
-	beforeTitle := honorific().ReplaceAllString(words(strings.FieldsFunc(item.Presenter+" ", isNameSeparator)[0]), " ")
+	// The job title and the unit decide between people who fit equally well.
+	hasTitle := p.Position != "" && strings.Contains(named, position)
+	details := score(hasTitle, 1) + score(isOfUnit || p.Unit != "" && strings.Contains(named, words(p.Unit)), 1)
+	beforeTitle := leadingHonorific().ReplaceAllString(words(strings.FieldsFunc(item.Presenter+" ", isNameSeparator)[0]), " ")
 	switch {
-	case strings.Count(name, " ") > 2 && strings.Contains(named, name):
-		return byName
+	case hasFullName(named, p): // the longer of two names that both match is the right one
+		return 100 + 3*len(name) + details
 	case text.LowerWithoutAccents(name) == beforeTitle: // typed without accents
-		return 4
-	case strings.HasSuffix(name, beforeTitle): // "đ/c Hùng"
-		return 3
-	case strings.HasPrefix(position, bare), p.Position != "" && bare == words(p.Position+" "+p.Unit):
-		return 2
+		return 40 + details
+	case strings.TrimSpace(beforeTitle) != "" && strings.HasSuffix(name, beforeTitle): // "đ/c Hùng"
+		return 30 + details
+	case item.Unit != "" && !isOfUnit && headOfAnyUnit().MatchString(bare):
+		return 0
+	case strings.HasPrefix(position, bare) || headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p):
+		return 20 + score(isOfUnit, 1)
+	case p.Position != "" && bare == words(p.Position+" "+p.Unit):
+		return 20
 	}
 	return score(p.HasRole(meeting.Chair) && (strings.HasPrefix(bare, " chủ trì ") || strings.HasPrefix(bare, words("chủ tọa"))), 1)
+}
+
+// namesTitleAndUnit matches a text in which the title and the unit share a word, as in "Trưởng phòng Kinh tế".
+func namesTitleAndUnit(named string, p meeting.Participant) bool {
+	return p.Unit != "" && strings.HasPrefix(named, words(p.Position)) && strings.HasSuffix(named, words(p.Unit))
 }
 
 func isNameSeparator(r rune) bool { return strings.ContainsRune(",;(-–—", r) }

@@ -42,7 +42,7 @@ func parseHeader(line string) []column {
 	for cell := range strings.SplitSeq(strings.TrimRight(line, " \t"), "\t") {
 		c, name := otherColumn, text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " "))
 		for _, h := range columnHeadings {
-			if len(name) <= 40 && h.pattern().MatchString(name) {
+			if len(name) <= 60 && h.pattern().MatchString(name) {
 				c = h.column
 				known++
 				break
@@ -124,7 +124,8 @@ func continuesRow(line string, cellCount, columnCount int) bool {
 		return false
 	}
 	style, rest := cutMarker(line)
-	return cellCount < columnCount || style == bullet || tabs == 0 && style == noMarker && namesPresenter(rest)
+	rest = strings.TrimLeft(rest, " (")
+	return cellCount < columnCount || style == bullet || tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest))
 }
 
 // parseRow reads a row by its columns. If cells are merged or missing, it goes by their content instead.
@@ -133,13 +134,13 @@ func parseRow(cells []string, columns []column) (e entry) {
 		cells = slices.Delete(cells, 1, 2) // an automatic number has a tab of its own
 	}
 	if len(cells) < len(columns) || slices.ContainsFunc(cells[len(columns):], func(s string) bool { return s != "" }) {
-		e = parseLine(strings.Join(cells, "\t"))
+		e = parseLine(withoutBreaks(strings.Join(cells, "\t")))
 		e.Doubtful = len(cells) == 1 && e.marker == noMarker
 		return e
 	}
 	title := ""
 	for i, c := range columns {
-		switch cell := cells[i]; c {
+		switch cell := withoutBreaks(cells[i]); c {
 		case numberColumn:
 			e.marker, _ = cutMarker(cell)
 		case timeColumn:
@@ -150,9 +151,13 @@ func parseRow(cells []string, columns []column) (e entry) {
 		case titleColumn:
 			title += " " + cell
 		case presenterColumn:
-			e.setPresenter(cell)
+			e.setPresenter(cells[i])
 		case unitColumn:
-			e.Unit = cell
+			if slices.Contains(columns, presenterColumn) {
+				e.Unit = cmp.Or(cell, e.Unit)
+			} else { // such as "Đơn vị, người trình bày"
+				e.setPresenterOrUnit(cells[i], true)
+			}
 		case otherColumn:
 		}
 	}

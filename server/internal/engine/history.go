@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"phonghop/shared/domain/ink"
@@ -13,6 +14,21 @@ import (
 
 // noSnapshots is a reducer version that no snapshot has, so that Log.Load returns every entry.
 const noSnapshots = -1
+
+// OfficeReader stands for the office in History. It reads what a participant without any role reads, in every meeting that
+// has an unrestricted item or none at all. It is not a valid ID, so nobody has it and no audience names it.
+const OfficeReader = "(office)"
+
+// withOfficeReader returns the state with OfficeReader as a participant, or an empty state if all items are restricted.
+func withOfficeReader(s meeting.State) meeting.State {
+	if len(s.Agenda) > 0 && !slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool { return !s.Items[id].Restricted }) {
+		return meeting.State{}
+	}
+	people := map[meeting.PersonID]meeting.Participant{OfficeReader: {Person: OfficeReader}}
+	maps.Copy(people, s.People)
+	s.People = people
+	return s
+}
 
 // History is the part of a meeting that one person may read, with the events that led to it.
 type History struct {
@@ -51,6 +67,10 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		item := s.Items[events[i].Item]
 		wasOutsideAudience[i] = item.Restricted && !slices.Contains(item.Audience, who)
 	}
+	stored := s
+	if who == OfficeReader {
+		s = withOfficeReader(s)
+	}
 	if !s.MaySeeMeeting(who) {
 		return h, false, nil
 	}
@@ -59,7 +79,7 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		draftEnd = 0
 	}
 	h.State = s
-	if h.Snapshots, err = readableSnapshots(s, id, who); err != nil {
+	if h.Snapshots, err = readableSnapshots(s, stored, id, who); err != nil {
 		return History{}, false, err
 	}
 	pastIsHidden := map[string]bool{} // by stream
@@ -91,7 +111,8 @@ func hidesPastFrom(s meeting.State, who meeting.PersonID, e meeting.Event) bool 
 }
 
 // readableSnapshots returns the snapshots of the streams that the person may read, including annotation layers.
-func readableSnapshots(s meeting.State, id string, who meeting.PersonID) (map[string]json.RawMessage, error) {
+// s decides the access, and stored supplies the content.
+func readableSnapshots(s, stored meeting.State, id string, who meeting.PersonID) (map[string]json.RawMessage, error) {
 	names := readableStreams(s, id, who)
 	for layerID, layer := range s.Layers {
 		name := protocol.NameOf(id, meeting.InkStream(layerID))
@@ -101,7 +122,7 @@ func readableSnapshots(s meeting.State, id string, who meeting.PersonID) (map[st
 	}
 	out := map[string]json.RawMessage{}
 	for _, name := range names {
-		snapshot, err := s.Snapshot(name.Stream)
+		snapshot, err := stored.Snapshot(name.Stream)
 		if err != nil {
 			return nil, err
 		}

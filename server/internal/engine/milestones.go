@@ -1,12 +1,14 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // Milestones is how far a published meeting has got.
@@ -54,6 +56,22 @@ func (reg *Registry) ClosedMeetings() (ids []string) {
 	reg.mu.Unlock()
 	slices.SortFunc(ids, func(a, b string) int { return changedAt[b].Compare(changedAt[a]) })
 	return ids
+}
+
+// PublishedMeetings lists all meetings and consultations that are not drafts, the earliest first. It checks no permissions.
+func (reg *Registry) PublishedMeetings() (out []protocol.MeetingSummary) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		if m := s.body.MeetingSummary; !s.body.isShelf() && m.Phase != string(meeting.Draft) {
+			m.Changed = s.ChangedAt
+			out = append(out, m)
+		}
+	}
+	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return out
 }
 
 // ClosedMeetingChanged is like SummaryChanged, but only for meetings and consultations that are closed after the commit.

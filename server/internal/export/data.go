@@ -32,18 +32,21 @@ type dataWriter struct {
 	step, steps int // each meeting is one step, and the tasks are the last
 	// withOriginals is set for people who prepare meetings. An original may hold deleted text or a photo's location.
 	withOriginals bool
+	// reader is the person whose rights decide the content: the exporter, or engine.OfficeReader.
+	reader      meeting.PersonID
+	officeTasks []task.Task // of the meetings written so far
 }
 
 func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 	room := j.Registry.Roster().State()
 	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{Program: j.Program, Room: room.Name, ExportedBy: string(j.Person.ID), ExportedAt: j.Now})}
 	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
+	if d.reader = j.Person.ID; j.Kind == protocol.ExportOffice {
+		d.reader = engine.OfficeReader
+	}
 	ids := []string{j.Meeting}
 	if j.Meeting == "" {
-		ids = nil
-		for _, m := range append(j.Registry.List(string(j.Person.ID), meeting.ForMeeting, meeting.ForOpinions), j.Registry.Shelves(string(j.Person.ID))...) {
-			ids = append(ids, m.ID)
-		}
+		ids = d.allMeetings()
 		snapshot, err := room.Snapshot()
 		if err != nil {
 			return err
@@ -53,6 +56,9 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 		}
 	}
 	for d.steps = len(ids) + 1; d.step < len(ids); d.step++ {
+		if _, err := j.authorize(ctx); err != nil { // a role or an approval may have been withdrawn
+			return err
+		}
 		if err := d.addMeeting(ctx, ids[d.step]); err != nil {
 			return err
 		}
@@ -61,6 +67,18 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	return d.out.Close()
+}
+
+// allMeetings returns the IDs of the reader's meetings, consultations and shelves.
+func (d *dataWriter) allMeetings() (ids []string) {
+	list := d.Registry.List(string(d.reader), meeting.ForMeeting, meeting.ForOpinions)
+	if d.reader == engine.OfficeReader {
+		list = d.Registry.PublishedMeetings()
+	}
+	for _, m := range append(list, d.Registry.Shelves(string(d.reader))...) {
+		ids = append(ids, m.ID)
+	}
+	return ids
 }
 
 // shortName returns a title for use in a path. It is short, because Windows limits a whole path to 260 characters.
@@ -74,7 +92,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err := d.Progress(float64(d.step) / float64(d.steps)); err != nil {
 		return err
 	}
-	h, ok, err := d.Registry.History(ctx, string(d.Person.ID), id)
+	h, ok, err := d.Registry.History(ctx, string(d.reader), id)
 	if err != nil || !ok { // the person may have been removed from it meanwhile
 		return err
 	}
@@ -93,13 +111,29 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err := d.out.AddLog(folder, h.Entries, h.Withheld); err != nil {
 		return err
 	}
-	if err := d.addOwnNotes(ctx, folder, id); err != nil {
+	if d.reader == engine.OfficeReader {
+		err = d.collectOfficeTasks(ctx, id, s)
+	} else {
+		err = d.addOwnNotes(ctx, folder, id)
+	}
+	if err != nil {
 		return err
 	}
 	if err := d.addBallots(ctx, folder, id, s); err != nil {
 		return err
 	}
-	return d.addFiles(ctx, folder, readableFiles(s, d.Person.ID))
+	return d.addFiles(ctx, folder, readableFiles(s, d.reader))
+}
+
+// collectOfficeTasks keeps the tasks from the unrestricted parts of a meeting.
+func (d *dataWriter) collectOfficeTasks(ctx context.Context, id string, s meeting.State) error {
+	tasks, err := d.Registry.Tasks().OfMeeting(ctx, id)
+	for _, t := range tasks {
+		if t.Source.Item == "" || s.MaySeeItem(d.reader, t.Source.Item) {
+			d.officeTasks = append(d.officeTasks, t)
+		}
+	}
+	return err
 }
 
 func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
@@ -117,7 +151,7 @@ func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
 func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meeting.State) error {
 	for _, item := range s.Agenda {
 		for _, v := range s.Contents[item].Votes {
-			if !s.MaySeeItem(d.Person.ID, item) || !v.WasAnnounced() || v.Digest == "" {
+			if !s.MaySeeItem(d.reader, item) || !v.WasAnnounced() || v.Digest == "" {
 				continue
 			}
 			if err := d.addBallotList(ctx, bundle.BallotListPath(folder, item, v.ID), engine.VoteNameInBallotBox(id, item, v.ID), v); err != nil {
@@ -250,6 +284,9 @@ func (d *dataWriter) addFile(name string, f *document.File, openErr error) error
 // addTasks writes the tasks that the person may browse. Only their own have a history and files.
 func (d *dataWriter) addTasks(ctx context.Context) error {
 	const folder = bundle.TasksFolder
+	if d.reader == engine.OfficeReader {
+		return d.out.AddJSON(folder+"/tasks.json", append([]task.Task{}, d.officeTasks...))
+	}
 	all, err := d.Registry.Tasks().ListForBoard(ctx, d.Person.ID, engine.TaskQuery{MeetingID: d.Meeting, IncludeFinished: true})
 	if err != nil || len(all) == 0 {
 		return err

@@ -50,6 +50,7 @@ type Job struct {
 	Notebooks    *privatenotes.Service
 	Ballots      *ballotbox.Service
 	Worker       Worker
+	Approvals    *Approvals
 	// Record returns the data for generated documents, including what the person may not see.
 	Record func(ctx context.Context) (report.MeetingData, error)
 	// Strokes returns the person's private annotations on a file.
@@ -73,6 +74,8 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 		file.Kind = "Biểu mẫu giấy"
 	case protocol.ExportArchive:
 		return "SIP_" + j.fileCode(s) + ".zip", err
+	case protocol.ExportOffice:
+		return protocol.ReportFile{Kind: "Dữ liệu cơ quan", Date: j.Now}.Name("zip"), err
 	default:
 		return protocol.ReportFile{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip"), err
 	}
@@ -88,7 +91,7 @@ func (j *Job) Write(ctx context.Context, w io.Writer) error {
 	switch {
 	case err != nil:
 		return err
-	case j.Kind == protocol.ExportData:
+	case j.Kind == protocol.ExportData || j.Kind == protocol.ExportOffice:
 		return j.writeData(ctx, w)
 	}
 	data, err := j.Record(ctx)
@@ -108,6 +111,10 @@ func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code
 // authorize returns the part of the meeting that the person may see. It is empty for an export of everything.
 func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 	switch {
+	case j.Kind == protocol.ExportOffice && j.Meeting != "":
+		return s, refuse(meeting.Invalid, "meeting")
+	case j.Kind == protocol.ExportOffice:
+		return s, j.Approvals.check(ctx, j.Person.ID)
 	case !j.IsPDF() && j.Kind != protocol.ExportArchive && j.Kind != protocol.ExportData:
 		return s, refuse(meeting.Invalid, "kind")
 	case j.Person.Kind == roster.KindProjector:

@@ -21,11 +21,18 @@ type figures struct {
 	LastVoteClosed  time.Time                           `json:"last_vote_closed"`
 	Votes           protocol.VoteCounts                 `json:"votes"`
 	Opinions        protocol.VoteCounts                 `json:"opinions"`
+	Replies         protocol.Replies                    `json:"replies"`
 	People          map[meeting.PersonID]*personFigures `json:"people"`
 	Documents       []document                          `json:"documents"`
 	OpenItems       []meeting.ItemID                    `json:"open_items"` // the items that are not restricted
 	RestrictedItems int                                 `json:"restricted_items"`
 }
+
+// isRestricted reports whether all items are restricted. The meeting's title may then give them away.
+func (f *figures) isRestricted() bool { return f.RestrictedItems > 0 && len(f.OpenItems) == 0 }
+
+// A sitting outside these limits was entered afterwards, or its end was forgotten. Its length is not known.
+const minSittingLength, maxSittingLength = 5 * time.Minute, 12 * time.Hour
 
 type personFigures struct {
 	protocol.PersonFigures
@@ -61,6 +68,7 @@ func figuresOf(m record.Meeting) *figures {
 			if e.Speech != nil && e.Speech.Duration > 0 && e.Sitting > 0 {
 				p := f.person(e.Speech.Speaker)
 				p.Speeches++
+				f.Totals.Speeches++
 				p.SpeakingSeconds += int(e.Speech.Duration.Round(time.Second) / time.Second)
 			}
 		}
@@ -68,7 +76,38 @@ func figuresOf(m record.Meeting) *figures {
 			f.addVote(v, item.VoteSettings[v.ID].People)
 		}
 	}
+	f.markRecordedSpeeches(attendees)
+	if !f.Totals.Attendance().IsKnown() {
+		f.Totals.PagesNotPrinted = 0
+	}
+	if !f.isRestricted() && f.Opinions.Secret == 0 {
+		f.addReplies(m.Consultation.Members)
+	}
 	return f
+}
+
+// markRecordedSpeeches notes for whom the number of speeches is known: the speakers, and those who attended with them.
+func (f *figures) markRecordedSpeeches(attendees map[meeting.PersonID]record.Person) {
+	if f.Totals.Speeches == 0 {
+		return
+	}
+	f.Totals.MeetingsWithSpeeches = 1
+	for id, p := range f.People {
+		if _, attended := attendees[id]; attended || p.Speeches > 0 {
+			p.MeetingsWithSpeeches = 1
+		}
+	}
+}
+
+// addReplies counts the members who were asked for a written opinion, except those who left without answering.
+func (f *figures) addReplies(members []record.ConsultedMember) {
+	for _, m := range members {
+		if answered := min(len(m.Answer.Ballots), 1); answered > 0 || m.Left.IsZero() {
+			f.person(m.Participant).Replies = protocol.Replies{Asked: 1, Answered: answered}
+			f.Replies.Asked++
+			f.Replies.Answered += answered
+		}
+	}
 }
 
 func (f *figures) person(p record.Person) *personFigures {
@@ -82,22 +121,31 @@ func (f *figures) person(p record.Person) *personFigures {
 func (f *figures) addSittings(sittings []record.Sitting) map[meeting.PersonID]record.Person {
 	attendees := map[meeting.PersonID]record.Person{}
 	var length time.Duration
+	isTimed := true
 	for _, s := range sittings {
-		length += max(0, s.Ended.Sub(s.Started)-s.Breaks)
-		f.Totals.Expected += s.MemberCount
+		d := s.Ended.Sub(s.Started) - s.Breaks
+		length, isTimed = length+d, isTimed && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
 		for _, a := range s.Attendees {
 			if a.Attended {
 				attendees[a.Person] = a.Participant
 			}
-			if a.Member {
+			switch {
+			case a.Member && a.Unrecorded:
+				f.person(a.Participant).Unrecorded++
+				f.Totals.Unrecorded++
+			case a.Member:
 				f.person(a.Participant).addAttendance(a)
+				f.Totals.Expected++
 			}
 		}
 	}
-	if len(sittings) > 0 {
-		f.Started = sittings[0].Started
-		f.Totals.Meetings, f.Totals.Sittings, f.Totals.Minutes = 1, len(sittings), int(length.Round(time.Minute)/time.Minute)
+	if len(sittings) == 0 {
+		return attendees
+	}
+	f.Started, f.Totals.Meetings, f.Totals.Sittings = sittings[0].Started, 1, len(sittings)
+	if isTimed {
+		f.Totals.TimedMeetings, f.Totals.Minutes = 1, int(length.Round(time.Minute)/time.Minute)
 	}
 	return attendees
 }

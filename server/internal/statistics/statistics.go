@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -43,25 +44,37 @@ func New(registry *engine.Registry, kv kvstore.Store, programVersion string) *Se
 }
 
 // Compute returns the statistics of the meetings and written opinions that match q and in which person is a secretary
-// or chair (SPEC [H41]). It returns a *meeting.Refusal for an invalid period or an unknown body or unit. It fails if
-// any of these meetings cannot be read, because the figures would be wrong without it.
+// or chair, or of all that match if person is a roster.Leader (SPEC [H41]). It returns a *meeting.Refusal for an invalid
+// period or an unknown body or unit. It fails if any of these meetings cannot be read, because the figures
+// would be wrong without it.
 func (s *Service) Compute(ctx context.Context, person string, q protocol.StatisticsQuery) (protocol.Statistics, error) {
 	room := s.registry.Roster().State()
 	if err := validate(q, room.Org); err != nil {
 		return protocol.Statistics{}, err
 	}
-	list := slices.DeleteFunc(s.registry.List(person, meeting.ForMeeting, meeting.ForOpinions), func(m protocol.MeetingSummary) bool {
-		manages := slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
-		return !manages || m.Phase == string(meeting.Draft) || q.Body != "" && m.Body != q.Body || q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
+	isLeader := room.People[roster.PersonID(person)].Has(roster.Leader)
+	list := slices.DeleteFunc(s.meetingsOf(person, isLeader), func(m protocol.MeetingSummary) bool {
+		return q.Body != "" && m.Body != q.Body || q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 	total := newSum(q, room, s.registry.Now())
+	total.out.WholeOffice = isLeader
 	for _, m := range list {
 		if err := s.addIfInPeriod(ctx, total, m); err != nil {
 			return protocol.Statistics{}, fmt.Errorf("statistics of meeting %s: %w", m.ID, err)
 		}
 	}
 	return total.finish(), nil
+}
+
+func (s *Service) meetingsOf(person string, isLeader bool) []protocol.MeetingSummary {
+	if isLeader {
+		return s.registry.PublishedMeetings()
+	}
+	return slices.DeleteFunc(s.registry.List(person, meeting.ForMeeting, meeting.ForOpinions), func(m protocol.MeetingSummary) bool {
+		manages := slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
+		return !manages || m.Phase == string(meeting.Draft)
+	})
 }
 
 func validate(q protocol.StatisticsQuery, structure org.State) error {

@@ -2,6 +2,8 @@ package statistics
 
 import (
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -35,11 +37,78 @@ func TestLengthAndAttendanceOfTwoSittings(t *testing.T) { // [H41]
 	r.at("03-11 08:45").do(chair, meeting.Close{})
 
 	got := r.compute(chair, march)
-	want := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 100 + 45, Expected: 6, Attended: 4}
+	want := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 100 + 45, TimedMeetings: 1, Expected: 5, Unrecorded: 1, Attended: 4}
 	assertEqual(t, "total", got.Total, want)
 	assertEqual(t, "months", got.Months, []protocol.MonthFigures{{Month: "2027-03", MeetingFigures: want}})
 	assertEqual(t, "attended, late, excused, other", perPerson(got, func(p protocol.PersonFigures) [4]int { return [4]int{p.Attended, p.Late, p.Excused, p.OtherAbsences()} }),
-		map[meeting.PersonID][4]int{chair: {2, 0, 0, 0}, an: {1, 1, 0, 1}, binh: {1, 0, 1, 0}})
+		map[meeting.PersonID][4]int{chair: {2, 0, 0, 0}, an: {1, 1, 0, 0}, binh: {1, 0, 1, 0}})
+}
+
+func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
+	r := newRoom(t).publish("entered-afterwards", meeting.Description{})
+	r.attach("fee", "d", 10)
+	r.at("03-10 08:00").open("fee", chair)
+	r.at("03-10 08:01").do(chair, meeting.Close{})
+	r.publish("left-open", meeting.Description{}).open("fee", chair)
+	r.at("03-11 08:00").do(chair, meeting.Close{})
+	r.doTask(chair, task.Assign{Ref: task.Ref{Task: "not-due"}, Description: "Việc", Due: "2027-04-15", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: r.meeting}})
+	r.doTask(chair, task.Assign{Ref: task.Ref{Task: "undated"}, Description: "Việc", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: r.meeting}})
+	r.doTask(chair, task.Confirm{Ref: task.Ref{Task: "undated"}})
+
+	got := r.compute(chair, march)
+	assertEqual(t, "total", got.Total, protocol.MeetingFigures{Meetings: 2, Sittings: 2, Expected: 2, Attended: 2, Unrecorded: 4, Pages: 10})
+	assertEqual(t, "a member", got.People[1], protocol.PersonFigures{Person: "an", Name: "AN", Position: "Phòng an", Unrecorded: 2})
+	assertEqual(t, "attendance, tasks on time, tasks", []any{got.Total.Attendance(), got.UnitTotal.OnTime(), got.UnitTotal.Tasks()},
+		[]any{protocol.Share{}, protocol.Share{}, 2})
+}
+
+func TestRepliesToAPoll(t *testing.T) { // [H41]
+	r := newRoom(t)
+	r.meeting = "poll"
+	r.do(secretary, meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
+		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Một", "Hai"}, Workdays: 2},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: an, Member: true}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: binh, Member: true}}, meeting.SubmitConsultation{})
+	r.do(chair, meeting.SendConsultation{Submission: 1})
+	r.do(an, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
+	r.changeRoster(roster.RemovePerson{Person: binh})
+	r.do(chair, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
+	r.do(secretary, meeting.CloseConsultation{})
+
+	got := r.compute(chair, march)
+	if len(got.Polls) != 1 || got.Polls[0].Replies != (protocol.Replies{Asked: 2, Answered: 2}) || got.Polls[0].Questions.Open() != 2 {
+		t.Errorf("polls: %+v", got.Polls)
+	}
+	replies := perPerson(got, protocol.PersonFigures.ReplyRate)
+	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{protocol.Share{Part: 1, Whole: 1}, protocol.Share{}})
+	silent := figuresOf(record.Meeting{Consultation: record.Consultation{Members: make([]record.ConsultedMember, 1)}})
+	assertEqual(t, "a member who did not answer", silent.Replies, protocol.Replies{Asked: 1})
+}
+
+func TestLeaderGetsTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H41]
+	r := newRoom(t).publish("m", meeting.Description{})
+	r.attach("staff", "list", 5)
+	r.at("03-10 08:00").open("staff", chair, an)
+	r.do(chair, meeting.GiveFloor{Item: "staff", To: chair})
+	r.at("03-10 09:00").do(chair, meeting.Close{})
+	r.publish("MARKER", meeting.Description{})
+	for _, id := range []meeting.ItemID{"fee", "road"} {
+		r.do(secretary, meeting.SetAudience{ID: id, Restricted: true, Audience: []meeting.PersonID{chair, secretary}})
+	}
+	r.open("fee", chair, an)
+	r.do(chair, meeting.Close{})
+	leader := roster.Person{ID: "leader", Kind: roster.KindPerson, Name: "L", Position: "Chánh Văn phòng"}
+	for _, roles := range [][]roster.Role{nil, roster.SetupRoles(), {roster.Leader}, nil} {
+		r.changeRoster(roster.SetPerson{Person: leader.WithRoles(roles...).WithExplicitRoles()})
+		got, isLeader := r.compute("leader", march), len(roles) == 1
+		if got.WholeOffice != isLeader || (len(got.Meetings) == 2) != isLeader || (len(got.People) > 0) != isLeader {
+			t.Errorf("with the roles %v: %+v", roles, got)
+		}
+		if all := fmt.Sprint(got); got.Total.Speeches+got.Total.Pages > 0 || strings.Contains(all, "MARKER") || strings.Contains(all, "Nội vụ") {
+			t.Errorf("restricted content in %s", all)
+		}
+	}
 }
 
 func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
@@ -56,6 +125,7 @@ func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
 		return perPerson(r.compute(chair, march), func(p protocol.PersonFigures) [2]int { return [2]int{p.Speeches, p.SpeakingSeconds / 60} })
 	}
 	assertEqual(t, "speeches and minutes", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {3, 18}, binh: {1, 2}})
+	assertEqual(t, "the silent chair's meetings with speeches", r.compute(chair, march).People[0].MeetingsWithSpeeches, 1)
 	r.do(secretary, meeting.CorrectSpeaker{Item: "road", Note: "n", Speaker: binh, Reason: "Bấm nhầm"})
 	assertEqual(t, "after a correction", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {2, 15}, binh: {2, 5}})
 }

@@ -54,6 +54,12 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 			s.tasks = append(s.tasks, t.WithUnitNames(s.structure))
 		}
 	}
+	if f.isRestricted() {
+		m.ID, m.Title = "", ""
+	} else if m.Purpose == string(meeting.ForOpinions) {
+		s.out.Polls = append(s.out.Polls,
+			protocol.PollStatistics{ID: m.ID, Title: m.Title, Ended: f.LastVoteClosed, Replies: f.Replies, Questions: f.Opinions})
+	}
 	if f.Totals.Meetings == 0 {
 		return
 	}
@@ -86,13 +92,16 @@ func (s *sum) addToUnit(u protocol.UnitFigures) {
 		total.TasksLate += u.TasksLate
 		total.TasksOverdue += u.TasksOverdue
 		total.TasksOpen += u.TasksOpen
+		total.TasksUndated += u.TasksUndated
 	}
 }
 
 func (s *sum) finish() protocol.Statistics {
 	for _, t := range task.ComputeStats(s.tasks, s.calendar, s.out.At) {
-		s.addToUnit(protocol.UnitFigures{Unit: t.Unit, TasksOnTime: t.CompletedOnTimeCount, TasksLate: t.CompletedLateCount, TasksOverdue: t.OverdueCount, TasksOpen: t.OpenCount})
+		s.addToUnit(protocol.UnitFigures{Unit: t.Unit, TasksOnTime: t.CompletedOnTimeCount, TasksLate: t.CompletedLateCount,
+			TasksOverdue: t.OverdueCount, TasksOpen: t.OpenCount, TasksUndated: t.CompletedUndatedCount})
 	}
+	slices.SortStableFunc(s.out.Polls, func(a, b protocol.PollStatistics) int { return a.Ended.Compare(b.Ended) })
 	sortKeys := map[string]string{"": "\U0010FFFF"} // the entry without a name comes last
 	for _, u := range s.units {
 		s.out.Units = append(s.out.Units, *u)
@@ -118,6 +127,10 @@ func (p *personFigures) add(later *personFigures) {
 	p.Attended += later.Attended
 	p.Late += later.Late
 	p.Excused += later.Excused
+	p.Unrecorded += later.Unrecorded
+	p.Asked += later.Asked
+	p.Answered += later.Answered
+	p.MeetingsWithSpeeches += later.MeetingsWithSpeeches
 	p.Speeches += later.Speeches
 	p.SpeakingSeconds += later.SpeakingSeconds
 	addBallotCounts(&p.Votes, later.Votes)
@@ -142,6 +155,10 @@ func addMeetingFigures(total *protocol.MeetingFigures, f protocol.MeetingFigures
 	total.Meetings += f.Meetings
 	total.Sittings += f.Sittings
 	total.Minutes += f.Minutes
+	total.TimedMeetings += f.TimedMeetings
+	total.Speeches += f.Speeches
+	total.MeetingsWithSpeeches += f.MeetingsWithSpeeches
+	total.Unrecorded += f.Unrecorded
 	total.Expected += f.Expected
 	total.Attended += f.Attended
 	total.Pages += f.Pages

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"time"
 
+	"phonghop/server/internal/export"
 	"phonghop/server/internal/integration"
 	"phonghop/server/internal/openapi"
 	"phonghop/server/internal/web/api"
@@ -50,7 +51,8 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	reports.Register(router)
 	(&api.StatisticsHandler{Reports: reports}).Register(router)
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
-	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion}).Register(router)
+	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
+		Approvals: &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Identity:  c.Identity,

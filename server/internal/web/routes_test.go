@@ -246,6 +246,10 @@ var routeCases = []routeCase{
 	route(protocol.CreateExport, "X1", allowIfBoth(allowAnyPerson, allowParticipants)).withBody(`{"kind":"pack","meeting":"m1"}`),
 	route(protocol.GetExportStatus, "X2", allowOnly(protocol.CodeNotFound)), // nobody has that export
 	route(protocol.DownloadExport, "X2", allowOnly(protocol.CodeNotFound)),
+	route(protocol.ListExportApprovals, "X9", allowAdminsOnly),
+	route(protocol.RequestExportApproval, "X9", allowAdminsOnly),
+	route(protocol.ApproveExport, "X9", allowAdminsOnly),
+	route(protocol.WithdrawExportApproval, "X9", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
 	route(protocol.IssueSocketTicket, "M2", allowAnySignedIn),
 	route(protocol.OpenSocket, "M2", allowEveryone),
 }

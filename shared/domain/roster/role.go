@@ -16,10 +16,15 @@ const (
 	Secretary Role = "secretary"
 	// Auditor reads the audit log.
 	Auditor Role = "auditor"
+	// Leader gets the statistics of the whole office. The role gives no access to meetings, and nobody holds it by default.
+	Leader Role = "leader"
 )
 
 // AllRoles returns the roles in their stored order.
-func AllRoles() []Role { return []Role{Administrator, Secretary, Auditor} }
+func AllRoles() []Role { return append(SetupRoles(), Leader) }
+
+// SetupRoles returns the roles of the person who sets up a room. Person.Admin without a list of roles stands for them.
+func SetupRoles() []Role { return []Role{Administrator, Secretary, Auditor} }
 
 // RoleList is a list of roles separated by spaces, or RolesNone. It is a string so that Person stays comparable.
 type RoleList string
@@ -35,7 +40,7 @@ func (p Person) HeldRoles() []Role {
 // Has reports whether the person holds a role.
 func (p Person) Has(role Role) bool {
 	if p.Roles == "" {
-		return p.Admin
+		return p.Admin && role != Leader
 	}
 	return slices.Contains(strings.Fields(string(p.Roles)), string(role))
 }
@@ -52,11 +57,11 @@ func (p Person) IsAuditor() bool { return p.Has(Auditor) }
 // HasAnyRole reports whether the person holds at least one role.
 func (p Person) HasAnyRole() bool { return len(p.HeldRoles()) > 0 }
 
-// WithRoles returns the person with exactly these roles, in the stored form: Roles is empty for all roles and for none.
+// WithRoles returns the person with exactly these roles, in the stored form: Roles is empty for SetupRoles and for none.
 func (p Person) WithRoles(roles ...Role) Person {
 	held := slices.DeleteFunc(AllRoles(), func(r Role) bool { return !slices.Contains(roles, r) })
 	p.Admin, p.Roles = slices.Contains(held, Administrator), ""
-	if len(held) > 0 && len(held) < len(AllRoles()) {
+	if len(held) > 0 && !slices.Equal(held, SetupRoles()) {
 		p.Roles = listOf(held)
 	}
 	return p

@@ -15,9 +15,9 @@ func roomWithSeparateRoles() State {
 	return s
 }
 
-func TestAdminWithoutRoleListHoldsAllRoles(t *testing.T) {
+func TestAdminWithoutRoleListHoldsTheSetupRoles(t *testing.T) {
 	e, err := DecodeEvent([]byte(`{"kind":"person.set","v":1,"data":{"person":{"id":"van","kind":"person","name":"Vân","admin":true}}}`))
-	if got := Apply(State{}, e).People["van"].HeldRoles(); err != nil || !slices.Equal(got, AllRoles()) {
+	if got := Apply(State{}, e).People["van"].HeldRoles(); err != nil || !slices.Equal(got, SetupRoles()) {
 		t.Errorf("roles = %v, err = %v", got, err)
 	}
 }
@@ -31,9 +31,11 @@ func TestSetPersonSetsRoles(t *testing.T) {
 	}{
 		"renaming an administrator":   {"administrator", true, "", []Role{Administrator}},
 		"renaming a secretary":        {"secretary", false, "", []Role{Secretary}},
-		"setting the flag":            {"auditor", true, "", AllRoles()},
+		"setting the flag":            {"auditor", true, "", SetupRoles()},
 		"clearing the flag":           {"all", false, "", nil},
-		"all roles":                   {"administrator", true, "auditor secretary administrator", AllRoles()},
+		"the setup roles":             {"administrator", true, "auditor secretary administrator", SetupRoles()},
+		"and leader":                  {"all", true, "administrator secretary auditor leader", AllRoles()},
+		"renaming a leader":           {"leader", false, "", []Role{Leader}},
 		"no roles":                    {"secretary", false, RolesNone, nil},
 		"the list overrides the flag": {"all", true, "auditor", []Role{Auditor}},
 	} {

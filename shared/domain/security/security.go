@@ -39,6 +39,8 @@ type Policy struct {
 	UnusedAccountLimit time.Duration
 	// SecondPersonForErasing requires another person to approve the erasure of a file.
 	SecondPersonForErasing bool
+	// SecondPersonForExporting requires another person to approve an export of the whole office's content.
+	SecondPersonForExporting bool
 	// PersonalDataRetention is how long the private notes, private files and e-mail addresses of a person are kept after
 	// the person was removed from the roster.
 	PersonalDataRetention time.Duration
@@ -64,7 +66,7 @@ func (p Profile) Policy() Policy {
 	policy.IdleLock, policy.ShortIdleLock = 15*time.Minute, 5*time.Minute
 	policy.UnusedAccountLimit = 45 * day
 	policy.SecondPersonForErasing, policy.PersonalDataRetention = true, 365*day
-	policy.HideNames = true
+	policy.SecondPersonForExporting, policy.HideNames = true, true
 	if p == Level2 {
 		return policy
 	}

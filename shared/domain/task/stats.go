@@ -41,10 +41,11 @@ func (t Task) CompletedAt() time.Time {
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01
-	// CompletedOnTimeCount counts the confirmed tasks that were submitted by the due date. Late counts those that were
-	// submitted after it.
-	CompletedOnTimeCount int `json:"completed_on_time_count"`
-	CompletedLateCount   int `json:"completed_late_count"`
+	// CompletedOnTimeCount counts the confirmed tasks that were submitted by the due date, CompletedLateCount those that
+	// were submitted after it, and CompletedUndatedCount those that had no due date.
+	CompletedOnTimeCount  int `json:"completed_on_time_count"`
+	CompletedLateCount    int `json:"completed_late_count"`
+	CompletedUndatedCount int `json:"completed_undated_count,omitempty"`
 	// Overdue counts the unconfirmed tasks that were not submitted by the due date. Open counts the other unconfirmed
 	// tasks.
 	OpenCount    int `json:"open_count"`
@@ -68,6 +69,8 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		}
 		left, due := WorkdaysLeft(t, count, at)
 		switch late := due && left < 0; {
+		case t.State == Confirmed && !due:
+			f.CompletedUndatedCount++
 		case t.State == Confirmed && late:
 			f.CompletedLateCount++
 		case t.State == Confirmed:

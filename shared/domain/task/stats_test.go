@@ -30,7 +30,7 @@ func TestComputeStats(t *testing.T) {
 		x("Sở Nội vụ", "2020-01-15", at(1, 1).AddDate(-7, 0, 0), "", none),                      // long ago
 		x("Sở Nội vụ", "", time.Date(2027, 1, 31, 18, 0, 0, 0, time.UTC), task.Confirmed, none), // already February in Vietnam
 	}
-	want := "[{Sở Nội vụ 2020-01 0 0 0 1} {Sở Nội vụ 2027-02 1 0 0 0} {Sở Tài chính 2027-02 2 1 2 1} {Sở Tài chính 2027-03 0 0 1 0}]"
+	want := "[{Sở Nội vụ 2020-01 0 0 0 0 1} {Sở Nội vụ 2027-02 0 0 1 0 0} {Sở Tài chính 2027-02 2 1 0 2 1} {Sở Tài chính 2027-03 0 0 0 1 0}]"
 	if got := fmt.Sprint(task.ComputeStats(all, nil, now)); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}

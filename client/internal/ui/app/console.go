@@ -20,6 +20,9 @@ func (a *App) connectConsoleCallbacks() {
 		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
 	a.connectDesk(links)
 	if consoles.Statistics != nil {
+		if links.Header, links.IsCompact = a.Shell.Header, a.Shell.IsCompact; a.Shell.Options.SaveStream != nil {
+			links.OpenOfficeExport = func() { a.Exports.OpenOffice() }
+		}
 		a.openStatistics = func() {
 			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
 		}

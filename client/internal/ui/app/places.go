@@ -32,7 +32,7 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 			out = append(out, shell.Place{ID: id, Icon: icon, LabelKey: labelKey, Open: open})
 		}
 	}
-	hasFigures := slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
+	hasFigures := v.Me.Has(roster.Leader) || v.Me.Has(roster.Secretary) || slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
 	add(hasFigures, shell.PlaceStatistics, icons.ChartColumn, "stats.title", a.openStatistics)

@@ -67,6 +67,13 @@ func (a *Area) Open(meetingID string) {
 	a.Shell.Push(v)
 }
 
+// OpenOffice shows the export of the whole office's unrestricted content.
+func (a *Area) OpenOffice() {
+	a.Open("")
+	a.Shell.TopView().(*page).request.Kind = protocol.ExportOffice
+	a.Shell.Redraw()
+}
+
 type page struct {
 	shell.BaseView
 	*Area
@@ -86,6 +93,9 @@ type model struct {
 }
 
 func (v *page) Title() string {
+	if v.request.Kind == protocol.ExportOffice {
+		return i18n.T("export.whole_office")
+	}
 	if v.request.Meeting == "" {
 		return i18n.T("export.all")
 	}
@@ -108,6 +118,9 @@ func (v *page) Model() any {
 
 func (v *page) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{v.section(protocol.ExportData, "export.all", "export.all_help", "export.save_zip")}
+	if v.request.Kind == protocol.ExportOffice {
+		objects[0] = v.section(protocol.ExportOffice, "export.whole_office", "export.whole_office_help", "export.save_zip")
+	}
 	if v.request.Meeting != "" {
 		objects = v.meetingSections()
 	}

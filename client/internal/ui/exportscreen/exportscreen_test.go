@@ -111,3 +111,12 @@ func TestBrowserDownloadsEverythingFromTheAccountMenu(t *testing.T) {
 		t.Errorf("got %q for %+v", got, s.Fake.LastExportRequest)
 	}
 }
+
+func TestOfficeExportRequestsTheWholeOffice(t *testing.T) {
+	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
+	screentest.ScreensOf[*Area](s).OpenOffice()
+	s.Tap(i18n.T("export.save_zip"))
+	if s.RunQueuedWork(); s.Fake.LastExportRequest != (protocol.ExportRequest{Kind: protocol.ExportOffice}) {
+		t.Errorf("got %+v", s.Fake.LastExportRequest)
+	}
+}

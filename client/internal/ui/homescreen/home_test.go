@@ -43,6 +43,9 @@ func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
 		if got := screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics"); got != want {
 			t.Errorf("%s: the button is shown: %v", role, got)
 		}
+		if f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader); !screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics") {
+			t.Error("a leader of the office has no statistics")
+		}
 	}
 }
 

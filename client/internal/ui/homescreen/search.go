@@ -60,6 +60,7 @@ type searchPage struct {
 	resultsView   reader.MeetingSearchView
 	tasks         []tasks.TaskRow
 	showsAllTasks bool
+	places        []shell.Place // those whose names match the text in the field
 	scroll        *widget.Scroll
 }
 
@@ -81,7 +82,12 @@ func (f *searchPage) Model() any {
 	if f.tasks = nil; f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
 		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
 	}
-	return []any{f.resultsView, f.tasks}
+	f.places = f.Shell.FindPlaces(f.queryField.Text())
+	model := []any{f.resultsView, f.tasks}
+	for _, p := range f.places {
+		model = append(model, p.ID)
+	}
+	return model
 }
 
 func (f *searchPage) Draw() fyne.CanvasObject {
@@ -92,12 +98,33 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 	if len(f.Search.OrganizationUnits()) > 1 {
 		objects = append(objects, f.buildUnitFilterButton())
 	}
+	if len(f.places) > 0 {
+		objects = slices.Insert(objects, 1, f.buildPlaces())
+	}
 	if f.resultsView.IsActive() {
 		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("search_meetings.help"), widget.StyleSecondary))
 	}
 	return f.Shell.ListPage(widget.PageHeader{Title: f.Title(), OnBack: f.Shell.GoBack}, agenda.Status{}, f.scroll, objects...)
+}
+
+func (f *searchPage) buildPlaces() fyne.CanvasObject {
+	rows := widget.Column(0)
+	for _, p := range f.places {
+		data := widget.CardData{Badge: widget.Badge{Icon: p.Icon}, Title: i18n.T("search_meetings.go_to", i18n.T(p.LabelKey)), ShowChevron: true}
+		rows.Add(widget.NewCard(data, func() { f.Shell.OpenPlace(p.ID) }))
+	}
+	return rows
+}
+
+// submit searches. With a mouse, where the search needs no Enter key, it goes to the place that alone matches the text.
+func (f *searchPage) submit(text string) {
+	if places := f.Shell.FindPlaces(text); len(places) == 1 && theme.HasMouseDensity() {
+		f.Shell.OpenPlace(places[0].ID)
+		return
+	}
+	f.search()
 }
 
 // buildTasks lists the matching tasks. They come first, so that the server's later answer does not move them.
@@ -126,7 +153,7 @@ func (f *searchPage) buildQueryField(text string) {
 		f.stopDebounceTimer()
 		f.debounceTimer = time.AfterFunc(display.SearchDebounceDelay, func() { mainthread.DoAfterTap(f.search) })
 	}
-	f.queryField.OnSubmitted = func(string) { f.search() }
+	f.queryField.OnSubmitted = f.submit
 	f.queryField.OnCancelled = f.Shell.GoBack
 }
 
@@ -276,7 +303,7 @@ func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleBody))
-	case len(v.Meetings)+len(f.tasks) == 0:
+	case len(v.Meetings)+len(f.tasks)+len(f.places) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	}
 	if v.SearchedCacheOnly {

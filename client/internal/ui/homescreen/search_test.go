@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2/driver/desktop"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/reader"
@@ -108,5 +110,36 @@ func TestSearchButtonFocusesTheField(t *testing.T) {
 	s.OpenPlace(shell.PlaceSearch)
 	if page, ok := s.TopView().(*searchPage); !ok || s.Window.Canvas().Focused() != page.queryField.Focusable() {
 		t.Errorf("%s is open, and %T has the focus", s.TopViewTypeName(), s.Window.Canvas().Focused())
+	}
+}
+
+func TestCtrlKGoesAnywhere(t *testing.T) {
+	options := screentest.VietnameseOptions(1)
+	options.Preferences.Mouse = true
+	s := screentest.New(t, screentest.FakeWithManyMeetings(), options, fyne.NewSize(1366, 768))
+	ctrlK := &desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: fyne.KeyModifierShortcutDefault}
+	s.OpenPlace(shell.PlaceTasks)
+	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
+	s.TypeText("abc")
+	s.Window.Canvas().Focused().(fyne.Shortcutable).TypedShortcut(ctrlK) // as Fyne does while a text field has the focus
+	if page, ok := s.TopView().(*searchPage); !ok || page.queryField.Text() != "" {
+		t.Fatalf("Ctrl+K in a text field leaves %s as it is", s.TopViewTypeName())
+	}
+	s.TypeText("thu vi")
+	s.Update()
+	s.AssertScreenshot("search-places-mouse")
+	s.TopView().(*searchPage).queryField.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	if s.CurrentPlace() != shell.PlaceLibrary {
+		t.Errorf("Enter leads to %s", s.CurrentPlace())
+	}
+	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
+	s.TypeText("thống kê")
+	if s.Update(); s.ShowsText("Đi đến") {
+		t.Error("a place that the user does not have is offered")
+	}
+	s.OpenPlace(shell.PlaceHome)
+	s.Fake.MeetingsView.Me.IsProjector = true
+	if s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier); s.CurrentPlace() == shell.PlaceSearch {
+		t.Error("a projector can search")
 	}
 }

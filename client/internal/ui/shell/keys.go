@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/driver/mobile"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/render"
 )
 
@@ -59,6 +60,12 @@ func (s *Shell) bindKeyboardHandlers() {
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyZ, Modifier: control | fyne.KeyModifierShift}, UndoRedoHandler.Redo)
 	bindShortcut(s, &fyne.ShortcutCopy{}, CopyShortcutHandler.CopySelection)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, SearchShortcutHandler.StartSearch)
+	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: control}, func(fyne.Shortcut) {
+		if s.acceptsKeyboardInput() && s.signInStage == device.StageSignedIn && !s.Options.ShowProjectorView &&
+			!s.services.Agenda.CurrentUser().IsProjector {
+			s.OpenPlace(PlaceSearch)
+		}
+	})
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryNavigator) { v.GoBackOrForward(true) })
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
 		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {

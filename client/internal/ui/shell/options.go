@@ -95,6 +95,11 @@ type NavigationCallbacks struct {
 	OpenNewMeeting func(meetingID string, err error)
 	// Update redraws whatever has changed in the window.
 	Update func()
+	// Header and IsCompact are the methods of Shell.
+	Header    func(widget.PageHeader) fyne.CanvasObject
+	IsCompact func() bool
+	// OpenOfficeExport opens the download of the whole office's content. It is nil if the device cannot save it.
+	OpenOfficeExport func()
 	// OpenFile opens a single file in the reader.
 	OpenFile func(title string, file session.DocumentRef)
 }
@@ -111,7 +116,7 @@ type ConsoleConstructors struct {
 	MeetingDesk func(meetingID string, window fyne.Window, nav NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) MeetingDesk
 	// ServerStatus creates the administration page for the server and the devices.
 	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
-	// Statistics creates the screen with the statistics of the user's meetings.
+	// Statistics creates the screen with the statistics of meetings.
 	Statistics func(nav NavigationCallbacks) Console
 	// AuditLog creates the auditor's screen.
 	AuditLog func(nav NavigationCallbacks) Console

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"phonghop/shared/text"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -83,6 +85,14 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 	return true
 }
 
+// FindPlaces returns the user's places, except the search, in whose name a word starts with the phrase. Accents do not matter.
+func (s *Shell) FindPlaces(phrase string) []Place {
+	phrase = " " + text.LowerWithoutAccents(strings.TrimSpace(phrase))
+	return slices.DeleteFunc(s.router.Places(), func(p Place) bool {
+		return phrase == " " || p.ID == PlaceSearch || !strings.Contains(" "+text.LowerWithoutAccents(i18n.T(p.LabelKey)), phrase)
+	})
+}
+
 // CurrentPlace returns the place that the top view belongs to.
 func (s *Shell) CurrentPlace() PlaceID {
 	for _, v := range slices.Backward(s.viewStack) {
@@ -130,9 +140,15 @@ func (s *Shell) navigationModel() *navigation.Model {
 	}
 	m.Account = navigation.Entry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
 	for _, p := range s.router.Places() {
-		if p.ID != PlaceSearch || m.Form == navigation.Sidebar {
-			m.Entries = append(m.Entries, navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count,
-				IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks})
+		e := navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count,
+			IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks}
+		if p.ID != PlaceSearch {
+			m.Entries = append(m.Entries, e)
+		} else if m.Form == navigation.Sidebar {
+			if e.Shortcut = "Ctrl K"; fyne.KeyModifierShortcutDefault != fyne.KeyModifierControl {
+				e.Shortcut = "Cmd K"
+			}
+			m.Entries = append([]navigation.Entry{e}, m.Entries...)
 		}
 	}
 	return m

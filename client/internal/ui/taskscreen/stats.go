@@ -148,11 +148,12 @@ func formatMonth(month string) string {
 }
 
 func addStats(a, b task.Stats) task.Stats {
-	return task.Stats{CompletedOnTimeCount: a.CompletedOnTimeCount + b.CompletedOnTimeCount, CompletedLateCount: a.CompletedLateCount + b.CompletedLateCount, OpenCount: a.OpenCount + b.OpenCount, OverdueCount: a.OverdueCount + b.OverdueCount}
+	return task.Stats{CompletedOnTimeCount: a.CompletedOnTimeCount + b.CompletedOnTimeCount, CompletedLateCount: a.CompletedLateCount + b.CompletedLateCount,
+		CompletedUndatedCount: a.CompletedUndatedCount + b.CompletedUndatedCount, OpenCount: a.OpenCount + b.OpenCount, OverdueCount: a.OverdueCount + b.OverdueCount}
 }
 
 func totalTasks(stats task.Stats) int {
-	return stats.CompletedOnTimeCount + stats.CompletedLateCount + stats.OpenCount + stats.OverdueCount
+	return stats.CompletedOnTimeCount + stats.CompletedLateCount + stats.CompletedUndatedCount + stats.OpenCount + stats.OverdueCount
 }
 
 // buildStatsBarWithLegend draws a name, a stacked bar and its legend. fullBarCount is the count that a full bar
@@ -164,6 +165,7 @@ func buildStatsBarWithLegend(name string, style widget.Style, stats task.Stats, 
 	}{
 		{chart.BarSegment{Count: stats.CompletedOnTimeCount, Color: theme.PositiveColor}, "task.in_time"},
 		{chart.BarSegment{Count: stats.CompletedLateCount, Color: theme.PositiveColor, PaleFillColor: theme.PositiveBackground}, "task.done_late"},
+		{chart.BarSegment{Count: stats.CompletedUndatedCount, Color: theme.AbstainColor, PaleFillColor: theme.GreyBackground}, "task.done_undated"},
 		{chart.BarSegment{Count: stats.OverdueCount, Color: theme.NegativeColor}, "task.late"},
 		{chart.BarSegment{Count: stats.OpenCount, Color: theme.AccentColor, PaleFillColor: theme.AccentBackground}, "task.going"},
 	}

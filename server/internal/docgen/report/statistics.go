@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,8 +21,8 @@ type Statistics struct {
 	protocol.Statistics
 	// Office supplies the issuer, the recipients and the time zone. Of its Meeting, only the body counts.
 	Office MeetingData
-	// Requester is the name of the person whose meetings are counted. BodyName and UnitName are empty unless the query
-	// selects a body or a unit.
+	// Requester is the name of the person whose meetings are counted, unless all are. BodyName and UnitName are empty unless
+	// the query selects a body or a unit.
 	Requester, BodyName, UnitName string
 }
 
@@ -41,11 +42,25 @@ type percent float64
 
 // percentOf rounds to one decimal place, but gives 0 or 100 only if that is exact. whole must be positive.
 func percentOf(part, whole int) percent {
-	tenths := (2000*part + whole) / (2 * whole)
-	if part > 0 && part < whole {
-		tenths = min(max(tenths, 1), 999)
+	return percent(protocol.Share{Part: part, Whole: whole}.Rounded(1000)) / 10
+}
+
+// noFigure stands in a table for a figure that was not recorded, or has nothing to be computed from.
+const noFigure = "–"
+
+// ifKnown returns a cell with the figure, or with noFigure.
+func ifKnown(isKnown bool, figure any) any {
+	if !isKnown {
+		return noFigure
 	}
-	return percent(tenths) / 10
+	return figure
+}
+
+func shareCell(s protocol.Share) any {
+	if !s.IsKnown() {
+		return noFigure
+	}
+	return percentOf(s.Part, s.Whole)
 }
 
 // String formats the share in Vietnamese, such as "93,3%".
@@ -95,7 +110,11 @@ func (s Statistics) scope() []string {
 	if s.UnitName != "" {
 		text += " do " + s.UnitName + " hoặc đơn vị trực thuộc chủ trì,"
 	}
-	out := []string{text + " kết thúc " + s.periodText() + " mà " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."}
+	whose := " mà " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."
+	if s.WholeOffice {
+		whose = ", trong phạm vi toàn cơ quan."
+	}
+	out := []string{text + " kết thúc " + s.periodText() + whose}
 	if s.Unfinished > 0 {
 		out = append(out, sentence("Không tính %s phiên họp đã khai mạc nhưng chưa bế mạc trên hệ thống.", s.Unfinished))
 	}
@@ -106,7 +125,8 @@ func (s Statistics) scope() []string {
 }
 
 func (s Statistics) sections() []statisticsSection {
-	return []statisticsSection{s.meetingSection(), s.attendanceSection(), s.speechSection(), s.voteSection(), s.opinionSection(), s.documentSection(), s.taskSection()}
+	return []statisticsSection{s.meetingSection(), s.attendanceSection(), s.speechSection(), s.voteSection(), s.opinionSection(),
+		s.pollSection(), s.documentSection(), s.taskSection()}
 }
 
 // Document returns the report in the Decree 30/2020 format. Its number and date are left to be filled in.
@@ -160,17 +180,24 @@ var personColumnTitles = []string{"Họ và tên", "Chức vụ"}
 
 func (s Statistics) meetingSection() statisticsSection {
 	out := statisticsSection{title: "Số phiên họp và thời gian họp", sheet: "Phiên họp", summary: []string{noFigures("phiên họp nào đã bế mạc")},
-		method:  "phiên họp được tính vào ngày kết thúc buổi họp cuối cùng. Thời gian họp tính từ lúc khai mạc đến lúc kết thúc từng buổi trên hệ thống, trừ giờ giải lao đã ghi.",
+		method: "phiên họp được tính vào ngày kết thúc buổi họp cuối cùng. Thời gian họp tính từ lúc khai mạc đến lúc kết thúc từng buổi trên hệ thống, trừ giờ giải lao đã ghi. " +
+			"Dấu “–”: có buổi ngắn hơn 5 phút hoặc dài hơn 12 giờ, nên coi là không ghi được thời gian.",
 		columns: statisticsColumns([]string{"Phiên họp"}, 24, "Ngày kết thúc", "Số buổi", "Thời gian (phút)")}
 	if t := s.Total; t.Meetings > 0 {
-		out.summary[0] = sentence("Đã tổ chức %s phiên họp với %s buổi họp. Tổng thời gian họp là %s, bình quân %s mỗi phiên.",
-			t.Meetings, t.Sittings, formatMinutes(t.Minutes), formatMinutes((t.Minutes+t.Meetings/2)/t.Meetings))
+		out.summary[0] = sentence("Đã tổ chức %s phiên họp với %s buổi họp.", t.Meetings, t.Sittings)
+		if n := t.TimedMeetings; n > 0 {
+			out.summary[0] += sentence(" Tổng thời gian họp là %s, bình quân %s mỗi phiên.", formatMinutes(t.Minutes), formatMinutes((t.Minutes+n/2)/n))
+		}
+		if untimed := t.Meetings - t.TimedMeetings; untimed > 0 {
+			out.summary[0] += sentence(" Không tính thời gian của %s phiên họp không ghi được thời gian.", untimed)
+		}
 	}
 	if s.Cancelled > 0 {
 		out.summary = append(out.summary, sentence("Có %s phiên họp dự kiến trong kỳ đã bị hủy.", s.Cancelled))
 	}
 	for _, m := range s.Meetings {
-		out.rows = append(out.rows, []any{m.Title, m.Ended.In(s.Office.Zone), m.Sittings, m.Minutes})
+		out.rows = append(out.rows, []any{cmp.Or(m.Title, "Phiên họp có thành phần hạn chế"), m.Ended.In(s.Office.Zone), m.Sittings,
+			ifKnown(m.TimedMeetings > 0, m.Minutes)})
 	}
 	return out
 }
@@ -178,21 +205,29 @@ func (s Statistics) meetingSection() statisticsSection {
 func (s Statistics) attendanceSection() statisticsSection {
 	out := statisticsSection{title: "Thành viên dự họp", sheet: "Dự họp", summary: []string{noFigures("số liệu về thành viên dự họp")},
 		method: "theo danh sách điểm danh của từng buổi. Có mặt là dự ít nhất một phần buổi họp, kể cả qua điện thoại; số buổi đến muộn nằm trong số buổi có mặt. " +
-			"Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do hoặc không được điểm danh.",
-		columns: statisticsColumns(personColumnTitles, 14, "Số buổi", "Có mặt", "Đến muộn", "Vắng có lý do", "Vắng khác", "Tỷ lệ có mặt")}
+			"Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do. " +
+			"Buổi mà thành viên chưa được điểm danh không tính là có mặt hay vắng. Dấu “–”: chưa được điểm danh buổi nào.",
+		columns: statisticsColumns(personColumnTitles, 13, "Số buổi", "Có mặt", "Đến muộn", "Vắng có lý do", "Vắng khác", "Chưa điểm danh", "Tỷ lệ có mặt")}
 	out.columns[len(out.columns)-1].Width = 16
 	late, excused := 0, 0
 	for _, p := range s.People {
-		if p.Sittings > 0 {
+		if p.Sittings+p.Unrecorded > 0 {
 			late, excused = late+p.Late, excused+p.Excused
-			out.rows = append(out.rows, []any{p.Name, p.Position, p.Sittings, p.Attended, p.Late, p.Excused, p.OtherAbsences(), percentOf(p.Attended, p.Sittings)})
+			out.rows = append(out.rows, []any{p.Name, p.Position, p.Sittings + p.Unrecorded, p.Attended, p.Late, p.Excused, p.OtherAbsences(),
+				p.Unrecorded, shareCell(p.Attendance())})
 		}
 	}
-	if t := s.Total; t.Expected > 0 {
+	switch t := s.Total; {
+	case t.Attendance().IsKnown():
 		out.summary[0] = sentence("Thành viên có mặt %s/%s lượt (%s)", t.Attended, t.Expected, percentOf(t.Attended, t.Expected)) + includingCount(late, "lượt đến muộn") + "."
 		if absent := t.Expected - t.Attended; absent > 0 {
 			out.summary[0] += sentence(" Vắng %s lượt", absent) + includingCount(excused, "lượt có lý do") + "."
 		}
+		if t.Unrecorded > 0 {
+			out.summary[0] += sentence(" Không tính %s lượt chưa điểm danh.", t.Unrecorded)
+		}
+	case t.Unrecorded > 0:
+		out.summary[0] = sentence("Không tính được tỷ lệ có mặt, vì %s/%s lượt thành viên chưa được điểm danh.", t.Unrecorded, t.Unrecorded+t.Expected)
 	}
 	return out
 }
@@ -218,6 +253,9 @@ func (s Statistics) speechSection() statisticsSection {
 	}
 	if speeches > 0 {
 		out.summary[0] = sentence("Hệ thống ghi nhận %s lượt phát biểu của %s người, tổng thời gian %s.", speeches, len(out.rows), formatMinutes((seconds+30)/60))
+		if silent := s.Total.Meetings - s.Total.MeetingsWithSpeeches; silent > 0 {
+			out.summary[0] += sentence(" Có %s phiên họp không ghi nhận phát biểu trên hệ thống.", silent)
+		}
 	}
 	return out
 }
@@ -267,6 +305,17 @@ func (s Statistics) opinionSection() statisticsSection {
 		rows:    s.ballotRows(func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })}
 }
 
+func (s Statistics) pollSection() statisticsSection {
+	out := statisticsSection{title: "Các đợt lấy ý kiến", sheet: "Đợt lấy ý kiến", summary: []string{noFigures("đợt lấy ý kiến nào đã kết thúc")},
+		method:  "chỉ tính các phiếu trả lời trước khi kết thúc đợt lấy ý kiến.",
+		columns: statisticsColumns([]string{"Nội dung"}, 24, "Ngày kết thúc", "Số phiếu gửi", "Số phiếu trả lời")}
+	for _, p := range s.Polls {
+		out.summary[0] = sentence("Có %s đợt lấy ý kiến đã kết thúc.", len(s.Polls))
+		out.rows = append(out.rows, []any{p.Title, p.Ended.In(s.Office.Zone), ifKnown(p.Asked > 0, p.Asked), ifKnown(p.Asked > 0, p.Answered)})
+	}
+	return out
+}
+
 func unitLabel(u protocol.UnitFigures) string {
 	if u.Unit == "" {
 		return "Chưa ghi đơn vị"
@@ -284,7 +333,10 @@ func (s Statistics) documentSection() statisticsSection {
 		out.summary = []string{
 			sentence("Có %s tài liệu với %s trang; %s tài liệu được đưa vào chương trình họp muộn (%s).", u.Documents, s.Total.Pages, u.LateDocuments, percentOf(u.LateDocuments, u.Documents)),
 			sentence("Ước tính không phải in %s trang. Số này bằng số trang bản mới nhất của từng tài liệu nhân với số người dự họp được xem tài liệu đó, "+
-				"với giả định mỗi người cần một bản in; hệ thống không biết số trang thực tế đã in.", s.Total.PagesNotPrinted),
+				"với giả định mỗi người cần một bản in; hệ thống không biết số trang thực tế đã in. Không tính phiên họp chưa điểm danh đủ.", s.Total.PagesNotPrinted),
+		}
+		if s.Total.PagesNotPrinted == 0 {
+			out.summary[1] = "Không ước tính được số trang không phải in, vì các phiên họp có tài liệu chưa điểm danh đủ."
 		}
 	}
 	for _, u := range s.Units {
@@ -298,16 +350,25 @@ func (s Statistics) documentSection() statisticsSection {
 func (s Statistics) taskSection() statisticsSection {
 	out := statisticsSection{title: "Nhiệm vụ được giao", sheet: "Nhiệm vụ", summary: []string{noFigures("nhiệm vụ nào được ghi nhận")},
 		method: "tình trạng tại thời điểm lấy số liệu, theo hạn hiện hành (kể cả hạn đã được gia hạn). Hoàn thành là đã được người giao xác nhận; " +
-			"ngày hoàn thành là ngày báo cáo hoàn thành, hoặc ngày xác nhận nếu không có báo cáo. Nhiệm vụ không có hạn không bị tính là muộn. " +
+			"ngày hoàn thành là ngày báo cáo hoàn thành, hoặc ngày xác nhận nếu không có báo cáo. " +
+			"Tỷ lệ đúng hạn chỉ tính các nhiệm vụ có hạn đã hoàn thành hoặc đã quá hạn; dấu “–” là chưa có nhiệm vụ nào như vậy. " +
 			"Không tính nhiệm vụ đã thu hồi và các phần việc tách ra từ một nhiệm vụ khác.",
-		columns: statisticsColumns([]string{"Đơn vị của người chủ trì"}, 20, "Được giao", "Hoàn thành đúng hạn", "Hoàn thành muộn", "Chưa xác nhận, quá hạn", "Chưa xác nhận, không quá hạn")}
+		columns: statisticsColumns([]string{"Đơn vị của người chủ trì"}, 16, "Được giao", "Hoàn thành đúng hạn", "Hoàn thành muộn",
+			"Hoàn thành, không có hạn", "Chưa xác nhận, quá hạn", "Chưa xác nhận, không quá hạn", "Tỷ lệ đúng hạn")}
 	if u := s.UnitTotal; u.Tasks() > 0 {
-		out.summary[0] = sentence("Có %s nhiệm vụ được giao: %s hoàn thành đúng hạn (%s); %s hoàn thành muộn; %s chưa được xác nhận hoàn thành%s.",
-			u.Tasks(), u.TasksOnTime, percentOf(u.TasksOnTime, u.Tasks()), u.TasksLate, u.TasksOverdue+u.TasksOpen, includingCount(u.TasksOverdue, "quá hạn"))
+		out.summary[0] = sentence("Có %s nhiệm vụ được giao: %s đã hoàn thành%s; %s chưa được xác nhận hoàn thành%s.",
+			u.Tasks(), u.TasksOnTime+u.TasksLate+u.TasksUndated, includingCount(u.TasksLate, "hoàn thành muộn"),
+			u.TasksOverdue+u.TasksOpen, includingCount(u.TasksOverdue, "quá hạn"))
+		rate := "Chưa tính tỷ lệ đúng hạn, vì chưa có nhiệm vụ có hạn nào đã hoàn thành hoặc quá hạn."
+		if due := u.OnTime(); due.IsKnown() {
+			rate = sentence("Trong %s nhiệm vụ có hạn đã hoàn thành hoặc quá hạn, có %s hoàn thành đúng hạn (%s).", due.Whole, due.Part, shareCell(due))
+		}
+		out.summary = append(out.summary, rate)
 	}
 	for _, u := range s.Units {
 		if u.Tasks() > 0 {
-			out.rows = append(out.rows, []any{unitLabel(u), u.Tasks(), u.TasksOnTime, u.TasksLate, u.TasksOverdue, u.TasksOpen})
+			out.rows = append(out.rows, []any{unitLabel(u), u.Tasks(), u.TasksOnTime, u.TasksLate, u.TasksUndated, u.TasksOverdue, u.TasksOpen,
+				shareCell(u.OnTime())})
 		}
 	}
 	return out

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // XLSX writes the statistics as a workbook: a sheet with the summary and the months, and one for each topic that has
@@ -15,14 +16,13 @@ func (s Statistics) XLSX(w io.Writer) error {
 	sections := s.sections()
 	out := newWorkbook("Tổng hợp", 14, 14, 14, 16, 18, 18, 16, 20)
 	out.addTitles("THỐNG KÊ HOẠT ĐỘNG HỌP", slices.Concat([]string{s.Office.issuerName(official.Report)}, s.scope())...)
-	out.addHeader([]string{"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên được triệu tập", "Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)"})
+	out.addHeader([]string{"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên đã điểm danh", "Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)"})
 	for _, m := range s.Months {
 		year, month, _ := strings.Cut(m.Month, "-")
-		out.addRow(month+"/"+year, m.Meetings, m.Sittings, m.Minutes, m.Expected, m.Attended, m.Pages, m.PagesNotPrinted)
+		out.addRow(totalsRow(month+"/"+year, m.MeetingFigures)...)
 	}
-	t := s.Total
-	out.addRow("Cộng", t.Meetings, t.Sittings, t.Minutes, t.Expected, t.Attended, t.Pages, t.PagesNotPrinted)
-	out.rows++
+	out.addRow(totalsRow("Cộng", s.Total)...)
+	out.addTitles("Ghi chú", "Dấu “–”: không có phiên họp, hoặc phiên họp không ghi được thời gian, chưa điểm danh đủ hay không có tài liệu.")
 	for _, section := range sections {
 		out.addTitles(section.title, section.summary...)
 	}
@@ -35,6 +35,12 @@ func (s Statistics) XLSX(w io.Writer) error {
 		return fmt.Errorf("statistics: %w", err)
 	}
 	return nil
+}
+
+func totalsRow(label string, f protocol.MeetingFigures) []any {
+	hasRollCall := f.Attendance().IsKnown()
+	return []any{label, f.Meetings, f.Sittings, ifKnown(f.TimedMeetings > 0, f.Minutes), ifKnown(hasRollCall, f.Expected),
+		ifKnown(hasRollCall, f.Attended), f.Pages, ifKnown(f.PagesNotPrinted > 0, f.PagesNotPrinted)}
 }
 
 func (s statisticsSection) addSheet(out *workbook, period string) {

@@ -49,9 +49,9 @@ func (h *DocumentHandler) confirmRecall(r httpx.Request, body protocol.RecallCon
 	return h.Confidential.ConfirmRecall(r.Context(), r.Caller.ID(), r.Caller.Session.Device.ID, body.Hashes)
 }
 
-// isStaff reports whether the caller has a role in the room or prepares a meeting.
+// isStaff reports whether the caller administers or audits the room, or prepares a meeting.
 func (h *DocumentHandler) isStaff(caller httpx.Caller) bool {
-	return caller.Person.HasAnyRole() || h.mayPrepareMeetings(caller)
+	return caller.Person.IsAdmin() || caller.Person.IsAuditor() || h.mayPrepareMeetings(caller)
 }
 
 func (h *DocumentHandler) mayPrepareMeetings(caller httpx.Caller) bool {

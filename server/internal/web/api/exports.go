@@ -24,6 +24,7 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -43,6 +44,7 @@ type ExportHandler struct {
 	Reports        *ReportHandler
 	Ballots        *ballotbox.Service // nil disables secret votes
 	ProgramVersion string
+	Approvals      *export.Approvals
 
 	slots        map[bool]chan struct{} // semaphores, by export.Job.IsPDF
 	mu           sync.Mutex             // guards jobsByPerson and each status
@@ -62,6 +64,30 @@ func (h *ExportHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Request an export", Routine: true, Status: http.StatusCreated})
 	httpx.Handle(r, protocol.GetExportStatus, h.serveExportStatus, httpx.Route{Summary: "Get the progress of an export"})
 	httpx.Handle(r, protocol.DownloadExport, h.serveExportFile, httpx.Route{Summary: "Download an export", Produces: "pdf zip"})
+	h.registerApprovals(r)
+}
+
+func (h *ExportHandler) registerApprovals(r *httpx.Router) {
+	a, mayReview := h.Approvals, func(c httpx.Caller) bool { return export.MayReview(c.Person) }
+	listAfter := func(change func(r httpx.Request) error) func(httpx.Request) (protocol.ExportApprovals, error) {
+		return func(r httpx.Request) (protocol.ExportApprovals, error) {
+			if err := change(r); err != nil {
+				return protocol.ExportApprovals{}, err
+			}
+			return a.List(r.Context())
+		}
+	}
+	httpx.Handle(r, protocol.ListExportApprovals, func(r httpx.Request) (protocol.ExportApprovals, error) { return a.List(r.Context()) },
+		httpx.Route{Summary: "List the requests to export the office", Allow: mayReview})
+	httpx.Handle(r, protocol.RequestExportApproval,
+		listAfter(func(r httpx.Request) error { return a.Request(r.Context(), r.Caller.ID()) }),
+		httpx.Route{Summary: "Ask for approval to export the office", Role: roster.Secretary})
+	httpx.Handle(r, protocol.ApproveExport,
+		listAfter(func(r httpx.Request) error { return a.Approve(r.Context(), r.Caller.ID(), r.PathValue("person")) }),
+		httpx.Route{Summary: "Approve an export of the office", Allow: mayReview})
+	httpx.Handle(r, protocol.WithdrawExportApproval,
+		listAfter(func(r httpx.Request) error { return a.Withdraw(r.Context(), r.PathValue("person")) }),
+		httpx.Route{Summary: "Withdraw a request to export the office", Allow: mayReview})
 }
 
 func (j *exportJob) isActive() bool {
@@ -75,6 +101,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 	d := h.Documents
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
+		Approvals: h.Approvals,
 		Record: func(ctx context.Context) (report.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
 			return h.Reports.toMeetingReportData(record.Build(events)), err

@@ -1,6 +1,7 @@
 package roomadmin
 
 import (
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -13,7 +14,8 @@ import (
 )
 
 func roleLabels(roles []roster.Role) (labels []string) {
-	keyByRole := map[roster.Role]string{roster.Administrator: "roles.name.administrator", roster.Secretary: "roles.name.secretary", roster.Auditor: "roles.name.auditor"}
+	keyByRole := map[roster.Role]string{roster.Administrator: "roles.name.administrator", roster.Secretary: "roles.name.secretary", roster.Auditor: "roles.name.auditor",
+		roster.Leader: "roles.name.leader"}
 	for _, r := range roles {
 		labels = append(labels, i18n.T(keyByRole[r]))
 	}
@@ -22,10 +24,10 @@ func roleLabels(roles []roster.Role) (labels []string) {
 
 // describeRoles returns a short text for a person's roles in the room.
 func describeRoles(roles []roster.Role) string {
-	switch len(roles) {
-	case 0:
+	switch {
+	case len(roles) == 0:
 		return i18n.T("roster.staff")
-	case len(roster.AllRoles()):
+	case slices.Equal(roles, roster.SetupRoles()):
 		return i18n.T("roles.all")
 	}
 	return strings.Join(roleLabels(roles), ", ")

@@ -185,7 +185,7 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 	}
 	cell := table.Cell{Text: describeRoles(p.HeldRoles()), Bold: p.HasAnyRole()}
 	if canEdit {
-		choices := [][]roster.Role{nil, roster.AllRoles(), {roster.Administrator}, {roster.Secretary}, {roster.Auditor}}
+		choices := [][]roster.Role{nil, roster.SetupRoles(), {roster.Administrator}, {roster.Secretary}, {roster.Auditor}, {roster.Leader}}
 		for _, roles := range choices {
 			cell.Options = append(cell.Options, describeRoles(roles))
 		}

@@ -35,37 +35,25 @@ func calendarPeriod(now time.Time, months, offset int) org.Period {
 
 func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + datefmt.Day(p.Until) }
 
-// filters returns the choice of period, and of body and unit if the room has any.
-func (s *Screen) filters() []fyne.CanvasObject {
-	structure := s.service.Org().Room.Org
-	out := []fyne.CanvasObject{s.periodFilter()}
-	var bodies []org.BodyID
+// scopeFilter returns the choice of a body or a hosting unit, or nil if the room has neither.
+func (s *Screen) scopeFilter() *dropdown.DropDown {
+	structure, period := s.service.Org().Room.Org, s.query.Period
+	options, queries := dropdown.Labels(i18n.T("stats.all")), []protocol.StatisticsQuery{{Period: period}}
 	for _, body := range structure.SortedBodies() {
-		bodies = append(bodies, body.ID)
+		options = append(options, dropdown.Option{Label: body.Name})
+		queries = append(queries, protocol.StatisticsQuery{Period: period, Body: body.ID})
 	}
-	if len(bodies) > 0 {
-		out = append(out, idFilter(i18n.T("stats.body"), bodies, &s.query.Body, s.fetch, func(id org.BodyID) dropdown.Option {
-			return dropdown.Option{Label: structure.Bodies[id].Name}
-		}))
+	for _, id := range structure.Descendants("") {
+		unit := structure.Units[id]
+		options = append(options, dropdown.Option{Label: unit.Name, Detail: i18n.JoinWithDots(i18n.T("stats.host"), structure.Units[unit.Parent].Name)})
+		queries = append(queries, protocol.StatisticsQuery{Period: period, Unit: id})
 	}
-	if units := structure.Descendants(""); len(units) > 0 {
-		out = append(out, idFilter(i18n.T("stats.unit"), units, &s.query.Unit, s.fetch, func(id org.UnitID) dropdown.Option {
-			return dropdown.Option{Label: structure.Units[id].Name, Detail: structure.Units[structure.Units[id].Parent].Name}
-		}))
+	if len(options) == 1 {
+		return nil
 	}
-	return out
-}
-
-// idFilter returns a drop-down that sets *selected to one of ids, or to "" for all of them.
-func idFilter[ID ~string](label string, ids []ID, selected *ID, onChanged func(), option func(ID) dropdown.Option) fyne.CanvasObject {
-	options := dropdown.Labels(i18n.T("stats.all"))
-	for _, id := range ids {
-		options = append(options, option(id))
-	}
-	ids = append([]ID{""}, ids...)
-	return dropdown.New(label, options, slices.Index(ids, *selected), func(i int) {
-		*selected = ids[i]
-		onChanged()
+	return dropdown.New("", options, slices.Index(queries, s.query), func(i int) {
+		s.query = queries[i]
+		s.fetch()
 	})
 }
 
@@ -77,7 +65,7 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 		periods, options = append(periods, period), append(options, dropdown.Option{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
 	}
 	options = append(options, dropdown.Option{Label: i18n.T("stats.other_period")})
-	field := dropdown.New(i18n.T("stats.period"), options, slices.Index(periods, s.query.Period), func(i int) {
+	field := dropdown.New("", options, slices.Index(periods, s.query.Period), func(i int) {
 		if i == len(periods) {
 			s.redraw() // restores the selection, in case the user leaves the form
 			s.openPeriodForm()

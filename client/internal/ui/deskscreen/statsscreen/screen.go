@@ -1,5 +1,5 @@
-// Package statsscreen is the screen on which chairs and secretaries see the statistics of their meetings as charts, and
-// save them as a workbook or a report. Screen is the main type.
+// Package statsscreen is the screen on which chairs, secretaries and the office's leaders see statistics as charts and
+// tables, and save them as a workbook or a report. It also starts the export of the whole office. Screen is the main type.
 package statsscreen
 
 import (
@@ -10,40 +10,57 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
 // Service is implemented by admin.RoomService.
 type Service interface{ Org() admin.OrgView }
 
-// Sizes at 100 % scale.
-const pageWidth, minFilterWidth, minTileWidth = 1100, 230, 130
+// Callbacks connect the screen to its window.
+type Callbacks struct {
+	// Header and IsCompact are the methods of shell.Shell.
+	Header    func(widget.PageHeader) fyne.CanvasObject
+	IsCompact func() bool
+	// CurrentUser returns the person who is signed in.
+	CurrentUser func() roster.Person
+	// Save is pane.Host.Save. OpenOfficeExport opens the page that downloads the office's content. Both may be nil.
+	Save             func(name string, data []byte, done func(error))
+	OpenOfficeExport func()
+}
 
 // Screen shows the statistics of a period. All methods must be called on the main goroutine.
 type Screen struct {
 	host      *pane.Host
 	service   Service
-	onLeave   func()
+	callbacks Callbacks
 	component *pane.Component
 	scroll    *widget.Scroll
+	tables    []*table.Table // one for each of tabs, so that each keeps its order
 
-	query    protocol.StatisticsQuery
-	topic    int // index into topics
-	rowLimit int
-	figures  pane.Remote[protocol.Statistics]
-	saveErr  error
-	isSaving bool
-	version  int // increases whenever the page must be rebuilt
+	query     protocol.StatisticsQuery
+	tab       int
+	figures   pane.Remote[protocol.Statistics]
+	approvals pane.Remote[protocol.ExportApprovals]
+	saveErr   error
+	isSaving  bool
+	version   int // increases whenever the page must be rebuilt
 }
 
-// New creates the screen, which starts with the current year. onLeave is called when the user leaves it. save may be
-// nil; see pane.Host.Save. The caller must call Close.
-func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
-	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
+// New creates the screen, which starts with the current year. The caller must call Close.
+func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callbacks) *Screen {
+	s := &Screen{service: service, callbacks: callbacks, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
+	for range tabs {
+		t := table.New(table.Column{})
+		t.IsSortable = true
+		t.SetParentScroll(s.scroll)
+		s.tables = append(s.tables, t)
+	}
 	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = stack, save
+	s.host.Stack, s.host.Save = stack, callbacks.Save
 	stack.SetBase(s.component.Object)
 	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
 	s.fetch()
@@ -53,9 +70,10 @@ func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(),
 // Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }
 
-// Refresh applies a change of language or text size.
+// Refresh applies a change of language, theme or window.
 func (s *Screen) Refresh() {
-	s.component.RebuildIfChanged([]int{s.version, s.figures.Revision}, s.build)
+	model := []any{s.version, s.figures.Revision, s.callbacks.IsCompact(), theme.Color(theme.Foreground)}
+	s.component.RebuildIfChanged(model, func() fyne.CanvasObject { return pane.NewResponsive(s.build) })
 	s.host.Stack.Refresh()
 }
 
@@ -66,7 +84,7 @@ func (s *Screen) redraw() {
 
 // fetch loads the figures for the current query. It hides the old ones, which would not match the filters.
 func (s *Screen) fetch() {
-	s.saveErr, s.rowLimit = nil, rowsPerPage
+	s.saveErr = nil
 	s.figures.Clear()
 	s.figures.Load(s.host, withQuery(protocol.GetStatistics.At(), s.query), nil)
 }
@@ -93,68 +111,71 @@ func (s *Screen) save(format string) {
 	})
 }
 
-func (s *Screen) build() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, s.filters()...)}
+func (s *Screen) build(isWide bool) fyne.CanvasObject {
+	const maxScopeWidthInHeader = 380
+	header, objects := widget.PageHeader{Title: i18n.T("stats.title"), Menu: s.menu()}, []fyne.CanvasObject{}
+	controls, fitHeader := []fyne.CanvasObject{s.periodFilter()}, isWide
+	if scope := s.scopeFilter(); scope != nil {
+		controls, fitHeader = append(controls, scope), isWide && scope.NaturalWidth() <= theme.Scaled(maxScopeWidthInHeader)
+	}
+	if s.host.Save != nil {
+		controls = append(controls, s.exportButton())
+	}
+	if fitHeader {
+		header.Actions = controls
+	} else {
+		objects = append(objects, widget.NewWrappingRow(8, controls...))
+	}
 	switch f := &s.figures.Value; {
 	case !s.figures.IsLoaded:
 		objects = append(objects, s.figures.Status()...)
-	case len(f.Meetings) == 0 && f.Opinions == protocol.VoteCounts{}:
-		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), scopeText(f), nil))
+	case len(f.Meetings) == 0 && len(f.Polls) == 0:
+		help := i18n.Join(" ", i18n.T("stats.none_help", i18n.T(scopeKey(f))), exclusions(f))
+		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), help, nil))
 	default:
-		objects = append(objects, summaryTiles(f), widget.NewText(scopeText(f), widget.StyleSecondary), s.topicRow())
-		objects = append(objects, topics[s.topic].draw(f, s.rowLimit, func() { s.rowLimit += rowsPerPage; s.redraw() })...)
+		objects = append(objects, tiles(f, isWide), charts(f, isWide), s.tablePanel(f), widget.NewText(exclusions(f), widget.StyleSecondary))
 	}
 	var notice fyne.CanvasObject
 	if s.saveErr != nil {
 		notice = widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil)
 	} else if s.isSaving {
-		notice = widget.NewBanner(widget.BannerNotice, i18n.T("stats.saving"), "", nil)
+		notice = widget.NewBanner(widget.BannerInfo, i18n.T("stats.saving"), "", nil)
 	}
-	return pane.PageLayout(i18n.T("stats.title"), s.onLeave, nil, widget.WithNotices(pane.FillScrollWithColumn(s.scroll, pageWidth, objects...), notice))
+	pane.SetScrollContent(s.scroll, widget.WithPadding(20, theme.Gap, widget.Column(theme.Gap, objects...)))
+	return widget.NewTopMiddleBottomLayout(s.callbacks.Header(header), widget.WithNotices(s.scroll, notice), nil)
 }
 
-// topicRow returns the choice of chart, with the export button beside it.
-func (s *Screen) topicRow() fyne.CanvasObject {
-	options := make([]dropdown.Option, len(topics))
-	for i, t := range topics {
-		options[i].Label = i18n.T(t.titleKey)
+func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
+	var labels []string
+	for _, t := range tabs {
+		labels = append(labels, i18n.T(t.titleKey))
 	}
-	choice := dropdown.New("", options, s.topic, func(i int) {
-		s.topic, s.rowLimit = i, rowsPerPage
-		s.redraw()
-	})
-	if s.host.Save == nil {
-		return choice
+	var body fyne.CanvasObject = s.tables[s.tab]
+	if tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
+		body = widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary))
 	}
-	var export *widget.Button
+	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) { s.tab = i; s.redraw() }), body))
+}
+
+func (s *Screen) exportButton() (export *widget.Button) {
 	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonTinted, func() {
 		dropdown.Menu{Options: dropdown.Labels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
 			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) }}.ShowBelow(export)
 	}).WithIcon(icons.Download)
-	return widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, choice, export)
+	return export
 }
 
-// scopeText says which meetings the figures cover, and what they leave out.
-func scopeText(f *protocol.Statistics) string {
-	note := func(key string, n int) string {
-		if n == 0 {
-			return ""
-		}
-		return i18n.T(key, i18n.FormatNumber(n))
+func (s *Screen) menu() []widget.MenuItem {
+	items := []widget.MenuItem{{Icon: icons.Info, Label: i18n.T("stats.method"), Run: func() {
+		s.host.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
+			return pane.PageLayout(i18n.T("stats.method"), s.host.Back, nil,
+				pane.ScrollColumn(pane.Paragraphs(i18n.T("stats.method_help"), widget.StyleBody)))
+		})
+	}}}
+	if me := s.callbacks.CurrentUser(); me.IsSecretary() && s.callbacks.OpenOfficeExport != nil {
+		items = append(items, widget.MenuItem{Icon: icons.Download, Label: i18n.T("export.whole_office"), Run: s.openOfficeExport})
+	} else if me.Has(roster.Leader) {
+		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.openOfficeExport})
 	}
-	return i18n.Join(" ", i18n.T("stats.scope", formatPeriod(f.Period)), note("stats.unfinished", f.Unfinished), note("stats.cancelled", f.Cancelled), note("stats.restricted", f.RestrictedItems))
-}
-
-func summaryTiles(f *protocol.Statistics) fyne.CanvasObject {
-	tile := func(labelKey, value string) fyne.CanvasObject {
-		return widget.Column(2, widget.NewText(value, widget.StyleHeading), widget.NewText(i18n.T(labelKey), widget.StyleSecondary))
-	}
-	t, u := f.Total, f.UnitTotal
-	pair := func(a, b fyne.CanvasObject) fyne.CanvasObject {
-		return widget.EqualColumnsOrStack(theme.Gap, minTileWidth, a, b)
-	}
-	return widget.NewPanel(widget.EqualColumnsOrStack(theme.Gap, 2*minTileWidth+theme.Gap,
-		pair(tile("stats.meetings", i18n.FormatNumber(t.Meetings)), tile("stats.time", formatMinutes(t.Minutes))),
-		pair(tile("stats.attended", formatShare(t.Attended, t.Expected)), tile("stats.late_documents", formatShare(u.LateDocuments, u.Documents))),
-		pair(tile("stats.tasks_on_time", formatShare(u.TasksOnTime, u.Tasks())), tile("stats.not_printed", i18n.FormatNumber(t.PagesNotPrinted)))))
+	return items
 }

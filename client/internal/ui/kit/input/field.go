@@ -2,6 +2,7 @@ package input
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/driver/mobile"
 	fynewidget "fyne.io/fyne/v2/widget"
 
@@ -106,6 +107,15 @@ func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 
 // AcceptsTab implements fyne.Tabbable. Tab always moves the focus, also out of a multi-line field.
 func (l *textEntry) AcceptsTab() bool { return false }
+
+// TypedShortcut passes Ctrl+K on to the window.
+func (l *textEntry) TypedShortcut(s fyne.Shortcut) {
+	if keys, ok := s.(*desktop.CustomShortcut); ok && keys.KeyName == fyne.KeyK {
+		widget.ForwardShortcut(l, s)
+		return
+	}
+	l.Entry.TypedShortcut(s)
+}
 
 func (l *textEntry) Holds(x any) bool { return l == x }
 

@@ -8,6 +8,7 @@ import (
 	"unicode/utf16"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
 	fynetheme "fyne.io/fyne/v2/theme"
 	"golang.org/x/text/unicode/norm"
 
@@ -194,6 +195,13 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 	}
 	e.Call("stopPropagation")
 	if k.imeComposing || e.Get("isComposing").Truthy() || k.entry == nil {
+		return
+	}
+	if l := k.entry; (key == "k" || key == "K") && (e.Get("ctrlKey").Truthy() || e.Get("metaKey").Truthy()) && !e.Get("altKey").Truthy() {
+		e.Call("preventDefault") // the browser would open its own search
+		mainthread.Do(func() {
+			l.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: fyne.KeyModifierShortcutDefault})
+		})
 		return
 	}
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]

@@ -87,6 +87,10 @@ func (i *Item) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.Place(circle, countAt.X, countAt.Y, countSide, countSide)
 		render.Place(count, countAt.X, countAt.Y, countSide, countSide)
+		if w := count.MinSize().Width; i.entry.Shortcut != "" {
+			i.label.Resize(i.label.Size().SubtractWidthHeight(w+countSide/2, 0))
+			render.Place(count, size.Width-w-countSide/2, countAt.Y, w, countSide)
+		}
 	}
 	refresh := func() {
 		fill, ink := i.colors()
@@ -99,7 +103,10 @@ func (i *Item) CreateRenderer() fyne.WidgetRenderer {
 		icon.Set(i.entry.Icon, ink)
 		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.NavigationBackground}
 		widget.SetCanvasText(count, strconv.Itoa(min(i.entry.Count, 99)), style.Centered())
-		circle.Hidden, count.Hidden = i.entry.Count == 0, i.entry.Count == 0
+		circle.Hidden, count.Hidden = i.entry.Count == 0, i.entry.Count == 0 && i.entry.Shortcut == ""
+		if i.entry.Shortcut != "" {
+			widget.SetCanvasText(count, i.entry.Shortcut, widget.Style{Size: theme.SmallTextSize, Color: ink})
+		}
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.ControlSize(), i.HeightFor(i.Size().Width)) }
 	return render.NewRenderer(i, layout, minSize, refresh, background, icon.Raster, i.label, circle, count)

@@ -152,6 +152,8 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 			}
 			if c.Text == "" { // without a header, an empty control needs a label
 				c.Text, c.Color = column.Title, theme.SecondaryTextColor
+			} else if column.IsFigure {
+				c.Text = column.Title + ": " + c.Text
 			}
 		}
 		isClamped := theme.HasMouseDensity() && !g.stacked && !column.Wraps && !strings.Contains(c.Text, "\n")

@@ -25,6 +25,8 @@ type Column struct {
 	Stretch float32
 	// WideOnly omits the column from stacked rows.
 	WideOnly bool
+	// IsFigure repeats the title in stacked rows, where a number alone would say nothing.
+	IsFigure bool
 	// Wraps shows the whole text with a mouse too. Set it for people's names and for messages.
 	Wraps bool
 	// IsFilter makes a Register offer the column's texts as a filter.
