@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/deskscreen"
-	"phonghop/client/internal/ui/deskscreen/auditscreen"
+	"phonghop/client/internal/ui/deskscreen/administration"
 	"phonghop/client/internal/ui/deskscreen/consultation"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/editor"
@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
-	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/deskscreen/statsscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/pane"
@@ -54,18 +53,19 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			return drops.add(on, isOnTop, deskscreen.New(deskServices(ctrl), id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show,
 				Files: files, SaveFile: files.Save, PrintFile: printFile, Votes: votes}))
 		},
-		AuditLog: func(nav shell.NavigationCallbacks) shell.Console {
-			return auditscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
-		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
 			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, statsscreen.Callbacks{Header: nav.Header, IsCompact: nav.IsCompact,
 				CurrentUser: func() roster.Person { return ctrl.Device.SessionView().Me },
 				Save:        files.Save, OpenOfficeExport: nav.OpenOfficeExport})
 		},
-		ServerStatus: func(on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-			screen := serverstatus.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, nav.Leave, files.Save)
-			screen.PickTrustFiles = filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick
-			return screen
+		Administration: func(section string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
+			room := ctrl.RoomAdmin
+			services := administration.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
+				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room}
+			return administration.New(nav.Stack, services, administration.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
+				PickWorkbook:   filepicker.FileDialogs{Window: on, Extensions: []string{".xlsx"}, OneFile: true}.Pick,
+				PickEmblem:     filepicker.FileDialogs{Window: on, Extensions: admin.EmblemExtensions, OneFile: true}.Pick,
+				PickTrustFiles: filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick}, section)
 		},
 	}
 }

@@ -14,7 +14,6 @@ import (
 
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/postgres"
-	"phonghop/shared/domain/workday"
 )
 
 // schedulerStopTimeout limits how long shutdown waits for a backup that is blocked on a disk or network share.
@@ -143,98 +142,4 @@ func prompt(out io.Writer, question string) (string, error) {
 	}
 	line, err := bufio.NewReader(os.Stdin).ReadString('\n')
 	return strings.TrimSpace(line), err
-}
-
-type restoreCommand struct {
-	DataDir     string `name:"data" help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
-	CheckOnly   bool   `name:"check" help:"Only read the backup to its end, and report whether it is intact."`
-	SkipDamaged bool   `help:"Leave out documents whose backup files are missing or damaged, instead of refusing."`
-	AssumeYes   bool   `name:"yes" help:"Do not ask for confirmation in a terminal."`
-	BackupPath  string `name:"file" arg:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
-
-	recoveryKeyFlag `embed:""`
-}
-
-const restoreWarning = `
-Everything done after that time is lost. In particular:
-  - people who were removed since then are back; remove them again
-  - PINs that were changed since then are the old ones again; change them again
-  - webhooks that were deleted or changed since then are the old ones again; check them
-  - devices reported lost since then are no longer told to erase their data
-All sign-ins and calendar-feed addresses end, and all API keys are revoked. Devices
-keep their private notes and unsent work, and send them after signing in again.
-`
-
-// Run restores a room from a backup, or only verifies the backup.
-func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
-	if !c.CheckOnly {
-		if c.DataDir == "" {
-			return errors.New("name the data folder to restore into: --data DIR")
-		}
-		if err := backup.CheckDataDirEmpty(c.DataDir); err != nil {
-			return err
-		}
-	}
-	b, hasKey, err := c.openBackupWithKey(c.BackupPath, out)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, b.Close()) }()
-	if !hasKey && !c.CheckOnly {
-		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
-	}
-	b.SkipDamagedDocuments = c.SkipDamaged
-	if err := b.Verify(ctx); err != nil {
-		return fmt.Errorf("%s: %w", b.Path, err)
-	}
-	if _, err := io.WriteString(out, describeBackup(b, !hasKey, time.Now())); err != nil || c.CheckOnly {
-		return err
-	}
-	if err := c.askForConfirmation(out); err != nil {
-		return err
-	}
-	if err := b.Restore(ctx, c.DataDir); err != nil {
-		return fmt.Errorf("restore %s: %w", b.Path, err)
-	}
-	_, err = fmt.Fprintf(out, "\nThe room is restored in %s. Start the server.\n", c.DataDir)
-	return err
-}
-
-func (c restoreCommand) askForConfirmation(out io.Writer) error {
-	if _, err := io.WriteString(out, restoreWarning); err != nil || c.AssumeYes || !isInteractive(out) {
-		return err
-	}
-	answer, err := prompt(out, "\nKhôi phục (restore)? [y/N] ")
-	if answer = strings.ToLower(answer); err != nil || answer != "y" && answer != "yes" {
-		return errors.New("cancelled; nothing was written")
-	}
-	return nil
-}
-
-// describeBackup returns a message for the operator with the result of verifying the backup and the backup's age.
-func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
-	var s strings.Builder
-	switch {
-	case locked:
-		fmt.Fprintf(&s, "%s matches its manifest. Without the recovery key (%s) it was not decrypted, and its origin is not checked.\n", b.Path, b.KeyID)
-	case len(b.SkippedDocuments) > 0:
-		fmt.Fprintf(&s, "%s is intact except for %d documents, which must be uploaded again:\n  %s\n", b.Path, len(b.SkippedDocuments), strings.Join(b.SkippedDocuments, "\n  "))
-	default:
-		fmt.Fprintf(&s, "%s is intact.\n", b.Path)
-	}
-	made := b.Created.In(workday.VietnamTimeZone).Format("2006-01-02 15:04 -07:00")
-	fmt.Fprintf(&s, "It was made at %s. Its age is %s.\n", made, formatAge(now.Sub(b.Created)))
-	return s.String()
-}
-
-func formatAge(d time.Duration) string {
-	switch {
-	case d < -time.Minute:
-		return "unknown, because that is in the future: check the clock"
-	case d < 2*time.Hour:
-		return fmt.Sprintf("%d minutes", d/time.Minute)
-	case d < 48*time.Hour:
-		return fmt.Sprintf("%d hours", d/time.Hour)
-	}
-	return fmt.Sprintf("%d days", d/(24*time.Hour))
 }

@@ -68,7 +68,7 @@ func (a *apiClient) requestPage(t *testing.T, method, path, form string) (int, s
 	return resp.StatusCode, string(body)
 }
 
-func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
+func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	dir, p := newRoom(t)
 	secretary := p.signIn(firstSecretaryID, firstPIN)
 	sheet := runCLI(t, 0, "backup-key", "show", "--data", dir)
@@ -86,19 +86,30 @@ func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	if status, err := secretary.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
-	for _, other := range []*apiClient{p.signIn("hung", "730164"), {http: p.anonymousClient(), url: p.url}} {
-		for _, method := range []string{"GET", "POST"} {
-			if _, page := other.requestPage(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
-				t.Errorf("%s shows the key to someone who is not a secretary", method)
-			}
+	confirm := func(a *apiClient, code string) int {
+		status, _ := a.call("POST", "/v1/recovery-sheet/confirmation", protocol.RecoveryConfirmation{Code: code}, nil)
+		return status
+	}
+	for want, other := range map[int]*apiClient{http.StatusForbidden: p.signIn("hung", "730164"), http.StatusUnauthorized: {http: p.anonymousClient(), url: p.url}} {
+		if status, _ := other.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != want || confirm(other, code) != want {
+			t.Errorf("somebody who is no administrator gets %d, want %d", status, want)
 		}
 	}
-	status, page := secretary.requestPage(t, "POST", "/recovery", "code=BBBBBB")
-	if checkTextContains(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
+	if status := confirm(secretary, "BBBBBB"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
-	if _, page = secretary.requestPage(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || secretary.maintenanceAlerts(t).RecoverySheet {
-		t.Errorf("after the confirmation: %s", page)
+	if status, file := secretary.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != http.StatusOK || !strings.HasPrefix(file, "%PDF") {
+		t.Errorf("the sheet: %d", status)
+	}
+	if status := confirm(secretary, code); status != http.StatusNoContent || secretary.maintenanceAlerts(t).RecoverySheet {
+		t.Errorf("the confirmation: %d", status)
+	}
+	if status, _ := secretary.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != http.StatusNotFound {
+		t.Errorf("the sheet after the confirmation: %d", status)
+	}
+	_, log := secretary.requestPage(t, "GET", "/v1/audit?category=setting", "")
+	if checkTextContains(t, log, protocol.AuditRecoveryKeyShown, protocol.AuditRecoveryKeyStored); strings.Contains(log, code) {
+		t.Error("the code is in the audit log")
 	}
 	checkTextContains(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
 
@@ -135,10 +146,10 @@ func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
 	}
 	form := url.Values{"room": {"R"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {firstPIN}}
 	_, page := postSetupForm(t, regexp.MustCompile(`http://\S+`).FindString(line), "", form)
-	checkTextContains(t, page, "AGE-SECRET-KEY-1", "<svg", "/recovery")
+	checkTextContains(t, page, "AGE-SECRET-KEY-1", "<svg")
 }
 
-func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
+func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 	share := t.TempDir()
 	p := startServer(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
 	secretary, sent := p.signIn(firstSecretaryID, firstPIN), 0
@@ -164,6 +175,19 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 		send(commands...)
 		waitForCondition(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
 	}
+	var state protocol.Backups
+	asked := time.Now()
+	if status, err := secretary.call("POST", "/v1/backups", nil, &state); status != http.StatusOK || state.Folder != share {
+		t.Fatalf("%d, %+v, %v", status, state, err)
+	}
+	waitForCondition(t, "the requested backup", func() bool {
+		state = protocol.Backups{}
+		_, err := secretary.call("GET", "/v1/backups", nil, &state)
+		return err == nil && !state.Running
+	})
+	if state.Last.Before(asked.Truncate(time.Second)) || len(state.Backups) != count() {
+		t.Errorf("after the request: %+v", state)
+	}
 }
 
 func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
@@ -176,14 +200,17 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
 	encrypted := filepath.Join(t.TempDir(), "room.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
-	checkTextContains(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
-	checkTextContains(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
+	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "en", "--check", encrypted), "origin is not checked")
+	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--check", "--recovery-key", key, encrypted), "còn nguyên vẹn", "cách đây 0 phút")
+	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--data", dir, encrypted), "đã có một phòng họp")
+	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--check", t.TempDir()), "không có bản sao lưu nào")
+	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--data", t.TempDir(), "--recovery-key", key, encrypted), "mã PIN đã đổi", "Đã khôi phục")
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
 	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
 		t.Errorf("a mistyped key is echoed: %s", output)
 	}
 	to := filepath.Join(t.TempDir(), "data")
-	output := runCLI(t, 0, "restore", "--data", to, "--recovery-key", key, encrypted)
+	output := runCLI(t, 0, "restore", "--lang", "en", "--data", to, "--recovery-key", key, encrypted)
 	if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
 		t.Errorf("restore printed:\n%s", output)
 	}

@@ -11,7 +11,7 @@ const (
 	ReportActivities Endpoint[DocumentActivities, None] = "POST /v1/audit/activities"
 )
 
-// AuditRecord is one record of the audit log. The first group of fields is also used by the sign-in log.
+// AuditRecord is one record of the audit log. The first group of fields is all that a sign-in has.
 type AuditRecord struct {
 	ID          int64     `json:"id"`
 	At          time.Time `json:"at"`
@@ -40,7 +40,7 @@ type AuditRecord struct {
 
 // HasRoleList reports whether Detail is a list of role names, separated by spaces.
 func (r AuditRecord) HasRoleList() bool {
-	return r.What == AuditRightGranted || r.What == AuditRightRevoked || r.What == AuditParticipantSet
+	return r.What == AuditRightGranted || r.What == AuditRightRevoked || r.What == AuditParticipantSet || r.What == AuditSigned
 }
 
 // Describe returns the action, its object and its detail as texts for people. translate must return the key of a text
@@ -61,6 +61,8 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		detail = text("sign_ins.code.", r.Code)
 	case r.What == AuditBulkDownload:
 		detail = "" // the action's text contains it
+	case r.What == AuditAttendanceCorrected:
+		detail = text("audit.presence.", r.Detail)
 	case r.HasRoleList():
 		roles := strings.Fields(r.Detail)
 		for i, role := range roles {
@@ -72,6 +74,18 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		object = r.Object
 	}
 	return action, object, detail
+}
+
+// DescribeOrigin says from which network a request came, and whether it was unencrypted. It returns "" if that is unknown.
+func (r AuditRecord) DescribeOrigin(translate func(key string, values ...any) string) string {
+	var parts []string
+	if r.From != "" {
+		parts = append(parts, translate("sign_ins.from."+r.From))
+	}
+	if r.Unencrypted {
+		parts = append(parts, translate("sign_ins.clear"))
+	}
+	return strings.Join(parts, ", ")
 }
 
 // PrefetchParam is the query parameter with which a device marks a request for a PDF file that it only puts in its cache.
@@ -91,6 +105,7 @@ const (
 	AuditAlerts    AuditCategory = "alert"
 	AuditDocuments AuditCategory = "document"
 	AuditDelivery  AuditCategory = "delivery"
+	AuditOfficial  AuditCategory = "official" // approving, signing and issuing, and corrections of attendance
 	AuditRights    AuditCategory = "rights"
 	AuditSettings  AuditCategory = "setting"
 	AuditLogAccess AuditCategory = "log"
@@ -117,6 +132,13 @@ const (
 	// AuditExcerptShown means that the results of a search quoted a document.
 	AuditExcerptShown = "excerpt_shown"
 
+	AuditApproved            = "approved" // an official document or a conclusion
+	AuditSigned              = "signed"   // also sealed
+	AuditScanned             = "scanned"  // the scan of the signed paper was attached
+	AuditNumbered            = "numbered"
+	AuditIssued              = "issued"
+	AuditAttendanceCorrected = "attendance_corrected"
+
 	AuditRightGranted       = "right_granted"
 	AuditRightRevoked       = "right_revoked"
 	AuditCertificateBound   = "certificate_bound"
@@ -132,9 +154,11 @@ const (
 	AuditSettingChanged     = "setting_changed"
 	AuditRecoveryKeyShown   = "recovery_key_shown"
 
-	AuditLogRead     = "log_read"
-	AuditLogExported = "log_exported"
-	AuditLogPruned   = "log_pruned"
+	AuditRecoveryKeyStored = "recovery_key_stored"
+	AuditBackupRequested   = "backup_requested"
+	AuditLogRead           = "log_read"
+	AuditLogExported       = "log_exported"
+	AuditLogPruned         = "log_pruned"
 
 	AuditBulkDownload = "bulk_download"
 	AuditRecordsLost  = "records_lost" // the database could not be written for so long that the queue overflowed

@@ -82,11 +82,5 @@ type Erasure struct {
 	ApprovedBy  string       `json:"approved_by,omitempty"`
 	FinishedAt  time.Time    `json:"finished_at,omitzero"`
 	// Backups are the server's scheduled backups that still hold the file or its text, newest first.
-	Backups []BackupWithFile `json:"backups,omitempty"`
-}
-
-// BackupWithFile identifies a backup.
-type BackupWithFile struct {
-	Name    string    `json:"name"` // the path of its manifest within the backup folder, with slashes
-	Created time.Time `json:"created"`
+	Backups []Backup `json:"backups,omitempty"`
 }

@@ -90,7 +90,7 @@ type (
 		Guessed  []string `json:"guessed,omitempty"`
 		// AuditAlert is true for an auditor who has not read the audit log since its latest alert.
 		AuditAlert bool `json:"audit_alert,omitempty"`
-		// RecoverySheet is true until somebody confirms on the web page /recovery that a copy of the backup encryption
+		// RecoverySheet is true until somebody confirms with ConfirmRecoverySheet that a copy of the backup encryption
 		// key is kept away from the server.
 		RecoverySheet bool `json:"recovery_sheet,omitempty"`
 	}

@@ -112,3 +112,6 @@ type (
 		Full bool `json:"full,omitempty"`
 	}
 )
+
+// GetJoinSheet returns a printable page that says how to connect a device. See [H66].
+const GetJoinSheet Endpoint[None, File] = "GET /v1/join-sheet{?address}"

@@ -13,7 +13,6 @@ const (
 	IssueCacheKey      Endpoint[None, CacheKey]          = "POST /v1/sessions/current/cache-key"
 	GetMe              Endpoint[None, roster.Person]     = "GET /v1/me"
 	IssueAdmissionCode Endpoint[None, SignInUnblockCode] = "POST /v1/people/{person}/admission"
-	ListSignIns        Endpoint[None, SignInLog]         = "GET /v1/sign-ins{?person,refused,from,to,before,format}"
 	IssueSocketTicket  Endpoint[None, SocketTicket]      = "POST /v1/socket-ticket"
 	OpenSocket         Endpoint[None, None]              = "GET /v1/socket{?ticket}"
 )
@@ -56,13 +55,6 @@ type (
 		PINResets []PINReset `json:"pin_resets,omitempty"`
 		// RecoveryCodes are set once, by the sign-in that sets up TOTP. Each replaces a TOTP code one time.
 		RecoveryCodes []string `json:"recovery_codes,omitempty"`
-	}
-
-	// SignInLog is the response of GET /v1/sign-ins, newest first.
-	SignInLog struct {
-		SignIns []SignInRecord `json:"sign_ins"`
-		Next    int64          `json:"next,omitempty"` // the "before" value for the next page, or 0 if there is none
-		Head    string         `json:"head,omitempty"` // identifies the log's content up to its newest record
 	}
 
 	// SocketTicket lets a browser open one WebSocket, as the query parameter "ticket".

@@ -55,7 +55,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	})
 }
 
-// recoverySheetProvider implements pages.RecoveryKeyStore.
+// recoverySheetProvider implements api.RecoveryKeyStore.
 type recoverySheetProvider struct{ dataDir *DataDir }
 
 func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {

@@ -154,6 +154,9 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(time.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
+	if options.Backups != nil {
+		handler.Backups = options.Backups
+	}
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
 	}

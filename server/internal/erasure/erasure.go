@@ -255,7 +255,7 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 		}
 		for _, b := range backups {
 			if r.isIn(b) {
-				r.Backups = append(r.Backups, protocol.BackupWithFile{Name: b.Name, Created: b.Created})
+				r.Backups = append(r.Backups, protocol.Backup{Name: b.Name, Created: b.Created})
 			}
 		}
 		out.Erasures = append(out.Erasures, r.Erasure)

@@ -54,15 +54,15 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	if got := s.meetingIDs(""); got != id {
 		t.Errorf("the new key lists %q, want the account's draft", got)
 	}
-	var log protocol.SignInLog
-	admin.callJSON("GET", "/v1/sign-ins?person=api:a", nil, &log)
+	var log protocol.AuditLog
+	admin.callJSON("GET", "/v1/audit?category=sign_in,guessing&person=api:a", nil, &log)
 	var got []string
-	for _, record := range slices.Backward(log.SignIns) {
+	for _, record := range slices.Backward(log.Records) {
 		got = append(got, strings.TrimSpace(record.What+" "+record.Code))
 	}
 	const want = "service_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope_missing, refused api_key_revoked, refused api_key_revoked, api_key_issued, api_read"
-	if strings.Join(got, ", ") != want || log.SignIns[6].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
-		t.Errorf("log: %+v", log.SignIns)
+	if strings.Join(got, ", ") != want || log.Records[6].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
+		t.Errorf("log: %+v", log.Records)
 	}
 
 	list := admin.manage("GET", "/v1/integrations", nil)

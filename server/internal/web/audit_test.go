@@ -14,7 +14,9 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
@@ -212,15 +214,14 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 	log.expect("invalid activities")
 }
 
-func TestOnlyAuditorsReadTheAuditLog(t *testing.T) { // [H71] [H74]
+func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
-	for id, roles := range map[roster.PersonID][]roster.Role{"auditor": {roster.Auditor}, "others": {roster.Administrator, roster.Secretary}} {
+	for id, roles := range map[roster.PersonID][]roster.Role{"auditor": {roster.Auditor}} {
 		if err := r.Services().AddPerson(t.Context(), roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...), servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
-	newSignedInDevice(t, r, "others").expectError("GET", "/v1/audit", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
 	auditor, log := newSignedInDevice(t, r, "auditor"), watchAuditLog(t, r)
 
@@ -267,5 +268,53 @@ func TestBulkDownloadAlertsAuditors(t *testing.T) { // [H74]
 	}
 	if hasAlert() {
 		t.Error("the alert stays after the auditor read the log")
+	}
+}
+
+func TestAdministratorWhoIsNoAuditorReadsOnlySignIns(t *testing.T) { // [H71]
+	r := servertest.New(t)
+	_, hash, _ := prepareMeeting(t, r)
+	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
+	r.Services().AuditLog.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditBulkDownload})
+	addPersonWithRole(t, r, roster.Secretary).expectError("GET", "/v1/audit?category=sign_in", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	admin := addPersonWithRole(t, r, roster.Administrator)
+
+	var page protocol.AuditLog
+	admin.callJSON("GET", "/v1/audit", nil, &page)
+	isOther := func(r protocol.AuditRecord) bool { return r.Category != protocol.AuditSignIns }
+	if len(page.Records) == 0 || slices.ContainsFunc(page.Records, isOther) || page.Alerts != 0 {
+		t.Errorf("page = %+v, want only sign-ins", page)
+	}
+	for _, query := range []string{"format=csv", "text=" + hash, "category=,"} {
+		if body := admin.fetchBody("/v1/audit?" + query); strings.Contains(body, hash) {
+			t.Errorf("%s names a document: %s", query, body)
+		}
+	}
+	for _, query := range []string{"category=document", "category=sign_in,alert", "category=official&format=csv"} {
+		admin.expectError("GET", "/v1/audit?"+query, nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	}
+}
+
+func TestOfficialStepsAndCorrectionsAreAudited(t *testing.T) { // [H70]
+	r := servertest.New(t)
+	f := newOfficialFixture(t, r)
+	log, ref := watchAuditLog(t, r), meeting.OfficialRef{Type: official.Minutes}
+	f.secretary.runCommand(f.meetingID, meeting.CorrectAttendance{Sitting: 1, Person: servertest.Guest, As: attendance.AttendsByPhone, Reason: "lý do riêng"})
+	issued := f.issue(ref, 1)
+	var got []string
+	for _, record := range log.newRecords() {
+		if record.Category == protocol.AuditOfficial {
+			title, _, _ := strings.Cut(record.Title, " · ")
+			got = append(got, strings.TrimSpace(strings.Join([]string{record.What, record.Person, title, record.Detail}, " ")))
+		}
+		if record.What == protocol.AuditIssued && record.Object != issued.LatestFile().Hash {
+			t.Errorf("the issued file is %q", record.Object)
+		}
+	}
+	want := []string{"attendance_corrected secretary Châu Bảo Toàn " + string(attendance.AttendsByPhone), "approved chair Biên bản",
+		"numbered secretary Biên bản số " + issued.NumberText(), "scanned secretary Biên bản số " + issued.NumberText(),
+		"issued secretary Biên bản số " + issued.NumberText()}
+	if !slices.Equal(got, want) {
+		t.Errorf("recorded %q, want %q", got, want)
 	}
 }

@@ -39,6 +39,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
 	}
 	documents.Register(router)
+	(&api.BackupHandler{Scheduler: c.Backups, Recovery: c.Recovery, Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure}).Register(router)
 	(&api.IntegrationHandler{
 		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
@@ -57,7 +58,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	(&pages.Handler{
 		Identity:  c.Identity,
 		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
-		Installers: c.Installers, Recovery: c.Recovery, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
+		Installers: c.Installers, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(router)
 
 	openapi.Register(router)

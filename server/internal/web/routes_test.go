@@ -14,12 +14,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"phonghop/server/internal/web"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
-
-	"github.com/google/go-cmp/cmp"
 )
 
 // routeCase is a row of the access table: a route, its SPEC.md rules and a sample request. Requests that could change
@@ -76,8 +76,6 @@ var routeCases = []routeCase{
 	route("GET /installers", "J6", htmlPageAccessRule(allowAdminsOnly)),
 	route("POST /installers", "J6", htmlPageAccessRule(allowAdminsOnly)).withBody("no form"),
 	route("POST /installers/remove", "J6", htmlPageAccessRule(allowAdminsOnly)),
-	route("GET /recovery", "P7", htmlPageAccessRule(allowAdminsOnly)),
-	route("POST /recovery", "P7", htmlPageAccessRule(allowAdminsOnly)),
 	route(protocol.GetRoom, "H6", allowEveryone),
 	route(protocol.SignIn, "H6", allowEveryone).withBody("{}"),
 	route(protocol.SignOut, "G5", allowAnySignedIn),
@@ -149,7 +147,11 @@ var routeCases = []routeCase{
 	route(protocol.PrintPINHandouts, "H26", allowAdminsOnly).withBody("{}"),
 	route(protocol.ReadAuditLog, "H71", allowAdminsOnly),
 	route(protocol.ReportActivities, "H73", allowAnySignedIn).withBody(`{"activities":[]}`),
-	route(protocol.ListSignIns, "H27", allowAdminsOnly),
+	route(protocol.GetBackups, "H65", allowAdminsOnly),
+	route(protocol.StartBackup, "H65", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.GetRecoverySheet, "P7", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
+	route(protocol.ConfirmRecoverySheet, "P7", allowIfBoth(allowAdminsOnly, denyAsNotFound)).withBody("{}"),
+	route(protocol.GetJoinSheet, "H66", allowAdminsOnly),
 	route(protocol.GetHealthReport, "H27a", allowAdminsOnly),
 	route(protocol.SaveDaysOff, "T6", allowAdminsOnly).withBody("{}"),
 	route(protocol.DeleteDaysOff, "T6", allowAdminsOnly),

@@ -186,7 +186,7 @@ func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
 	s.admin.callJSON("POST", "/v1/security/recovery-codes", nil, &renewed)
 	s.refuse(adminSignIn(s.recoveryCodes[1]), protocol.CodeWrongTOTP)
 	s.signIn(adminSignIn(renewed.RecoveryCodes[0]))
-	if log := s.admin.readText("GET", "/v1/sign-ins", "", nil); !strings.Contains(log, protocol.CodeWrongTOTP) || strings.Contains(log, s.totpSecret) {
+	if log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil); !strings.Contains(log, protocol.CodeWrongTOTP) || strings.Contains(log, s.totpSecret) {
 		t.Error(log)
 	}
 }
@@ -264,7 +264,7 @@ func TestNamesAreHiddenFromUnapprovedDevices(t *testing.T) { // [G33]
 	s := newStrictRoom(t, servertest.New(t), security.Level2)
 	const name = "Đỗ Khắc Tường"
 	key := map[string]string{protocol.DeviceKeyHeader: "key-of-tablet"}
-	for _, path := range []string{"/v1/room", "/healthz", "/", "/join?meeting=m1&person=chair", "/help", "/read", "/certificate", "/recovery"} {
+	for _, path := range []string{"/v1/room", "/healthz", "/", "/join?meeting=m1&person=chair", "/help", "/read", "/certificate"} {
 		if body := s.anonymous.readText("GET", path, "", key); strings.Contains(body, name) || strings.Contains(body, "Chủ tịch") {
 			t.Errorf("%s shows a name: %s", path, body)
 		}
@@ -394,7 +394,7 @@ func TestConsoleUnlocksAdministrator(t *testing.T) {
 		t.Error("an old session is still valid")
 	}
 	s.setUpSecondFactor(signInOn("new-laptop", servertest.Secretary, pin), "mùa thu 4938")
-	if log := s.admin.readText("GET", "/v1/sign-ins", "", nil); !strings.Contains(log, protocol.ConsoleUnlock) {
+	if log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil); !strings.Contains(log, protocol.ConsoleUnlock) {
 		t.Error(log)
 	}
 	pin = unlock(servertest.Secretary).PIN

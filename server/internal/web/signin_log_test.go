@@ -13,11 +13,11 @@ import (
 
 func (d *testDevice) listSignIns(query string) []protocol.SignInRecord {
 	d.t.Helper()
-	var found protocol.SignInLog
-	if status := d.callJSON("GET", "/v1/sign-ins?"+query, nil, &found); status != http.StatusOK || found.Head == "" {
+	var found protocol.AuditLog
+	if status := d.callJSON("GET", "/v1/audit?category=sign_in,guessing&"+query, nil, &found); status != http.StatusOK || found.Head == "" {
 		d.t.Fatal(status, found)
 	}
-	return found.SignIns
+	return found.Records
 }
 
 func TestSignInAuditLog(t *testing.T) {
@@ -59,10 +59,10 @@ func TestSignInAuditLog(t *testing.T) {
 	if got := admin.listSignIns("to=2020-01-01"); len(got) != 0 {
 		t.Errorf("records before 2020 = %+v, want none", got)
 	}
-	admin.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	admin.expectError("GET", "/v1/audit?category=sign_in,guessing&from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
+	newSignedInDevice(t, r, servertest.Delegate).expectError("GET", "/v1/audit?category=sign_in", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
-	resp := admin.do("GET", "/v1/sign-ins?format=csv", nil, nil)
+	resp := admin.do("GET", "/v1/audit?category=sign_in,guessing&format=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
@@ -76,7 +76,7 @@ func TestSignInAuditLog(t *testing.T) {
 	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(data), "\ufeff")))
 	in.FieldsPerRecord = -1
 	rows, err := in.ReadAll()
-	if err != nil || len(rows) != 4+len(admin.listSignIns("")) || rows[3][1] != "Họ và tên" {
+	if err != nil || len(rows) != 4+len(admin.listSignIns("")) || rows[3][2] != "Họ và tên" {
 		t.Fatalf("%d rows, %v: %q", len(rows), err, rows)
 	}
 	if !strings.Contains(string(data), "'=Máy 12") {

@@ -49,9 +49,9 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	auditor.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 	signIn := protocol.SignInRequest{Person: "auditor", PIN: servertest.PIN, Device: protocol.Device{ID: "locked-device", Name: "Tablet"}}
 	auditor.expectError("POST", "/v1/sessions", signIn, http.StatusUnauthorized, protocol.CodeAccountLocked)
-	var log protocol.SignInLog
-	if admin.callJSON("GET", "/v1/sign-ins?person=auditor", nil, &log); len(log.SignIns) < 2 || log.SignIns[0].Code != protocol.CodeAccountLocked || log.SignIns[1].What != protocol.AccountLocked {
-		t.Errorf("sign-in log: %+v", log.SignIns)
+	var log protocol.AuditLog
+	if admin.callJSON("GET", "/v1/audit?category=sign_in,guessing&person=auditor", nil, &log); len(log.Records) < 2 || log.Records[0].Code != protocol.CodeAccountLocked || log.Records[1].What != protocol.AccountLocked {
+		t.Errorf("sign-in log: %+v", log.Records)
 	}
 	admin.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{}, http.StatusNoContent)
 	auditor.expectStatus("POST", "/v1/sessions", signIn, http.StatusCreated)

@@ -99,7 +99,9 @@ type Config struct {
 
 	// Recovery provides the recovery sheet, a printable page with the key that decrypts the backups. It is nil if there
 	// is no such sheet.
-	Recovery pages.RecoveryKeyStore
+	Recovery api.RecoveryKeyStore
+	// Backups is nil if the server makes no backups.
+	Backups api.BackupScheduler
 
 	// Alerts returns maintenance alerts for administrators. It may be nil.
 	Alerts func() *protocol.MaintenanceAlerts

@@ -23,9 +23,6 @@ func (s *Session) rebuildView() {
 			v.PendingCommandCount++
 		}
 	}
-	if s.maintenanceAlerts != nil && s.maintenanceAlerts.RecoverySheet {
-		v.RecoverySheetURL = s.opt.Server.BaseURL() + "/recovery"
-	}
 	if v.EndErr != nil && NeedsClientUpdate(v.EndErr.Code) {
 		v.UpdateURL = s.opt.Server.UpdateURL()
 	}

@@ -82,9 +82,6 @@ type View struct {
 	OtherRoomMeetings []protocol.OtherRoomMeeting
 	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
 	Maintenance *protocol.MaintenanceAlerts
-	// RecoverySheetURL is the URL of the recovery sheet (a printable page for disaster recovery). It is set only while
-	// Maintenance asks the secretary to store the sheet.
-	RecoverySheetURL string
 	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
 	// ErrorCodeByDeniedMeeting holds, by meeting ID, the error code with which the server denied a subscription.

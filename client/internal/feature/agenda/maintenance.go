@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -16,7 +17,7 @@ type MaintenanceAlerts struct {
 	DamagedTitles       []string  // titles of the damaged documents, if known on this device
 	BallotsLost         bool      // an interrupted secret vote must be repeated
 	CertificateDeadline time.Time // when browsers will reject the room; zero if no action is needed
-	RecoveryURL         string    // URL of the recovery sheet that must be printed or saved, or ""
+	RecoverySheet       bool      // nobody has confirmed that the recovery sheet is stored
 	PINGuessing         bool      // PINs are being guessed
 	PINGuessingTargets  []string  // names of the people whose PINs are guessed most, if any
 	AuditAlert          bool      // the audit log has an alert that this auditor has not read
@@ -27,23 +28,35 @@ var backupMessageKeys = map[string]string{
 	"late": "maintenance.backup_late", "missing": "maintenance.backup_missing", "full": "maintenance.backup_full", "denied": "maintenance.backup_denied",
 }
 
+// BackupMessageKey returns the translation key for a problem of the backups, such as "full".
+func BackupMessageKey(problem string) string {
+	return cmp.Or(backupMessageKeys[problem], "maintenance.backup_failed")
+}
+
+// Count returns the number of alerts about the server. An alert of the audit log is a row of the inbox instead.
+func (a MaintenanceAlerts) Count() (n int) {
+	for _, isSet := range []bool{a.BackupMessageKey != "", a.DamagedDocuments > 0, a.BallotsLost, !a.CertificateDeadline.IsZero(), a.RecoverySheet, a.PINGuessing} {
+		if isSet {
+			n++
+		}
+	}
+	return n
+}
+
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
-	out.LostTitles, out.RecoveryURL = v.RestoreReport.MissingTitles, v.RecoverySheetURL
+	out.LostTitles = v.RestoreReport.MissingTitles
 	u := v.Maintenance
 	if u == nil {
 		return out
 	}
-	out.PINGuessing, out.AuditAlert = u.Guessing, u.AuditAlert
+	out.PINGuessing, out.AuditAlert, out.RecoverySheet = u.Guessing, u.AuditAlert, u.RecoverySheet
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
 			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)
 		}
 	}
 	if u.Backup != "" {
-		out.BackupMessageKey = backupMessageKeys[u.Backup]
-		if out.BackupMessageKey == "" { // includes codes from a newer server
-			out.BackupMessageKey = "maintenance.backup_failed"
-		}
+		out.BackupMessageKey = BackupMessageKey(u.Backup)
 	}
 	out.LastBackup, out.DamagedDocuments, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
 	for _, m := range v.Meetings {

@@ -21,6 +21,7 @@ import (
 // An address names a place, a meeting, or a page in it:
 //
 //	/PLACE
+//	/admin/SECTION
 //	/tasks/TASK
 //	/opinions/POLL
 //	/meeting/MEETING[/tab/TAB]
@@ -28,14 +29,11 @@ import (
 //
 // The client itself requests these, when it has loaded the program that includes the desk:
 //
-//	/desk/invitation
 //	/meetings/new, /meetings/copy
 //	/console/poll/meeting/consultation-[POLL]
 //	/console/reports/meeting/MEETING
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
-
-const unitInvitationAddress = "/desk/invitation"
 
 // newMeetingAddresses open the form for a new meeting (false) or for a copy (true).
 var newMeetingAddresses = map[bool]string{false: "/meetings/new", true: "/meetings/copy"}
@@ -54,6 +52,10 @@ func (a *App) Address() (address string) {
 		switch v := v.(type) {
 		case pollView:
 			address = "/opinions/" + v.ConsultationID()
+		case *shell.ConsoleView:
+			if c, ok := v.Console.(interface{ Section() string }); ok {
+				address = "/admin/" + c.Section()
+			}
 		case taskView:
 			address = "/tasks/" + string(v.TaskID())
 		case *agendascreen.Page:
@@ -126,7 +128,9 @@ func (a *App) openAddress(address string) {
 	console, meetingID, at := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
 	isLoading := !a.agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
-	if isLoading && place == shell.PlaceMeetings && id != "" || !a.Shell.OpenPlace(place) {
+	a.requestedSection = id
+	isOpen := (!isLoading || place != shell.PlaceMeetings || id == "") && a.Shell.OpenPlace(place)
+	if a.requestedSection = ""; !isOpen {
 		if isLoading {
 			a.pendingAddress = address
 		}
@@ -135,8 +139,6 @@ func (a *App) openAddress(address string) {
 	a.routeLoaded, a.routeToRestore, a.skipAutoOpen = true, nil, true
 	switch {
 	case id == "":
-	case address == unitInvitationAddress:
-		a.openUnitInvitation()
 	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():
 		a.Home.OpenNewMeeting(address == newMeetingAddresses[true])
 	case place == shell.PlaceOpinions:
@@ -154,14 +156,6 @@ func (a *App) openAddress(address string) {
 		a.Reports.Open(meetingID)
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
-	}
-}
-
-func (a *App) openUnitInvitation() {
-	if v, ok := a.Shell.TopView().(*shell.ConsoleView); ok {
-		if desk, ok := v.Console.(interface{ OpenUnitInvitation() }); ok {
-			desk.OpenUnitInvitation()
-		}
 	}
 }
 

@@ -55,7 +55,9 @@ type App struct {
 	Notes             notescreen.Area
 	Consultations     consultationscreen.Area
 
-	openServerConsole, openStatistics func() // nil if the program lacks them
+	openStatistics     func()               // nil if the program lacks it
+	openAdministration func(section string) // likewise
+	requestedSection   string               // of the administration, while an address is being opened
 
 	openPollEditor func(id string) // nil if the program neither has it nor can load it
 

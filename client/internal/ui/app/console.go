@@ -1,6 +1,8 @@
 package app
 
 import (
+	"strings"
+
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -15,7 +17,7 @@ import (
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
 	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
-		OpenFile: a.Reader.OpenFile, Update: a.Shell.Update,
+		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update,
 		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Reports.OpenOfficial(id, ref, 0) },
 		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
 	a.connectDesk(links)
@@ -27,18 +29,16 @@ func (a *App) connectConsoleCallbacks() {
 			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
 		}
 	}
-	if consoles.AuditLog != nil {
-		a.Home.OpenAuditLog = func() {
-			a.Shell.PushConsole("audit.title", func() shell.Console { return consoles.AuditLog(links) })
+	if consoles.Administration != nil {
+		a.openAdministration = func(section string) {
+			a.Shell.PushConsole("admin.title", func() shell.Console { return consoles.Administration(section, window, links) })
 		}
 	}
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
 	}
-	if consoles.ServerStatus != nil {
-		a.openServerConsole = func() {
-			a.Shell.PushConsole("server_status.title", func() shell.Console { return consoles.ServerStatus(window, links) })
-		}
+	if a.openAdministration != nil {
+		a.Home.OpenAdministration = func(section string) { a.openAddress("/admin/" + section) }
 	}
 }
 
@@ -72,8 +72,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.Home.OpenNewMeeting = func(isCopy bool) { open(newMeetingAddresses[isCopy]) }
 	a.Agenda.LoadDesk = func(id string) { open("/meeting/" + id) }
 	a.openPollEditor = func(id string) { open("/console/poll/meeting/" + consultations.ConsolePrefix + id) }
-	a.Home.OpenUnitInvitation = func() { open(unitInvitationAddress) }
-	a.openServerConsole = func() { open("/server") }
+	a.openAdministration = func(section string) { open(strings.TrimSuffix("/admin/"+section, "/")) }
 	a.openStatistics = func() { open("/statistics") }
 	a.Reports.LoadDesk = func(id string) {
 		if a.Consultations.IsConsultation(id) { // its page lists its documents
@@ -82,7 +81,6 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			open("/console/reports/meeting/" + id)
 		}
 	}
-	a.Home.OpenAuditLog = func() { open("/audit") }
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.

@@ -36,8 +36,10 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
 	add(hasFigures, shell.PlaceStatistics, icons.ChartColumn, "stats.title", a.openStatistics)
-	add(v.Me.IsAdmin, shell.PlaceServer, icons.Monitor, "server_status.title", a.openServerConsole)
-	add(v.Me.Has(roster.Auditor), shell.PlaceAudit, icons.Eye, "audit.title", a.Home.OpenAuditLog)
+	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
+		out = append(out, shell.Place{ID: shell.PlaceAdministration, Icon: icons.Settings, LabelKey: "admin.title", Count: v.Maintenance.Count(),
+			Open: func() { a.openAdministration(a.requestedSection) }})
+	}
 	return out
 }
 

@@ -33,10 +33,9 @@ type Area struct {
 	OpenOfficial        func(meetingID string, ref meeting.OfficialRef, page int, isExternal bool)
 	OpenFile            display.FileOpener
 	OpenConsultation    func(id string)
-	OpenUnitInvitation  func()
 	OpenTask            func(id task.ID)
-	OpenNewMeeting      func(isCopy bool) // nil if the program neither has the form nor can load it
-	OpenAuditLog        func()            // nil if that screen is not available
+	OpenNewMeeting      func(isCopy bool)    // nil if the program neither has the form nor can load it
+	OpenAdministration  func(section string) // nil if that place is not available
 	NewCover            func(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject
 	TaskCard            func(r tasks.TaskRow) fyne.CanvasObject
 

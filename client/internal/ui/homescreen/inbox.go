@@ -49,8 +49,8 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.ReadAuditAlert:    {icons.Eye, "inbox.read_audit_alert", openAuditLog},
 }
 
-func openUnits(a *Area, _ inbox.Row)         { a.OpenUnitInvitation() }
-func openAuditLog(a *Area, _ inbox.Row)      { a.Shell.OpenPlace(shell.PlaceAudit) }
+func openUnits(a *Area, _ inbox.Row)         { a.OpenAdministration("invitation") }
+func openAuditLog(a *Area, _ inbox.Row)      { a.OpenAdministration("log") }
 func openPoll(a *Area, r inbox.Row)          { a.OpenConsultation(r.Meeting) }
 func openUpdate(a *Area, r inbox.Row)        { a.OpenDocument(r.Meeting, r.Item, r.Document) }
 func openSubmissionRow(a *Area, r inbox.Row) { a.openSubmission(r.Meeting, string(r.Item)) }
@@ -78,7 +78,7 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	rows := inbox.Build(inbox.Sources{Meetings: meetings, Updates: a.Agenda.Updates(), Polls: a.Polls.Register().Rows,
 		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox()})
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return r.Kind == inbox.NameAttendees && a.OpenUnitInvitation == nil || r.Kind == inbox.ReadAuditAlert && a.OpenAuditLog == nil
+		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert) && a.OpenAdministration == nil
 	})
 }
 

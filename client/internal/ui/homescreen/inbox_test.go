@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/tasks"
@@ -102,7 +104,7 @@ func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 	for _, c := range inboxCases {
 		t.Run(c.title, func(t *testing.T) {
 			f, o, ballot := screentest.SignedInFake(), screentest.VietnameseOptions(1), &screentest.FakeBallotOverlay{}
-			o.Consoles.Ballot, o.Consoles.AuditLog = ballot.Factory, func(shell.NavigationCallbacks) shell.Console { return nil }
+			o.Consoles.Ballot, o.Consoles.Administration = ballot.Factory, func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
 			c.set(f, true)
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			count := func() int { return screentest.ScreensOf[shell.Router](s).Places()[0].Count }

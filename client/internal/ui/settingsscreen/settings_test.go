@@ -13,22 +13,6 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
-	for _, desk := range []bool{false, true} {
-		f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
-		f.MeetingsView.Me.IsAdmin = desk
-		o.Consoles.ServerStatus = func(fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
-		s := screentest.New(t, f, o, screentest.TabletSize)
-		s.OpenSettings()
-		if s.ShowsText(i18n.T("server_status.title")) != desk {
-			t.Errorf("secretary = %t: the server console button has the wrong visibility", desk)
-		}
-		if desk {
-			s.AssertScreenshot("settings-secretary-tablet")
-		}
-	}
-}
-
 func TestSignOutWarnsOfUnsentData(t *testing.T) {
 	for name, c := range map[string]struct {
 		unsent votes.UnsentCounts

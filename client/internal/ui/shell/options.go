@@ -100,6 +100,8 @@ type NavigationCallbacks struct {
 	IsCompact func() bool
 	// OpenOfficeExport opens the download of the whole office's content. It is nil if the device cannot save it.
 	OpenOfficeExport func()
+	// OpenMeeting opens a meeting's page.
+	OpenMeeting func(meetingID string)
 	// OpenFile opens a single file in the reader.
 	OpenFile func(title string, file session.DocumentRef)
 }
@@ -114,12 +116,11 @@ type ConsoleConstructors struct {
 	// MeetingDesk creates the secretary's part of a meeting's page. It calls show to bring one of its tabs to the front.
 	// It accepts dropped files while isOnTop reports true.
 	MeetingDesk func(meetingID string, window fyne.Window, nav NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) MeetingDesk
-	// ServerStatus creates the administration page for the server and the devices.
-	ServerStatus func(window fyne.Window, nav NavigationCallbacks) Console
+	// Administration creates the place for all settings, with the given section open, or the first for "". The console has
+	// a method Section() string, which names the section that is open later.
+	Administration func(section string, window fyne.Window, nav NavigationCallbacks) Console
 	// Statistics creates the screen with the statistics of meetings.
 	Statistics func(nav NavigationCallbacks) Console
-	// AuditLog creates the auditor's screen.
-	AuditLog func(nav NavigationCallbacks) Console
 	// LoadDesk is set instead of the constructors above in a program that lacks them. It replaces the
 	// running program with one that has them, which then opens the address.
 	LoadDesk func(address string)

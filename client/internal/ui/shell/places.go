@@ -35,9 +35,8 @@ const (
 
 // The places that a role adds.
 const (
-	PlaceStatistics PlaceID = "statistics"
-	PlaceServer     PlaceID = "server"
-	PlaceAudit      PlaceID = "audit"
+	PlaceStatistics     PlaceID = "statistics"
+	PlaceAdministration PlaceID = "admin"
 )
 
 // Place is an entry of the navigation.

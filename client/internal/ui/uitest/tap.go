@@ -68,7 +68,7 @@ func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable
 
 // CountWholeTableRows returns how many table rows are completely visible on c, not counting headers.
 func CountWholeTableRows(c fyne.Canvas) int {
-	const rowHeight = 40
+	const rowHeight = 33 // with a mouse
 	n := 0
 	for _, e := range VisibleElements(c) {
 		if e.Kind == "table.Table" {

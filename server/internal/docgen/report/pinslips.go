@@ -74,7 +74,7 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	narrow := wide - slipQRSize - 3
 	line("Mã PIN", "", 9, narrow, 1)
 	line(groupDigits(p.PIN), "B", 21, narrow, 2)
-	for _, text := range []string{"1. Nối vào mạng của phòng họp.", "2. Quét mã QR, hoặc mở https://" + s.Address, "3. Chọn tên, nhập mã PIN.", "Mã phòng họp: " + s.Code} {
+	for _, text := range s.steps() {
 		line(sanitize(text), "", 7.5, narrow, 2)
 	}
 }
@@ -109,4 +109,26 @@ func groupDigits(pin string) string {
 		b.WriteRune(r)
 	}
 	return b.String()
+}
+
+// InstructionsPDF writes one page, for the door of the hall, that says how to connect a device. It ignores People.
+func (s PINSlips) InstructionsPDF(w io.Writer) error {
+	code, err := discovery.QRPNG(s.Link, 12)
+	if err != nil {
+		return fmt.Errorf("instructions: %w", err)
+	}
+	const title, codeSide = "Hướng dẫn kết nối", 100.0
+	d := typeset.New(typeset.Options{Title: title, Author: sanitize(s.Room), Date: s.Date, Sans: true, BodySize: 16})
+	d.Paragraph(title, typeset.ParagraphStyle{Size: 26, Style: "B", Align: "C"})
+	d.Paragraph(sanitize(s.Room), typeset.ParagraphStyle{Align: "C", After: 10})
+	for _, step := range s.steps() {
+		d.Paragraph(sanitize(step), typeset.ParagraphStyle{Align: "L"})
+	}
+	d.RegisterImage("join", code)
+	d.DrawImage("join", d.LeftMargin()+(d.ContentWidth()-codeSide)/2, d.Y()+5, codeSide, codeSide)
+	return d.Write(w)
+}
+
+func (s PINSlips) steps() []string {
+	return []string{"1. Nối vào mạng của phòng họp.", "2. Quét mã QR, hoặc mở https://" + s.Address, "3. Chọn tên, nhập mã PIN.", "Mã phòng họp: " + s.Code}
 }

@@ -29,6 +29,12 @@ var (
 	// ErrPreReleaseFormat means that a build before version 0.1.0 wrote the backup.
 	ErrPreReleaseFormat = errors.New("this backup was written by a pre-release build and cannot be read by this version: " +
 		"open it with that build, or create a new room")
+	// ErrNoBackup means that a folder has no backup, or none for the given key.
+	ErrNoBackup = errors.New("holds no backup")
+	// ErrSeveralServers means that a folder has several series of backups, so that one must be named.
+	ErrSeveralServers = errors.New("holds the backups of several servers")
+	// ErrMalformedKey means that a text is not a recovery key.
+	ErrMalformedKey = errors.New("this is not a valid recovery key: it begins with AGE-SECRET-KEY-1; check for typing errors")
 	// ErrKeyRequired means that the operation needs the RecoveryKey.
 	ErrKeyRequired = errors.New("the backup is encrypted")
 	// ErrWrongKey means that a backup was not signed with the signing key that belongs to the given RecoveryKey.

@@ -60,7 +60,7 @@ func ParseKey(text string) (*RecoveryKey, error) {
 	}
 	identity, err := age.ParseX25519Identity(key.String())
 	if err != nil {
-		return nil, errors.New("this is not a valid recovery key: it begins with AGE-SECRET-KEY-1; check for typing errors")
+		return nil, ErrMalformedKey
 	}
 	return &RecoveryKey{identity: identity}, nil
 }

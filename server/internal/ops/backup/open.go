@@ -117,13 +117,13 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 	}
 	switch {
 	case len(choices) > 1:
-		return "", fmt.Errorf("%s holds the backups of several servers; name one of:\n  %s", dir, strings.Join(choices, "\n  "))
+		return "", fmt.Errorf("%s %w; name one of:\n  %s", dir, ErrSeveralServers, strings.Join(choices, "\n  "))
 	case len(choices) == 0 && hasPreReleaseManifest(os.DirFS(dir)):
 		return "", fmt.Errorf("%s: %w", dir, ErrPreReleaseFormat)
 	case len(choices) == 0 && key != nil:
-		return "", fmt.Errorf("%s holds no backup for the key %s", dir, keyID(signer))
+		return "", fmt.Errorf("%s %w for the key %s", dir, ErrNoBackup, keyID(signer))
 	case len(choices) == 0:
-		return "", fmt.Errorf("%s holds no backup", dir)
+		return "", fmt.Errorf("%s %w", dir, ErrNoBackup)
 	}
 	return path, nil
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 const (
@@ -71,10 +72,14 @@ type Scheduler struct {
 	rejectedManifests     []string  // invalid manifests that were already logged
 
 	mu              sync.Mutex
-	lastBackup      time.Time // time of the newest verified backup, by the wall clock
-	lastErr         error     // error of the last attempt
-	lastProgressAt  time.Time // zero while the worker is idle
-	backupLateAfter time.Time // zero while the backups are not overdue
+	lastBackup      time.Time         // time of the newest verified backup, by the wall clock
+	lastErr         error             // error of the last attempt
+	lastProgressAt  time.Time         // zero while the worker is idle
+	backupLateAfter time.Time         // zero while the backups are not overdue
+	listed          []protocol.Backup // see State
+	isOnDataDisk    bool
+	// requestCount counts the calls of RequestBackup, and servedRequestCount those whose attempt has ended.
+	requestCount, servedRequestCount int
 }
 
 func (s *Scheduler) now() time.Time {
@@ -180,6 +185,7 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 	}()
 	s.recordProgress()
 	err = do(ctx)
+	s.publishList()
 }
 
 // start loads the state and finds the newest backup.
@@ -209,7 +215,7 @@ func (s *Scheduler) start(ctx context.Context) error {
 func (s *Scheduler) runDueWork(ctx context.Context) {
 	s.markBackupDueFromSittingActivity()
 	now := time.Now()
-	if now.Before(s.nextAttemptAt) {
+	if s.serveRequests(ctx) || now.Before(s.nextAttemptAt) {
 		return
 	}
 	if s.sittingActive && !now.Before(s.nextSittingBackup) {

@@ -52,6 +52,9 @@ func LanguageFor(locale string) Language {
 	return Vietnamese
 }
 
+// Code returns "vi" or "en".
+func (l Language) Code() string { return l.name }
+
 // SystemLanguage returns the language of this machine's locale.
 func SystemLanguage() Language { return LanguageFor(systemLocale()) }
 

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -16,13 +17,12 @@ import (
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
-// AuditHandler serves the audit log to auditors, and accepts the reports of devices.
+// AuditHandler serves the audit log to auditors and its sign-ins to administrators, and accepts the reports of devices.
 type AuditHandler struct {
 	*audittrail.Trail
 	Forwarding func() *protocol.AuditForwarding // may be nil
@@ -33,6 +33,8 @@ type AuditHandler struct {
 }
 
 const (
+	auditPageSize       = 200
+	maxExportedRecords  = 200_000
 	maxAuditSearchBytes = 200
 	maxAuditCategories  = 10
 	recentAlertDays     = 7
@@ -43,10 +45,14 @@ const (
 // Register adds h's routes.
 func (h *AuditHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ReadAuditLog, h.listRecords,
-		httpx.Route{Summary: "Read the audit log", Role: roster.Auditor, Produces: "csv"})
+		httpx.Route{Summary: "Read the audit log", Produces: "csv",
+			Allow: func(c httpx.Caller) bool { return c.Person.IsAuditor() || c.Person.IsAdmin() }})
 	httpx.Handle(r, protocol.ReportActivities, h.recordActivities,
 		httpx.Route{Summary: "Report the documents opened or printed on this device", Routine: true})
 }
+
+// signInCategories are all that an administrator who is no auditor may read.
+var signInCategories = []protocol.AuditCategory{protocol.AuditSignIns, protocol.AuditGuessing}
 
 // listRecords returns the audit log, as paged JSON or as one CSV file. A request that cannot be recorded is refused.
 func (h *AuditHandler) listRecords(r httpx.Request) error {
@@ -54,30 +60,45 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	records, head, err := readAuditLog(r, h.Log, q, h.findWithoutSecretNames)
+	isAuditor := r.Caller.Person.IsAuditor()
+	if !isAuditor && len(q.Categories) == 0 {
+		q.Categories = signInCategories
+	}
+	if !isAuditor && slices.ContainsFunc(q.Categories, func(c protocol.AuditCategory) bool { return !slices.Contains(signInCategories, c) }) {
+		return httpx.ErrNotAllowed
+	}
+	records, head, err := h.recordAndRead(r, q)
 	if err != nil {
 		return err
 	}
-	h.Log.MarkAlertsRead(r.Caller.ID())
 	room := h.Registry.Roster().State()
 	if r.Query("format") == "csv" {
-		table := report.SignIns{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
-		return sendGenerated(r, "Nhật ký giám sát.csv", table.AuditCSV)
+		table := report.AuditLog{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+		return sendGenerated(r, "Nhật ký giám sát.csv", table.CSV)
 	}
 	page := protocol.AuditLog{Records: append([]protocol.AuditRecord{}, records...), Head: head, RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour))}
 	if len(records) == q.Limit {
 		page.Next = records[len(records)-1].ID
 	}
+	if isAuditor {
+		err = h.addAlerts(r, &page)
+	}
+	if err == nil {
+		r.WriteJSON(http.StatusOK, page)
+	}
+	return err
+}
+
+// addAlerts adds what only auditors are told, and notes that the caller has seen the alerts.
+func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error {
+	h.Log.MarkAlertsRead(r.Caller.ID())
 	if h.Forwarding != nil {
 		page.Forwarding = h.Forwarding()
 	}
 	alerts, err := h.Log.Find(r.Context(), audit.Query{
-		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing}, From: h.Now().AddDate(0, 0, -recentAlertDays), Limit: signInsPageSize,
+		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing}, From: h.Now().AddDate(0, 0, -recentAlertDays), Limit: auditPageSize,
 	})
-	if err == nil {
-		page.Alerts = len(alerts)
-		r.WriteJSON(http.StatusOK, page)
-	}
+	page.Alerts = len(alerts)
 	return err
 }
 
@@ -105,36 +126,47 @@ func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query
 	}
 }
 
-// readAuditLog records that the caller reads the log, and then returns the matching records and the head of the chain.
+// recordAndRead records that the caller reads the log, and then returns the matching records and the head of the chain.
 // If the request asks for CSV, it returns all matching records instead of one page.
-func readAuditLog(r httpx.Request, log *audit.Log, q audit.Query, find func(context.Context, audit.Query) ([]protocol.AuditRecord, error)) (records []protocol.AuditRecord, head string, err error) {
+func (h *AuditHandler) recordAndRead(r httpx.Request, q audit.Query) (records []protocol.AuditRecord, head string, err error) {
 	filters := r.URL.Query()
 	entry := audit.Entry{Action: protocol.AuditLogRead, Object: r.URL.Path}
 	switch filters.Get("format") {
 	case "csv":
-		entry.Action, q.BeforeID, q.Limit = protocol.AuditLogExported, 0, maxExportedSignIns+1
+		entry.Action, q.BeforeID, q.Limit = protocol.AuditLogExported, 0, maxExportedRecords+1
 	case "", "json":
 	default:
 		return nil, "", httpx.NewBadRequestError("format")
 	}
 	filters.Del("format")
 	entry.Detail, _ = url.QueryUnescape(filters.Encode()) // cannot fail on the result of Encode
-	if err := log.Record(r.Context(), entry); err != nil {
+	if err := h.Log.Record(r.Context(), entry); err != nil {
 		return nil, "", err
 	}
-	if records, err = find(r.Context(), q); err != nil {
+	if records, err = h.findWithoutSecretNames(r.Context(), q); err != nil {
 		return nil, "", err
 	}
-	if len(records) > maxExportedSignIns {
+	if len(records) > maxExportedRecords {
 		return nil, "", httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
 	}
-	head, err = log.Head(r.Context())
+	head, err = h.Log.Head(r.Context())
 	return records, head, err
 }
 
-func parseAuditQuery(query url.Values) (audit.Query, error) {
-	q, err := parseSignInQuery(query)
-	q.Categories, q.Text = nil, query.Get("text")
+// parseAuditQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
+func parseAuditQuery(query url.Values) (q audit.Query, err error) {
+	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Text: query.Get("text"), Limit: auditPageSize}
+	if before := query.Get("before"); before != "" {
+		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
+			return q, httpx.NewBadRequestError("before")
+		}
+	}
+	if q.From, err = parseDayParam(query, "from"); err != nil {
+		return q, err
+	}
+	if q.Until, err = parseDayParam(query, "to"); err == nil && !q.Until.IsZero() {
+		q.Until = q.Until.AddDate(0, 0, 1)
+	}
 	if len(q.Text) > maxAuditSearchBytes {
 		return q, httpx.NewBadRequestError("text")
 	}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
@@ -13,6 +14,8 @@ import (
 )
 
 func (h *ReportHandler) registerReportHandouts(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetJoinSheet, h.serveJoinSheet, httpx.Route{Summary: "Get the instructions for connecting a device", Produces: "pdf",
+		Allow: func(c httpx.Caller) bool { return c.Person.HasAnyRole() }})
 	httpx.Handle(r, protocol.PrintPINHandouts, h.servePINHandouts, httpx.Route{Summary: "Print PIN handouts", Produces: "pdf"})
 	httpx.Handle(r, protocol.GetSeatCards, h.serveSeatCards, httpx.Route{Summary: "Get the seat cards", Produces: "pdf"})
 }
@@ -97,4 +100,14 @@ func (h *ReportHandler) servePINHandouts(r httpx.Request) error {
 		printout.People = append(printout.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
 	}
 	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
+}
+
+// serveJoinSheet generates the page that says how to connect a device.
+func (h *ReportHandler) serveJoinSheet(r httpx.Request) error {
+	address := cmp.Or(r.Query("address"), r.Host)
+	if !httpx.HostPortPattern.MatchString(address) {
+		return httpx.NewBadRequestError("address")
+	}
+	sheet := report.PINSlips{Room: h.Registry.Roster().State().Name, Address: address, Code: h.Code, Date: h.Now(), Link: h.joinLink(address, nil)}
+	return sendGenerated(r, "Hướng dẫn kết nối.pdf", sheet.InstructionsPDF)
 }

@@ -5,12 +5,9 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"strconv"
 	"time"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -26,8 +23,6 @@ func (h *PeopleHandler) registerSessions(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetMe, h.getCurrentPerson, httpx.Route{Summary: "Get the signed-in person"})
 	httpx.Handle(r, protocol.IssueAdmissionCode, h.issueAdmissionCode,
 		httpx.Route{Summary: "Issue a code that unblocks signing in", Role: roster.Administrator, Status: http.StatusCreated})
-	httpx.Handle(r, protocol.ListSignIns, h.listSignIns,
-		httpx.Route{Summary: "Read the sign-in log", Role: roster.Administrator, Produces: "csv"})
 }
 
 func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (out protocol.Session, err error) {
@@ -80,52 +75,6 @@ func (h *PeopleHandler) issueCacheKey(r httpx.Request) (protocol.CacheKey, error
 
 func (h *PeopleHandler) getCurrentPerson(r httpx.Request) (roster.Person, error) {
 	return r.Caller.Person, nil
-}
-
-// Maximum number of sign-in log entries in one JSON page and in one CSV export.
-const (
-	signInsPageSize    = 200
-	maxExportedSignIns = 200_000
-)
-
-// listSignIns returns the sign-in log to administrators, as paged JSON or as one CSV file.
-func (h *PeopleHandler) listSignIns(r httpx.Request) error {
-	q, err := parseSignInQuery(r.URL.Query())
-	if err != nil {
-		return err
-	}
-	records, chainHead, err := readAuditLog(r, h.AuditLog, q, h.AuditLog.Find)
-	if err != nil {
-		return err
-	}
-	if r.Query("format") == "csv" {
-		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
-		return sendGenerated(r, "Nhật ký đăng nhập.csv", table.CSV)
-	}
-	page := protocol.SignInLog{SignIns: records, Head: chainHead}
-	if len(records) == q.Limit {
-		page.Next = records[len(records)-1].ID
-	}
-	r.WriteJSON(http.StatusOK, page)
-	return nil
-}
-
-// parseSignInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
-func parseSignInQuery(query url.Values) (q audit.Query, err error) {
-	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Limit: signInsPageSize}
-	q.Categories = []protocol.AuditCategory{protocol.AuditSignIns, protocol.AuditGuessing}
-	if before := query.Get("before"); before != "" {
-		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
-			return q, httpx.NewBadRequestError("before")
-		}
-	}
-	if q.From, err = parseDayParam(query, "from"); err != nil {
-		return q, err
-	}
-	if q.Until, err = parseDayParam(query, "to"); err == nil && !q.Until.IsZero() {
-		q.Until = q.Until.AddDate(0, 0, 1)
-	}
-	return q, err
 }
 
 func parseDayParam(query url.Values, name string) (time.Time, error) {

@@ -116,7 +116,7 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 // adminPagePathAfterSignIn returns the path of the administration page to which the user returns after signing in, or
 // "" if there is none.
 func adminPagePathAfterSignIn(r *http.Request) string {
-	for _, path := range []string{certificatePath, installersPath, recoveryPath} {
+	for _, path := range []string{certificatePath, installersPath} {
 		if strings.HasPrefix(r.URL.Path, path) || r.PostForm.Get("then") == path {
 			return path
 		}

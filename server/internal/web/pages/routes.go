@@ -1,5 +1,5 @@
-// Package pages serves the HTML pages that work without scripts: the join page, help, certificates, installers, the
-// backup recovery sheet and a document reader for old browsers. Handler serves the pages of an existing room. Setup
+// Package pages serves the HTML pages that work without scripts: the join page, help, certificates, installers
+// and a document reader for old browsers. Handler serves the pages of an existing room. Setup
 // serves the first-run page, which creates the room.
 package pages
 
@@ -26,7 +26,6 @@ type Handler struct {
 	Installers        *installers.Store
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
-	Recovery          RecoveryKeyStore // may be nil
 	CACertPEM         []byte
 	Fingerprint, Code string
 	AdvertisedAddress httpx.AdvertisedAddressFunc
@@ -35,9 +34,6 @@ type Handler struct {
 
 // Register registers the browser client and the HTML pages.
 func (h *Handler) Register(r *httpx.Router) {
-	if h.Recovery == nil {
-		h.Recovery = noRecoveryKeyStore{}
-	}
 	r.HandleHTTP("GET /{$}", h.serveFrontPage, httpx.Route{Summary: "Open the browser client", Public: true, Produces: "html"})
 	r.HandleHTTP("GET /client/{file}", h.serveClientFile,
 		httpx.Route{Summary: "Get a file of the browser client", Public: true, Produces: "*/*"})
@@ -64,10 +60,6 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Upload installers of the client", Consumes: "multipart/form-data", Produces: "html"})
 	r.HandleHTTP("POST /installers/remove", h.requireAdminForPage(h.removeInstaller),
 		httpx.Route{Summary: "Remove an installer", Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
-	r.HandleHTTP("GET /recovery", h.requireAdminForPage(h.showRecovery),
-		httpx.Route{Summary: "Show the recovery sheet for backups", Produces: "html"})
-	r.HandleHTTP("POST /recovery", h.requireAdminForPage(h.confirmRecovery),
-		httpx.Route{Summary: "Confirm that the recovery sheet was printed", Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
 	r.HandleHTTP("GET /sign-in/office", h.beginOIDC,
 		httpx.Route{Summary: "Start an OpenID Connect sign-in", Public: true, Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /sign-in/office/callback", h.finishOIDC,

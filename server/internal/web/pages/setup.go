@@ -22,7 +22,7 @@ type Setup struct {
 	Code      string
 	Addresses []string
 	// Recovery provides the recovery sheet that is shown once, after the room is created. It may be nil.
-	Recovery RecoveryKeyStore
+	Recovery interface{ Sheet() (*sheet.Sheet, error) }
 
 	pages    *Handler
 	mu       sync.Mutex // held while a request is handled

@@ -1,5 +1,4 @@
-// Package auditscreen is the screen on which auditors read, filter and export the room's audit log. Screen is the main
-// type.
+// Package auditscreen is the section in which the room's audit log is read, filtered and exported. New creates it.
 package auditscreen
 
 import (
@@ -7,20 +6,22 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -29,196 +30,226 @@ type Service interface {
 	People() admin.PeopleView
 }
 
-// Sizes at 100 % scale.
-const pageWidth, minFilterWidth = 900, 230
-
-// topics are the choices of the category filter. The first omits deliveries, which outnumber all other records.
-var topics = []struct{ labelKey, categories string }{
-	{"audit.topic.actions", "sign_in,guessing,alert,document,rights,setting,log"},
-	{"audit.topic.alerts", "alert,guessing"},
-	{"audit.topic.documents", "document"},
-	{"audit.topic.deliveries", "delivery"},
-	{"audit.topic.rights", "rights"},
-	{"audit.topic.settings", "setting"},
-	{"audit.topic.sign_ins", "sign_in,guessing"},
-	{"audit.topic.log", "log"},
-	{"audit.topic.all", ""},
+// Filter is what the log shows at first. The zero value is all actions.
+type Filter struct {
+	// Person is the ID of a person or a service account. Name is shown if it is not on the roster.
+	Person, Name string
+	OnlyRefused  bool // refused sign-ins
 }
 
-const alertsTopic = 1
+type topic struct {
+	labelKey, categories string
+	onlyRefused          bool
+}
+
+// signInTopics are all that the server gives an administrator who is no auditor.
+var signInTopics = []topic{{"audit.topic.sign_ins", "sign_in,guessing", false}, {"audit.topic.refused", "sign_in,guessing", true}}
+
+// auditorTopics begins with a choice that omits deliveries, which outnumber all other records.
+var auditorTopics = slices.Concat([]topic{
+	{labelKey: "audit.topic.actions", categories: "sign_in,guessing,alert,document,official,rights,setting,log"},
+	alerts,
+	{labelKey: "audit.topic.documents", categories: "document"},
+	{labelKey: "audit.topic.official", categories: "official"},
+	{labelKey: "audit.topic.deliveries", categories: "delivery"},
+	{labelKey: "audit.topic.rights", categories: "rights"},
+	{labelKey: "audit.topic.settings", categories: "setting"},
+}, signInTopics, []topic{{labelKey: "audit.topic.log", categories: "log"}, {labelKey: "audit.topic.all"}})
+
+var alerts = topic{labelKey: "audit.topic.alerts", categories: "alert,guessing"}
 
 // periods are the choices of the period filter. Each ends today; 0 days means the whole log.
 var periods = []struct {
 	labelKey string
 	days     int
-}{{"sign_ins.today", 1}, {"sign_ins.week", 7}, {"sign_ins.month", 30}, {"audit.period.quarter", 90}, {"audit.period.all", 0}}
+}{{"audit.period.all", 0}, {"sign_ins.today", 1}, {"sign_ins.week", 7}, {"sign_ins.month", 30}, {"audit.period.quarter", 90}}
 
-// Screen shows the audit log, newest first. All methods must be called on the main goroutine.
-type Screen struct {
-	host        *pane.Host
-	service     Service
-	onLeave     func()
-	component   *pane.Component
-	scroll      *widget.Scroll
-	list        *sortable.List
-	searchField *input.TextField
+// screen shows the log, newest first. The server searches and filters, so this is no table.Register.
+type screen struct {
+	host    *pane.Host
+	service Service
+	topics  []topic
 
-	topic, period int // indexes into topics and periods
-	person, text  string
+	topic, period      int // indexes into topics and periods
+	person, name, text string
 
 	log     pane.Remote[protocol.AuditLog] // the latest page
 	records []protocol.AuditRecord         // of all pages so far
 	saveErr error
+
+	search          *input.TextField
+	table           *table.Table
+	scroll          *widget.Scroll
+	controls, below *pane.Component
+	object          fyne.CanvasObject
 }
 
-// New creates the screen, which starts with the last seven days. onLeave is called when the user leaves it. save may
-// be nil; see pane.Host.Save. The caller must call Close.
-func New(stack *pane.Stack, server pane.Sender, service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
-	s := &Screen{service: service, onLeave: onLeave, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(), period: 1}
-	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack, s.host.Save = stack, save
-	stack.SetBase(s.component.Object)
-	s.list = sortable.NewList(s.host.Lifecycle, func() *widget.Scroll { return s.scroll })
-	s.list.OnTap = s.openRecord
-	s.searchField = input.NewTextField("", i18n.T("audit.search_hint"))
-	s.searchField.OnSubmitted = func(string) { s.reload() }
-	s.reload()
-	return s
+// New creates the section and requests the newest records. Without isAuditor, it offers only the sign-ins.
+func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.View {
+	s := &screen{host: h, service: service, topics: signInTopics, person: first.Person, name: first.Name,
+		search: input.NewTextField("", ""), table: table.New(table.Column{}), controls: pane.NewComponent(), below: pane.NewComponent()}
+	if isAuditor {
+		s.topics = auditorTopics
+	}
+	s.topic = slices.IndexFunc(s.topics, func(t topic) bool { return t.onlyRefused == first.OnlyRefused })
+	s.scroll = widget.NewScroll(widget.Column(0, s.table, s.below.Object()))
+	s.scroll.OnScrolled = func(fyne.Position) { s.fetchIfNearEnd() }
+	s.table.SetParentScroll(s.scroll)
+	s.table.OnActivated, s.table.Menu = s.openRecord, s.menu
+	s.object = widget.NewBar(widget.NewTopMiddleBottomLayout(s.controls.Object(), s.scroll, nil))
+	s.fetchNextPage()
+	view := &section.View{Tab: s, Actions: s.actions}
+	return view.WithFooter(func() any { return []any{s.log.Value.Forwarding, s.saveErr} }, s.buildErrors)
 }
 
-// Close makes the screen ignore server responses that arrive afterwards.
-func (s *Screen) Close() { s.host.Close() }
+// Object implements pane.Tab.
+func (s *screen) Object() fyne.CanvasObject { return s.object }
 
-// Refresh applies a change of language or text size.
-func (s *Screen) Refresh() {
-	s.component.RebuildIfChanged([]any{s.log.Revision, s.saveErr}, s.build)
-	s.host.Stack.Refresh()
+// Refresh implements pane.Tab.
+func (s *screen) Refresh() {
+	changed := s.controls.RebuildIfChanged([]any{s.topic, s.period, s.person}, s.buildControls)
+	if s.below.RebuildIfChanged(s.log.Revision, s.fillTable) || changed {
+		s.object.Refresh()
+	}
 }
 
-func (s *Screen) query() protocol.Request[protocol.AuditLog] {
-	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", topics[s.topic].categories).Query("text", s.text)
+func (s *screen) actions() (a section.Actions) {
+	if n := s.log.Value.Alerts; n > 0 {
+		a.Next = widget.MenuItem{Icon: icons.TriangleAlert, Label: i18n.T("audit.alerts", i18n.FormatNumber(n)),
+			Run: func() { s.showOnly(slices.Index(s.topics, alerts), "", "") }}
+	}
+	if s.host.Save != nil {
+		a.Buttons = append(a.Buttons, section.Action("sign_ins.save", icons.Download, s.export))
+	}
+	return a
+}
+
+func (s *screen) query() protocol.Request[protocol.AuditLog] {
+	t := s.topics[s.topic]
+	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", t.categories).Query("text", s.text).Flag("refused", t.onlyRefused)
 	return q.Query("from", deskui.FirstOfLastDays(s.host.Now(), periods[s.period].days))
 }
 
 // reload fetches the first page for the current filters. Each request is itself recorded, so the screen does not search
 // while the user types.
-func (s *Screen) reload() {
-	s.text, s.records = strings.TrimSpace(s.searchField.Text()), nil
-	s.log.Value.Next = 0
+func (s *screen) reload() {
+	s.text, s.records, s.log.Value.Next = strings.TrimSpace(s.search.Text()), nil, 0
+	s.scroll.ScrollToTop()
 	s.fetchNextPage()
+	s.host.Refresh()
 }
 
-func (s *Screen) fetchNextPage() {
+// showOnly replaces all filters.
+func (s *screen) showOnly(topic int, person, text string) {
+	s.topic, s.period, s.person = topic, 0, person
+	s.search.SetText(text)
+	s.reload()
+}
+
+func (s *screen) fetchNextPage() {
 	s.log.Load(s.host, s.query().Number("before", s.log.Value.Next), func(page protocol.AuditLog, _ error) {
 		s.records = append(s.records, page.Records...)
 	})
-	s.Refresh()
 }
 
-func (s *Screen) export() {
+func (s *screen) fetchIfNearEnd() {
+	isNear := s.scroll.Offset.Y+2*s.scroll.Size().Height >= s.table.Size().Height
+	if isNear && s.log.Value.Next > 0 && !s.log.IsPending() && s.log.Err == nil {
+		s.fetchNextPage()
+	}
+}
+
+func (s *screen) export() {
 	s.host.Download(s.query().AsCSV(), i18n.T("audit.file"), func(err error) {
 		s.saveErr = err
-		s.Refresh()
+		s.host.Refresh()
 	})
 }
 
-func (s *Screen) build() fyne.CanvasObject {
-	rows := make([]sortable.Row, len(s.records))
-	for i, r := range s.records {
-		rows[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: recordCard(r)}
-	}
-	s.list.SetRows(rows, false, true)
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("audit.search"), widget.ButtonFilled, s.reload).WithIcon(icons.Search)}
-	if s.host.Save != nil {
-		buttons = append(buttons, widget.NewButton(i18n.T("sign_ins.save"), widget.ButtonTinted, s.export).WithIcon(icons.Download))
-	}
-	objects := append(s.banners(), widget.EqualColumnsOrStack(theme.Gap, minFilterWidth, s.filters()...), s.searchField, widget.NewWrappingRow(theme.Gap, buttons...), s.list)
-	objects = append(objects, s.footer()...)
-	var notice fyne.CanvasObject
-	if s.saveErr != nil {
-		notice = widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil)
-	}
-	return pane.PageLayout(i18n.T("audit.title"), s.onLeave, nil, widget.WithNotices(pane.FillScrollWithColumn(s.scroll, pageWidth, objects...), notice))
-}
-
-func (s *Screen) banners() (out []fyne.CanvasObject) {
-	if s.log.Value.Alerts > 0 && s.topic != alertsTopic {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("audit.alerts", i18n.FormatNumber(s.log.Value.Alerts)), i18n.T("audit.show_alerts"), func() {
-			s.topic, s.period, s.person = alertsTopic, 2, ""
-			s.searchField.SetText("")
-			s.reload()
-		}))
-	}
-	if f := s.log.Value.Forwarding; f != nil && f.Error != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("audit.forwarding_failed", f.Server, f.Error), "", nil))
-	}
-	return out
-}
-
-func (s *Screen) filters() []fyne.CanvasObject {
-	var topicOptions, periodOptions []dropdown.Option
-	for _, t := range topics {
-		topicOptions = append(topicOptions, dropdown.Option{Label: i18n.T(t.labelKey)})
+func (s *screen) buildControls() fyne.CanvasObject {
+	typed := s.search.Text()
+	s.search = input.NewTextField("", i18n.T("audit.search_hint"))
+	s.search.SetText(typed)
+	s.search.OnSubmitted = func(string) { s.reload() }
+	var topics, days []dropdown.Option
+	for _, t := range s.topics {
+		topics = append(topics, dropdown.Option{Label: i18n.T(t.labelKey)})
 	}
 	for _, p := range periods {
-		periodOptions = append(periodOptions, dropdown.Option{Label: i18n.T(p.labelKey)})
+		days = append(days, dropdown.Option{Label: i18n.T(p.labelKey)})
 	}
-	ids, people := []string{""}, []dropdown.Option{{Label: i18n.T("sign_ins.everybody")}}
+	ids, people := []string{""}, dropdown.Labels(i18n.T("sign_ins.everybody"))
 	for _, p := range s.service.People().People {
 		ids, people = append(ids, string(p.ID)), append(people, dropdown.Option{Label: p.Name, Detail: p.FullPosition()})
 	}
-	return []fyne.CanvasObject{
-		dropdown.New(i18n.T("audit.topic"), topicOptions, s.topic, func(i int) { s.topic = i; s.reload() }),
-		dropdown.New(i18n.T("audit.person"), people, slices.Index(ids, s.person), func(i int) { s.person = ids[i]; s.reload() }),
-		dropdown.New(i18n.T("sign_ins.days"), periodOptions, s.period, func(i int) { s.period = i; s.reload() }),
+	if !slices.Contains(ids, s.person) {
+		ids, people = append(ids, s.person), append(people, dropdown.Option{Label: cmp.Or(s.name, s.person)})
 	}
+	return widget.WithPadding(10, 8, widget.Row(8, 0, s.search, section.Button("audit.search", icons.Search, s.reload),
+		dropdown.New("", topics, s.topic, func(i int) { s.topic = i; s.reload() }),
+		dropdown.New("", people, slices.Index(ids, s.person), func(i int) { s.person = ids[i]; s.reload() }),
+		dropdown.New("", days, s.period, func(i int) { s.period = i; s.reload() })))
 }
 
-// footer returns the state of the list, and the facts about the whole log.
-func (s *Screen) footer() (out []fyne.CanvasObject) {
-	switch {
+// fillTable sets the rows, and returns what follows them.
+func (s *screen) fillTable() fyne.CanvasObject {
+	rows := make([]table.Row, len(s.records))
+	for i, r := range s.records {
+		rows[i] = recordRow(r)
+	}
+	address := section.Column("audit.column.address", 140, 0)
+	address.WideOnly = true
+	s.table.SetColumns(section.Column("sign_ins.when", 190, 0), section.Whole("audit.person", 190, 1),
+		section.Column("audit.column.action", 170, 2), section.Column("audit.column.object", 200, 5), address)
+	s.table.SetRows(rows)
+
+	below := section.Note(i18n.T("audit.help", i18n.FormatNumber(s.log.Value.RetentionDays)))
+	switch f := s.log.Value.Forwarding; {
 	case s.log.Err != nil:
-		return s.log.Status()
+		below = s.log.Status()[0]
 	case s.log.IsPending():
-		return append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
-	case len(s.records) == 0:
-		out = append(out, widget.NewText(i18n.T("audit.none"), widget.StyleSecondary))
-	case s.log.Value.Next > 0:
-		out = append(out, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonTinted, s.fetchNextPage))
+		below = section.Note(i18n.T("common.loading"))
+	case s.log.Value.Next > 0: // for the keyboard, and for a window that shows a whole page
+		below = section.Row(section.Button("sign_ins.more", icons.ChevronDown, s.fetchNextPage))
+	case len(rows) == 0:
+		below = widget.EmptyState(icons.Search, i18n.T("table.no_match"), i18n.T("audit.none"), nil)
+	case f != nil && f.Error == "":
+		below = widget.Column(0, below, section.Note(i18n.T("audit.forwarding", f.Server)))
 	}
-	facts := i18n.T("audit.help", i18n.FormatNumber(s.log.Value.RetentionDays))
-	if f := s.log.Value.Forwarding; f != nil && f.Error == "" {
-		facts += " " + i18n.T("audit.forwarding", f.Server)
-	}
-	return append(out, widget.NewText(facts, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+	return widget.WithPadding(10, 12, below)
 }
 
-var iconByCategory = map[protocol.AuditCategory]icons.Name{
-	protocol.AuditSignIns: icons.LogIn, protocol.AuditGuessing: icons.TriangleAlert, protocol.AuditAlerts: icons.TriangleAlert,
-	protocol.AuditDocuments: icons.FileText, protocol.AuditDelivery: icons.Download, protocol.AuditRights: icons.KeyRound, protocol.AuditLogAccess: icons.Eye,
+func (s *screen) buildErrors() fyne.CanvasObject {
+	var banners []fyne.CanvasObject
+	if f := s.log.Value.Forwarding; f != nil && f.Error != "" {
+		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.T("audit.forwarding_failed", f.Server, f.Error), "", nil))
+	}
+	if s.saveErr != nil {
+		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil))
+	}
+	return section.Footer(banners...)
 }
 
-// lateReport is the delay from which a record also shows the time on the device.
-const lateReport = 2 * time.Minute
-
-// recordCard returns a card with a record's account, action, object, time and address.
-func recordCard(r protocol.AuditRecord) widget.CardData {
+func recordRow(r protocol.AuditRecord) table.Row {
 	action, object, detail := r.Describe(i18n.T)
 	if r.What == protocol.AuditSettingChanged || r.Category == protocol.AuditLogAccess {
-		detail = "" // technical; the record's page shows it
+		detail = "" // technical; the record's panel shows it
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: cmp.Or(iconByCategory[r.Category], icons.Settings)}, Title: i18n.JoinWithDots(actorName(r), action), ShowChevron: true}
 	if r.By != "" {
 		detail = i18n.JoinWithDots(detail, i18n.T("sign_ins.done_by", r.By))
 	}
-	data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(object, detail), i18n.JoinWithDots(i18n.FormatLogTime(r.At), r.Device.Name, r.Address))
+	if r.Category == protocol.AuditSignIns {
+		detail = i18n.JoinWithDots(detail, r.Device.Name)
+	}
 	if r.Times > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNeutral))
+		action = i18n.JoinWithDots(action, i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)))
 	}
-	if !r.DeviceTime.IsZero() && r.At.Sub(r.DeviceTime).Abs() >= lateReport {
-		data.Subtitle += "\n" + i18n.T("audit.column.device_time") + ": " + i18n.FormatLogTime(r.DeviceTime)
+	what, at := table.Cell{Text: action}, r.At.In(workday.VietnamTimeZone)
+	if r.What == protocol.SignInRefused || r.Category == protocol.AuditAlerts || r.Category == protocol.AuditGuessing {
+		what.Color, what.Icon = theme.NegativeColor, icons.TriangleAlert
 	}
-	return data
+	return table.Row{ID: strconv.FormatInt(r.ID, 10), Cells: []table.Cell{{Text: datefmt.TimeWithSeconds(at) + " " + datefmt.Date(at)}, {Text: actorName(r)}, what,
+		{Text: i18n.JoinWithDots(object, detail)}, {Text: r.Address, Color: theme.SecondaryTextColor}}}
 }
 
 func actorName(r protocol.AuditRecord) string {
@@ -228,32 +259,38 @@ func actorName(r protocol.AuditRecord) string {
 	return cmp.Or(r.Name, r.Person, i18n.T("audit.server"))
 }
 
-// openRecord shows all fields of a record, and offers the other records about the same object.
-func (s *Screen) openRecord(id string) {
-	i := slices.IndexFunc(s.records, func(r protocol.AuditRecord) bool { return strconv.FormatInt(r.ID, 10) == id })
-	if i < 0 {
-		return
+func (s *screen) record(id string) protocol.AuditRecord {
+	return s.records[slices.IndexFunc(s.records, func(r protocol.AuditRecord) bool { return strconv.FormatInt(r.ID, 10) == id })]
+}
+
+// menu returns the searches that lead on from a record.
+func (s *screen) menu(ids []string) (items []widget.MenuItem) {
+	r := s.record(ids[0])
+	if all := slices.Index(s.topics, topic{labelKey: "audit.topic.all"}); r.Object != "" && all >= 0 {
+		items = append(items, section.Action("audit.same_object", icons.FileText, func() { s.showOnly(all, "", r.Object) }))
 	}
-	r := s.records[i]
-	action, object, detail := r.Describe(i18n.T)
-	var fields []fyne.CanvasObject
-	for _, f := range [][2]string{
-		{"sign_ins.when", i18n.FormatLogTime(r.At)}, {"audit.column.device_time", i18n.FormatLogTime(r.DeviceTime)}, {"sign_ins.name", actorName(r)}, {"audit.column.action", action},
-		{"audit.column.object", object}, {"audit.column.detail", detail}, {"sign_ins.by", r.By}, {"audit.column.address", r.Address},
-		{"sign_ins.device", i18n.JoinWithDots(r.Device.Name, r.Device.ID)}, {"audit.column.object_id", r.Object}, {"sign_ins.head", r.Hash},
-	} {
-		if f[1] != "" {
-			fields = append(fields, pane.WithLabelAbove(f[0], widget.NewText(f[1], widget.StyleBody)))
-		}
+	if r.Person != "" {
+		items = append(items, section.Action("audit.same_person", icons.User, func() {
+			s.name = r.Name
+			s.showOnly(0, r.Person, "")
+		}))
 	}
-	var footer fyne.CanvasObject
-	if r.Object != "" {
-		footer = widget.NewButton(i18n.T("audit.same_object"), widget.ButtonFilled, func() {
-			s.topic, s.period, s.person = len(topics)-1, len(periods)-1, ""
-			s.searchField.SetText(r.Object)
+	return items
+}
+
+// openRecord shows all fields of a record.
+func (s *screen) openRecord(id string) {
+	r, buttons := s.record(id), widget.NewWrappingRow(theme.Gap)
+	for _, item := range s.menu([]string{id}) {
+		buttons.Add(widget.NewButton(item.Label, widget.ButtonTinted, func() {
 			s.host.Back()
-			s.reload()
-		})
+			item.Run()
+		}).WithIcon(item.Icon))
 	}
-	s.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, footer, fields...)})
+	action, object, detail := r.Describe(i18n.T)
+	facts := section.Facts("sign_ins.when", i18n.FormatLogTime(r.At), "audit.column.device_time", i18n.FormatLogTime(r.DeviceTime),
+		"sign_ins.name", actorName(r), "audit.column.action", action, "audit.column.object", object, "audit.column.detail", detail, "sign_ins.by", r.By,
+		"audit.column.address", i18n.JoinWithDots(r.Address, r.DescribeOrigin(i18n.T)), "sign_ins.device", i18n.JoinWithDots(r.Device.Name, r.Device.ID),
+		"audit.column.object_id", r.Object, "sign_ins.head", r.Hash)
+	s.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, nil, buttons, facts), IsPanel: true})
 }

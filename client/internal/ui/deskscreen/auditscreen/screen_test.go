@@ -1,13 +1,18 @@
 package auditscreen
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -15,12 +20,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*Screen]
+type harness = desktest.Harness[*section.View]
 
-var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
+var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
 	f.HoldRequests = true
-	s := New(pane.NewStack(widget.Column(0)), f, f, func() {}, f.Save)
-	return s, s.host
+	h := desktest.NewHost(f)
+	h.Save = f.Save
+	view := New(h, f, true, Filter{})
+	view.Push(h, i18n.T("audit.title"))
+	return view, h
 })
 
 var sampleHash = strings.Repeat("9f86d081", 8)
@@ -41,7 +49,7 @@ func showList(b harness) { b.Fake.Requests[len(b.Fake.Requests)-1].Respond(sampl
 
 func showRecord(b harness) {
 	showList(b)
-	b.UI.openRecord("8")
+	b.PressCell("Lê Thu Hà", 0)
 }
 
 func run(t *testing.T, test func(harness)) {
@@ -51,13 +59,13 @@ func run(t *testing.T, test func(harness)) {
 func TestFiltersApplyToPagesAndExport(t *testing.T) {
 	run(t, func(b harness) {
 		f, person := b.Fake, b.Fake.People().People[0]
-		for _, pick := range [][2]string{{"audit.topic", i18n.T("audit.topic.documents")}, {"audit.person", person.Name}, {"sign_ins.days", i18n.T("audit.period.all")}} {
-			b.OpenDropDown(i18n.T(pick[0]))
-			b.PickOption(pick[1])
-		}
-		b.UI.searchField.SetText(" tờ trình ")
+		pick(b, 0, i18n.T("audit.topic.documents"))
+		pick(b, 1, person.Name)
+		pick(b, 2, i18n.T("sign_ins.today"))
+		b.TextFieldAt(0).SetText(" tờ trình ")
 		b.PressButton(i18n.T("audit.search"))
-		want := protocol.ReadAuditLog.At().Query("person", string(person.ID)).Query("category", "document").Query("text", "tờ trình")
+		want := protocol.ReadAuditLog.At().Query("person", string(person.ID)).Query("category", "document").Query("text", "tờ trình").
+			Query("from", deskui.FirstOfLastDays(b.Host.Now(), 1))
 		if len(f.Requests) != 5 || f.Requests[4].Call != want.Call {
 			t.Fatalf("requests: %v", f.Requests)
 		}
@@ -78,6 +86,52 @@ func TestRecordLeadsToAllRecordsAboutItsDocument(t *testing.T) {
 		b.PressButton(i18n.T("audit.same_object"))
 		if got := b.Fake.Requests[1].Call; got != protocol.ReadAuditLog.At().Query("text", sampleHash).Call {
 			t.Errorf("query = %+v", got)
+		}
+	})
+}
+
+func pick(b harness, filter int, option string) {
+	test.Tap(desktest.FindAll[*dropdown.DropDown](b.Canvas)[filter])
+	b.PickOption(option)
+}
+
+func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
+	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), fyne.NewSize(1366, 768), func(b harness) {
+		const total, pageSize = 5000, 200
+		for next := total; next > 0; {
+			if want := (total-next)/pageSize + 1; len(b.Fake.Requests) != want {
+				t.Fatalf("%d requests, want %d", len(b.Fake.Requests), want)
+			}
+			var page protocol.AuditLog
+			for ; len(page.Records) < pageSize; next-- {
+				page.Records = append(page.Records, protocol.AuditRecord{ID: int64(next), What: protocol.AuditOpened, Title: fmt.Sprint("tệp ", next, ".pdf")})
+			}
+			if next > 0 {
+				page.Next = int64(next + 1)
+			}
+			b.Fake.Requests[len(b.Fake.Requests)-1].Respond(page, nil)
+			for range 2 { // the second turn of the wheel must not repeat the request
+				desktest.FindAll[*widget.Scroll](b.Canvas)[0].Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)})
+			}
+		}
+		if len(b.Fake.Requests) != total/pageSize || !b.ShowsText("tệp 1.pdf") {
+			t.Errorf("%d requests, or the last record is not shown", len(b.Fake.Requests))
+		}
+	})
+}
+
+func TestAdministratorIsOfferedOnlySignIns(t *testing.T) {
+	run(t, func(b harness) {
+		New(b.Host, b.Fake, false, Filter{Person: "api:a", Name: "Lịch công tác"}).Push(b.Host, "")
+		if got := b.Fake.Requests[1]; got.Query("category") != "sign_in,guessing" || got.Query("person") != "api:a" || !b.ShowsText("Lịch công tác") {
+			t.Errorf("request = %v", got)
+		}
+		test.Tap(desktest.FindAll[*dropdown.DropDown](b.Canvas)[0])
+		if n := len(desktest.FindAll[*dropdown.MenuRow](b.Canvas)); n != 2 {
+			t.Errorf("%d topics", n)
+		}
+		if b.PickOption(i18n.T("audit.topic.refused")); b.Fake.Requests[2].Query("refused") != "1" {
+			t.Errorf("request = %v", b.Fake.Requests[2])
 		}
 	})
 }

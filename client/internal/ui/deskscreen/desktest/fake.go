@@ -34,7 +34,8 @@ type Fake struct {
 	SavedGroups      []admin.Group
 	TaskStats        []task.Stats
 	RoomRules        admin.RulesView
-	SignInLog        protocol.SignInLog
+	AuditLog         protocol.AuditLog
+	Backups          protocol.Backups
 	PersonDevices    []protocol.SignedInDevice
 	RoomDevices      protocol.AllDevices
 	ServerLogResult  protocol.ServerLog

@@ -53,7 +53,7 @@ func (r *Fake) read(request uitest.Request) (any, error) {
 
 // stateOf returns the part of the fake's state that has the type of the request's reply, or nil.
 func (r *Fake) stateOf(request uitest.Request) any {
-	for _, value := range []any{r.SignInLog, r.RoomDevices, r.ServerLogResult, r.Trust, r.Mail, r.MailTest, r.SecuritySettings,
+	for _, value := range []any{r.AuditLog, r.Backups, r.RoomDevices, r.ServerLogResult, r.Trust, r.Mail, r.MailTest, r.SecuritySettings,
 		r.IntegrationList, r.Identity, r.Health, r.InvitationEmails, r.Handling.LAN, r.Erasures, r.ErasableFiles, sampleInvitationText,
 		protocol.Deliveries{Devices: r.Handling.Devices}, protocol.SecretRegister{Entries: r.Handling.Register},
 		protocol.Directory{People: r.PeopleOfOtherRooms}, protocol.Devices{Devices: r.PersonDevices},

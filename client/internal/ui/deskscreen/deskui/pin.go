@@ -20,7 +20,7 @@ func ShowPIN(h *pane.Host, name, pin string) {
 
 // ShowPINOrAdmissionCode opens a page that shows a PIN or an admission code in large digits.
 func ShowPINOrAdmissionCode(h *pane.Host, title, heading, digits, help string) {
-	h.Stack.Push(pane.Page{Object: pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, h.Back)),
+	h.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, h.Back)),
 		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(FormatPIN(digits), widget.StyleLargeNumber.Centered()),
 		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }

@@ -102,10 +102,12 @@ func PickPeople(h *pane.Host, title string, room roster.State, offer func(meetin
 	}
 	picker := NewPersonPicker(people, chosen)
 	picker.MultiSelect = true
-	h.Stack.Push(picker.Page(title, h.Back, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
+	page := picker.Page(title, h.Back, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		h.Back()
 		onPicked(picker.SelectedIDs())
-	}), i18n.T("units.nobody")))
+	}), i18n.T("units.nobody"))
+	page.IsPanel = true
+	h.Stack.Push(page)
 }
 
 // LockButton returns the button that locks an account after a confirmation, or unlocks it.

@@ -1,4 +1,4 @@
-// Package emblem is the page of the secretary's screen on which the office's emblem for the projector is chosen.
+// Package emblem is the section in which the office's emblem for the projector is chosen.
 package emblem
 
 import (
@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -33,28 +34,31 @@ type page struct {
 	lastErr   error
 }
 
-// Open shows the page. pickFiles lets the user choose an image file.
-func Open(host *pane.Host, service Service, pickFiles func(onChosen func([]admin.File))) {
+// New returns the section. pickFiles lets the user choose an image file.
+func New(host *pane.Host, service Service, pickFiles func(onChosen func([]admin.File))) *section.View {
 	p := &page{host: host, service: service, pickFiles: pickFiles}
-	host.Push(func() (any, bool) { return []any{service.Emblem(), device.ErrorCode(p.lastErr)}, true }, p.build)
+	view := section.NewColumn(func() any { return []any{service.Emblem(), device.ErrorCode(p.lastErr)} }, p.build)
+	view.Actions = func() section.Actions {
+		a := section.Actions{Next: section.Action("emblem.choose", icons.FolderOpen, p.choose)}
+		if len(service.Emblem()) > 0 {
+			a.Buttons = append(a.Buttons, section.Action("emblem.remove", icons.X, func() { p.set(nil) }))
+		}
+		return a
+	}
+	return view
 }
 
-func (p *page) build() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("emblem.help"), widget.StyleBody)}
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emblem.choose"), widget.ButtonFilled, p.choose).WithIcon(icons.FolderOpen)}
-	if img, err := png.Decode(bytes.NewReader(p.service.Emblem())); err == nil {
-		preview := canvas.NewImageFromImage(img)
-		preview.FillMode = canvas.ImageFillContain
-		preview.SetMinSize(fyne.NewSquareSize(theme.Scaled(previewSize)))
-		objects = append(objects, preview)
-		buttons = append(buttons, widget.NewButton(i18n.T("emblem.remove"), widget.ButtonTinted, func() { p.set(nil) }).WithIcon(icons.X))
-	} else {
-		objects = append(objects, widget.EmptyState(icons.Tv, i18n.T("emblem.none"), "", nil))
-	}
+func (p *page) build() (objects []fyne.CanvasObject) {
 	if p.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil))
 	}
-	return pane.FormLayout(i18n.T("emblem.title"), p.host.Back, widget.NewWrappingRow(theme.Gap, buttons...), objects...)
+	img, err := png.Decode(bytes.NewReader(p.service.Emblem()))
+	if err != nil {
+		return append(objects, widget.EmptyState(icons.Tv, i18n.T("emblem.none"), i18n.T("emblem.help"), nil))
+	}
+	preview := &canvas.Image{Image: img, FillMode: canvas.ImageFillContain}
+	preview.SetMinSize(fyne.NewSquareSize(theme.Scaled(previewSize)))
+	return append(objects, section.Note(i18n.T("emblem.help")), widget.NewPanel(preview))
 }
 
 func (p *page) choose() {

@@ -39,7 +39,7 @@ func TestScreenshots(t *testing.T) {
 			w := test.NewTempWindow(t, host.Stack.Object())
 			w.SetPadded(false)
 			w.Resize(size)
-			Open(host, fakeService{emblem}, nil)
+			New(host, fakeService{emblem}, nil).Push(host, i18n.T("emblem.title"))
 			return w.Canvas()
 		})
 	}

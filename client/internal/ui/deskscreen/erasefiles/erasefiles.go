@@ -1,5 +1,5 @@
-// Package erasefiles has the pages of the secretary's screen on which files are erased for good: the list of erasures
-// with the backups that still hold each file, the choice of a file, and the approval by a second person. Opener shows them.
+// Package erasefiles is the section in which files are erased for good: the list of erasures
+// with the backups that still hold each file, the choice of a file, and the approval by a second person. New creates it.
 package erasefiles
 
 import (
@@ -11,10 +11,12 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -32,14 +34,19 @@ type pages struct {
 	found   pane.Remote[protocol.ErasableFiles]
 }
 
-// Opener returns a function that shows the list of erasures.
-func Opener(service Service) func(*pane.Host) { return func(h *pane.Host) { open(h, service) } }
-
-func open(h *pane.Host, service Service) *pages {
+// New returns the table of erasures.
+func New(h *pane.Host, service Service) *section.View {
 	p := &pages{host: h, service: service}
 	p.all.Load(h, protocol.ListErasures.At(), nil)
-	p.all.Push(p.buildList)
-	return p
+	view := section.NewRemoteTable(&p.all, p.list, p.openErasure)
+	view.Actions = func() section.Actions {
+		a := section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, p.all.Reload)}}
+		if p.me().IsSecretary() {
+			a.Next = section.Action("erase.choose", icons.Trash2, p.openFileChoice)
+		}
+		return a
+	}
+	return view
 }
 
 func (p *pages) me() roster.Person {
@@ -61,22 +68,19 @@ func (p *pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyn
 	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, p.all.Notices()...), objects...)
 }
 
-func secondary(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
-
-func (p *pages) buildList() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{secondary(i18n.T("erase.help"))}
+func (p *pages) list() section.Listing {
+	l := section.Listing{Empty: widget.EmptyState(icons.Trash2, i18n.T("erase.title"), i18n.T("erase.help"), nil), Columns: []table.Column{
+		section.Column("erase.find", 200, 2), section.Whole("erase.requester", 180, 1), section.Column("sign_ins.when", 170, 0),
+		section.Filter("schedule.state", 190, 0), section.Column("erase.backups", 150, 1)}}
 	for _, e := range p.all.Value.Erasures {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: fileName(e), Subtitle: p.requestedBy(e), ShowChevron: true, Chips: []*widget.Chip{stateChip(e)}}
+		backups := ""
 		if e.State != protocol.ErasureWaiting && len(e.Backups) > 0 {
-			card.Chips = append(card.Chips, widget.NewChip(i18n.T("erase.backups_count", len(e.Backups)), widget.ChipNeutral))
+			backups = i18n.FormatNumber(len(e.Backups))
 		}
-		objects = append(objects, widget.NewCard(card, func() { p.openErasure(e.Hash) }))
+		l.Rows = append(l.Rows, table.Row{ID: e.Hash, Cells: []table.Cell{{Text: fileName(e)}, {Text: p.nameOf(e.RequestedBy)},
+			section.TimeCell(e.RequestedAt), table.ChipCell(describeState(e)), {Text: backups}}})
 	}
-	var buttons []fyne.CanvasObject
-	if p.me().IsSecretary() {
-		buttons = append(buttons, widget.NewButton(i18n.T("erase.choose"), widget.ButtonFilled, p.openFileChoice).WithIcon(icons.Trash2))
-	}
-	return p.layout(i18n.T("erase.title"), append(buttons, widget.NewButton(i18n.T("erase.reload"), widget.ButtonTinted, p.all.Reload)), objects...)
+	return l
 }
 
 func fileName(e protocol.Erasure) string { return cmp.Or(e.Name, i18n.T("erase.hidden_name")) }
@@ -85,14 +89,14 @@ func (p *pages) requestedBy(e protocol.Erasure) string {
 	return i18n.T("erase.requested_by", p.nameOf(e.RequestedBy), i18n.FormatDate(e.RequestedAt.Local()))
 }
 
-func stateChip(e protocol.Erasure) *widget.Chip {
+func describeState(e protocol.Erasure) (string, widget.ChipKind) {
 	switch e.State {
 	case protocol.ErasureWaiting:
-		return widget.NewChip(i18n.T("erase.waiting"), widget.ChipAccent)
+		return i18n.T("erase.waiting"), widget.ChipWaiting
 	case protocol.ErasureErasing:
-		return widget.NewChip(i18n.T("erase.running"), widget.ChipNeutral)
+		return i18n.T("erase.running"), widget.ChipNeutral
 	}
-	return widget.NewChip(i18n.T("erase.done"), widget.ChipNeutral).WithIcon(icons.Check)
+	return i18n.T("erase.done"), widget.ChipNeutral
 }
 
 func (p *pages) find(hash string) (protocol.Erasure, bool) {
@@ -106,15 +110,15 @@ func (p *pages) find(hash string) (protocol.Erasure, bool) {
 
 // openErasure shows one erasure. The page closes if its request is withdrawn.
 func (p *pages) openErasure(hash string) {
-	p.host.Push(func() (any, bool) { _, ok := p.find(hash); return p.all.Revision, ok }, func() fyne.CanvasObject {
+	p.host.PushPanel(func() (any, bool) { _, ok := p.find(hash); return p.all.Revision, ok }, func() fyne.CanvasObject {
 		e, _ := p.find(hash)
-		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, stateChip(e)),
-			widget.NewText(e.Reason, widget.StyleBody), secondary(p.requestedBy(e))}
+		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, widget.NewChip(describeState(e))),
+			widget.NewText(e.Reason, widget.StyleBody), section.Note(p.requestedBy(e))}
 		if e.State == protocol.ErasureWaiting {
-			return p.layout(i18n.T("erase.title"), p.reviewButtons(e), append(append(objects, placesWarning(e.Places)...), secondary(i18n.T("erase.waiting_help")))...)
+			return p.layout(i18n.T("erase.title"), p.reviewButtons(e), append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...)
 		}
 		if e.ApprovedBy != "" {
-			objects = append(objects, secondary(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
+			objects = append(objects, section.Note(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
 		}
 		if e.State == protocol.ErasureErasing {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
@@ -145,9 +149,9 @@ func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_none"), widget.StyleBody))
 	}
 	for _, b := range e.Backups {
-		objects = append(objects, widget.Column(0, widget.NewText(i18n.FormatTimeRange(b.Created, time.Time{}), widget.StyleBody), secondary(b.Name)))
+		objects = append(objects, widget.Column(0, widget.NewText(i18n.FormatTimeRange(b.Created, time.Time{}), widget.StyleBody), section.Note(b.Name)))
 	}
-	return append(objects, secondary(i18n.T("erase.backups_help")))
+	return append(objects, section.Note(i18n.T("erase.backups_help")))
 }
 
 func placesWarning(places int) []fyne.CanvasObject {
@@ -167,8 +171,8 @@ func (p *pages) openFileChoice() {
 	}
 	field.OnSubmitted = func(string) { search() }
 	search()
-	p.found.Push(func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{secondary(i18n.T("erase.choose_help")), field,
+	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
+		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")), field,
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
 		for _, f := range p.found.Value.Files {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: describeFile(f), ShowChevron: true}, func() { p.openForm(f) }))
@@ -213,6 +217,6 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 	if p.found.Value.SecondPerson {
 		label, help = i18n.T("erase.send_request"), i18n.T("erase.waiting_help")
 	}
-	objects := append([]fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), secondary(describeFile(file))}, placesWarning(file.Places)...)
-	f.Open(i18n.T("erase.title"), label, append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), secondary(i18n.T("erase.kept")))...)
+	objects := append([]fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), section.Note(describeFile(file))}, placesWarning(file.Places)...)
+	f.Open(i18n.T("erase.title"), label, append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), section.Note(i18n.T("erase.kept")))...)
 }

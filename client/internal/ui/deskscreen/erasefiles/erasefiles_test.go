@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/uitest"
@@ -17,11 +18,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*pages]
+type harness = desktest.Harness[*section.View]
 
 var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
 
-var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
+var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
 	at, h := desktest.SampleMeetingStartTime, desktest.NewHost(f)
 	f.Units = admin.OrgView{Me: roster.Actor{Person: "lan"}, Room: roster.State{People: map[roster.PersonID]roster.Person{
 		"lan": {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}, "ha": {ID: "ha", Name: "Lê Thu Hà"}}}}
@@ -30,13 +31,15 @@ var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
 		{Hash: "mine", Name: "Dự thảo.docx", Reason: "Tải nhầm", Places: 1, State: protocol.ErasureWaiting, RequestedBy: "lan", RequestedAt: at},
 		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureErased, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
-			Backups: []protocol.BackupWithFile{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
+			Backups: []protocol.Backup{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
 	}}
-	return open(h, f), h
+	view := New(h, f)
+	view.Push(h, i18n.T("erase.title"))
+	return view, h
 })
 
 func run(t *testing.T, test func(harness, *desktest.Fake)) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) { test(b, b.Fake) })
+	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.WideWindowSize, func(b harness) { test(b, b.Fake) })
 }
 
 func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
@@ -63,7 +66,7 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 			t.Errorf("calls: %q, or the result is not shown", f.RecordedCalls)
 		}
 		b.Host.Back()
-		if !b.ShowsText(i18n.T("erase.help")) {
+		if !b.ShowsText(i18n.T("erase.requester")) || b.Host.Stack.Depth() != 1 {
 			t.Error("going back does not lead to the list")
 		}
 	})
@@ -90,8 +93,8 @@ func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	fake, small, phone, vi := desktest.FakeWithDraftMeeting, fyne.NewSize(1024, 768), desktest.PhoneWindowSize, i18n.Vietnamese
 	suite.TakeScreenshot(t, "erase-list", fake, small, vi, desktest.LightTheme, nil)
-	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) { b.UI.openFileChoice() })
-	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) { b.UI.openForm(sampleFile) })
-	suite.TakeScreenshot(t, "erase-backups-phone-dark", fake, phone, vi, desktest.DarkTheme, func(b harness) { b.UI.openErasure("done") })
-	suite.TakeScreenshot(t, "erase-waiting-en-200", fake, small, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.openErasure("theirs") })
+	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) { uitest.TapText(b.Canvas, i18n.T("erase.choose")) })
+	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) { (&pages{host: b.Host}).openForm(sampleFile) })
+	suite.TakeScreenshot(t, "erase-backups-phone-dark", fake, phone, vi, desktest.DarkTheme, func(b harness) { b.UI.Register.Table.OnActivated("done") })
+	suite.TakeScreenshot(t, "erase-waiting-en-200", fake, small, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.Register.Table.OnActivated("theirs") })
 }

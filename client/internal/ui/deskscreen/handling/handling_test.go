@@ -49,7 +49,7 @@ func showRegister(b harness) {
 
 func showFailedLAN(b harness) {
 	b.Fake.Handling.LAN = protocol.IndependentLAN{Declared: true, By: "Trần Thu Vân", At: sampleTime, Problems: []string{protocol.LANDefaultRoute, protocol.LANInterfaces}}
-	b.UI.OpenIndependentLAN()
+	b.UI.IndependentLAN().Push(b.Host, i18n.T("handling.lan"))
 }
 
 func TestEditRules(t *testing.T) {
@@ -74,7 +74,7 @@ func TestEditRules(t *testing.T) {
 
 func TestDeclareIndependentLAN(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
-		b.UI.OpenIndependentLAN()
+		b.UI.IndependentLAN().Push(b.Host, i18n.T("handling.lan"))
 		b.PressButton("Khai báo mạng độc lập")
 		b.PressButton("Xác nhận")
 		if !b.ShowsText(i18n.T("handling.lan_on")) {

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -95,9 +96,14 @@ func (p Pages) OpenRegister() {
 var problemKeys = map[string]string{protocol.LANDefaultRoute: "handling.lan_default_route", protocol.LANNameServer: "handling.lan_name_server",
 	protocol.LANInterfaces: "handling.lan_interfaces", protocol.LANPublicAddress: "handling.lan_public_address"}
 
-// OpenIndependentLAN opens the administrator's page for the independent LAN mode.
-func (p Pages) OpenIndependentLAN() {
-	openFetched(p.Host, "handling.lan", protocol.GetIndependentLAN.At(), func(r *pane.Remote[protocol.IndependentLAN]) []fyne.CanvasObject {
+// IndependentLAN returns the administrator's section for the independent LAN mode.
+func (p Pages) IndependentLAN() *section.View {
+	r := &pane.Remote[protocol.IndependentLAN]{}
+	r.Load(p.Host, protocol.GetIndependentLAN.At(), nil)
+	return section.NewColumn(func() any { return r.Revision }, func() []fyne.CanvasObject {
+		if !r.IsLoaded {
+			return r.Status()
+		}
 		status := r.Value
 		declare := func() {
 			r.Load(p.Host, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: !status.Declared}), nil)
@@ -109,7 +115,7 @@ func (p Pages) OpenIndependentLAN() {
 		if status.IsActive() {
 			banner = widget.NewBanner(widget.BannerSuccess, i18n.T("handling.lan_on"), "", nil)
 		}
-		objects := []fyne.CanvasObject{banner}
+		objects := append(r.Status(), banner)
 		for _, problem := range status.Problems {
 			if key, ok := problemKeys[problem]; ok {
 				objects = append(objects, widget.NewText("• "+i18n.T(key), widget.StyleBody))
@@ -121,6 +127,7 @@ func (p Pages) OpenIndependentLAN() {
 		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(label, widget.ButtonTinted, func() {
 				p.Host.Confirm(widget.Confirmation{Title: label + "?", HelpText: effect, YesLabel: i18n.T("handling.lan_yes"), NoLabel: i18n.T("common.cancel")}, declare)
-			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List)))
+			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List),
+			section.Button("server_status.check_again", icons.RefreshCw, r.Reload)))
 	})
 }

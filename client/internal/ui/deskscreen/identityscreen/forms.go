@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -29,7 +30,7 @@ func addSecretField(f *form.Form, labelKey string, isStored bool) field {
 }
 
 // submit saves the settings and closes the form. fields has the inputs under the names by which the server refuses them.
-func (p *pages) submit(f *form.Form, settings protocol.IdentitySettings, fields map[string]field) {
+func (p *Pages) submit(f *form.Form, settings protocol.IdentitySettings, fields map[string]field) {
 	done := f.BeginRequest(nil)
 	pane.Fetch(p.host, protocol.SaveIdentitySettings.With(settings), func(state protocol.IdentityProvider, err error) {
 		if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail].Input != nil {
@@ -44,7 +45,7 @@ func (p *pages) submit(f *form.Form, settings protocol.IdentitySettings, fields 
 	})
 }
 
-func (p *pages) openLDAPForm() {
+func (p *Pages) openLDAPForm() {
 	old, f := p.state.Value.Settings.LDAP, form.New(p.host, "identity-ldap")
 	address := addField(f, "identity.ldap_url", "ldaps://dc1.hailam.gov.vn", old.URL, "identity.bad_ldap_url")
 	user := addField(f, "identity.ldap_user", "phonghop@hailam.gov.vn", old.User, "refusal.invalid")
@@ -63,7 +64,7 @@ func (p *pages) openLDAPForm() {
 	f.Open(i18n.T("identity.ldap"), i18n.T("common.save"), address.Field, user.Field, password.Field, base.Field, group.Field)
 }
 
-func (p *pages) openOIDCForm() {
+func (p *Pages) openOIDCForm() {
 	old, f := p.state.Value.Settings.OIDC, form.New(p.host, "identity-oidc")
 	issuer := addField(f, "identity.oidc_issuer", "https://sso.hailam.gov.vn", old.Issuer, "identity.bad_https_url")
 	client := addField(f, "identity.oidc_client", "", old.ClientID, "refusal.invalid")
@@ -82,5 +83,5 @@ func (p *pages) openOIDCForm() {
 		return nil
 	}
 	f.Open(i18n.T("identity.oidc"), i18n.T("common.save"), issuer.Field, client.Field, secret.Field, room.Field,
-		secondary(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)), row(trust.Buttons[0]), secondary(i18n.T("identity.oidc_trust_help")))
+		section.Note(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)), section.Row(trust.Buttons[0]), section.Note(i18n.T("identity.oidc_trust_help")))
 }

@@ -1,5 +1,5 @@
-// Package identityscreen is the administrator's page for the office's identity provider: the settings for LDAP and
-// OpenID Connect, their state, and the import of people from the directory. Open shows it.
+// Package identityscreen has the administrator's sections for the office's identity provider: the settings for LDAP and
+// OpenID Connect, their state, and the import of people from the directory. Pages is the main type.
 package identityscreen
 
 import (
@@ -9,9 +9,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
@@ -24,29 +24,34 @@ var textKeyByProblem = map[string]string{
 	protocol.IdentityManyMissing: "identity.problem_missing", protocol.IdentityNotLocked: "identity.problem_not_locked",
 }
 
-// pages holds what the overview and the pages above it share.
-type pages struct {
+// Pages creates the sections. Use it only on the main goroutine.
+type Pages struct {
 	host  *pane.Host
 	state pane.Remote[protocol.IdentityProvider]
 }
 
-// Open shows the overview.
-func Open(h *pane.Host) { open(h) }
-
-func open(h *pane.Host) *pages {
-	p := &pages{host: h}
+// New requests the provider's state.
+func New(h *pane.Host) *Pages {
+	p := &Pages{host: h}
 	p.send(protocol.GetIdentityProvider.At())
-	p.state.Push(p.buildOverview)
 	return p
 }
 
-// send sends a request whose reply is the new state.
-func (p *pages) send(r protocol.Request[protocol.IdentityProvider]) { p.state.Load(p.host, r, nil) }
-
-// layout returns a page. The state of the latest request is shown above the footer, where it is always in view.
-func (p *pages) layout(title string, footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, p.state.Notices()...), objects...)
+// Providers returns the section with the settings and their state.
+func (p *Pages) Providers() *section.View {
+	model := func() any { return p.state.Revision }
+	view := section.NewColumn(model, p.buildOverview)
+	view.Actions = func() (a section.Actions) {
+		if p.state.Value.Settings != (protocol.IdentitySettings{}) {
+			a.Buttons = append(a.Buttons, section.Action("server_status.check_again", icons.RefreshCw, func() { p.send(protocol.CheckIdentityProvider.At()) }))
+		}
+		return a
+	}
+	return view.WithFooter(model, func() fyne.CanvasObject { return section.Footer(p.state.Notices()...) })
 }
+
+// send sends a request whose reply is the new state.
+func (p *Pages) send(r protocol.Request[protocol.IdentityProvider]) { p.state.Load(p.host, r, nil) }
 
 // provider is the part of the overview for LDAP or for OpenID Connect.
 type provider struct {
@@ -57,26 +62,21 @@ type provider struct {
 	trusting, without protocol.IdentitySettings // the settings after pinning check.Certificate, and after turning it off
 }
 
-func (p *pages) buildOverview() fyne.CanvasObject {
+func (p *Pages) buildOverview() []fyne.CanvasObject {
 	if !p.state.IsLoaded {
-		return p.layout(i18n.T("identity.title"), nil)
+		return nil
 	}
 	now := p.state.Value.Settings
 	ldap := provider{"identity.ldap", "identity.ldap_help", now.LDAP.URL, p.state.Value.LDAPCheck, p.openLDAPForm, now, protocol.IdentitySettings{OIDC: now.OIDC}}
 	oidc := provider{"identity.oidc", "identity.oidc_help", now.OIDC.Issuer, p.state.Value.OIDCCheck, p.openOIDCForm, now, protocol.IdentitySettings{LDAP: now.LDAP}}
 	ldap.trusting.LDAP.Certificate, oidc.trusting.OIDC.Certificate = ldap.check.Certificate, oidc.check.Certificate
-	objects := slices.Concat([]fyne.CanvasObject{secondary(i18n.T("identity.help"))}, p.accountsCard(), p.buildProvider(ldap), p.buildProvider(oidc))
-	var footer fyne.CanvasObject
-	if now != (protocol.IdentitySettings{}) {
-		footer = row(button("server_status.check_again", icons.RefreshCw, func() { p.send(protocol.CheckIdentityProvider.At()) }))
-	}
-	return p.layout(i18n.T("identity.title"), footer, objects...)
+	return slices.Concat([]fyne.CanvasObject{section.Note(i18n.T("identity.help"))}, p.buildProvider(ldap), p.buildProvider(oidc))
 }
 
-func (p *pages) buildProvider(v provider) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T(v.titleKey), widget.StyleHeading), secondary(i18n.T(v.helpKey))}
+func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
+	out := []fyne.CanvasObject{widget.Divider(), section.Heading(i18n.T(v.titleKey)), section.Note(i18n.T(v.helpKey))}
 	if v.address == "" {
-		return append(out, row(button("identity.set_up", icons.Plus, v.edit)))
+		return append(out, section.Row(section.Button("identity.set_up", icons.Plus, v.edit)))
 	}
 	out = append(out, widget.NewText(v.address, widget.StyleBody))
 	switch key, known := textKeyByProblem[v.check.Problem]; {
@@ -86,9 +86,9 @@ func (p *pages) buildProvider(v provider) []fyne.CanvasObject {
 	case v.check.Certificate != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("identity.problem_untrusted"), "", nil),
 			widget.NewText(i18n.T("identity.trust_help", deskui.FormatFingerprint(v.check.Certificate)), widget.StyleBody),
-			row(button("mail.trust", icons.ShieldCheck, func() { p.send(protocol.SaveIdentitySettings.With(v.trusting)) })))
+			section.Row(section.Button("mail.trust", icons.ShieldCheck, func() { p.send(protocol.SaveIdentitySettings.With(v.trusting)) })))
 	case known:
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.T(key), "", nil), secondary(v.check.Detail))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.T(key), "", nil), section.Note(v.check.Detail))
 	default:
 		out = append(out, widget.NewBanner(widget.BannerError, v.check.Detail, "", nil))
 	}
@@ -96,15 +96,5 @@ func (p *pages) buildProvider(v provider) []fyne.CanvasObject {
 		p.host.Confirm(widget.Confirmation{Title: i18n.T("identity.turn_off_ask", i18n.T(v.titleKey)), HelpText: i18n.T("identity.turn_off_help"),
 			YesLabel: i18n.T("identity.turn_off"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { p.send(protocol.SaveIdentitySettings.With(v.without)) })
 	})
-	return append(out, row(button("common.edit", icons.Pencil, v.edit), turnOff))
-}
-
-func secondary(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
-
-func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, objects...)
-}
-
-func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, onTapped).WithIcon(icon)
+	return append(out, section.Row(section.Button("common.edit", icons.Pencil, v.edit), turnOff))
 }

@@ -15,11 +15,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*pages]
+type harness = desktest.Harness[*Pages]
 
 var fingerprint = strings.Repeat("5f1c0a7e", 8)
 
-var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
+var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	at := desktest.SampleMeetingStartTime
 	f.Identity = protocol.IdentityProvider{
 		Settings: protocol.IdentitySettings{
@@ -35,7 +35,9 @@ var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 		},
 	}
 	h := desktest.NewHost(f)
-	return open(h), h
+	p := New(h)
+	p.Providers().Push(h, i18n.T("identity.title"))
+	return p, h
 })
 
 func run(t *testing.T, test func(harness)) {
@@ -69,8 +71,8 @@ func TestFormShowsTheRefusedFieldAndKeepsTheOtherProvider(t *testing.T) {
 
 func TestAddingAllSkipsPossibleMatchesAndDisabledAccounts(t *testing.T) {
 	run(t, func(b harness) {
-		b.TapCard(i18n.T("identity.accounts"))
-		b.PressButton(i18n.T("identity.add_all", "1"))
+		b.UI.Accounts().Push(b.Host, "")
+		b.PressButton(i18n.T("identity.add_all"))
 		b.PressButton(i18n.T("identity.add_yes"))
 		respond(b, nil)
 		b.TapCard("Do Khac Tuong")
@@ -93,7 +95,7 @@ var openerByPage = map[string]func(harness){
 	"overview":  nil,
 	"ldap-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openLDAPForm() },
 	"oidc-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openOIDCForm() },
-	"accounts":  func(b harness) { b.UI.openAccounts() },
+	"accounts":  func(b harness) { b.UI.Accounts().Push(b.Host, i18n.T("identity.accounts")) },
 	"account":   func(b harness) { b.UI.openAccount("match") },
 }
 

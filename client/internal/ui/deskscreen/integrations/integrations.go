@@ -1,5 +1,5 @@
-// Package integrations is the administrator's page for other systems: service accounts with their API keys, and
-// webhooks. Open shows it.
+// Package integrations has the administrator's sections for other systems: service accounts with their API keys, and
+// webhooks. Pages is the main type.
 package integrations
 
 import (
@@ -9,39 +9,37 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/signinlog"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
 // Service is implemented by admin.RoomService.
-type Service = signinlog.Service
+type Service interface{ People() admin.PeopleView }
 
-// pages holds what the list and the pages above it share.
-type pages struct {
+// Pages creates the sections. Use it only on the main goroutine.
+type Pages struct {
+	openLog func(id, name string)
 	host    *pane.Host
 	service Service
 	all     pane.Remote[protocol.Integrations] // without a secret
 }
 
-// Open shows the list of service accounts and webhooks.
-func Open(h *pane.Host, service Service) { open(h, service) }
-
-func open(h *pane.Host, service Service) *pages {
-	p := &pages{host: h, service: service}
+// New requests the accounts and the webhooks. openLog shows the audit log's records of one account.
+func New(h *pane.Host, service Service, openLog func(id, name string)) *Pages {
+	p := &Pages{host: h, service: service, openLog: openLog}
 	p.send(protocol.ListIntegrations.At(), nil)
-	p.all.Push(p.buildList)
 	return p
 }
 
 // send sends a request. onSuccess, which may be nil, gets the secret of the response.
-func (p *pages) send(r protocol.Request[protocol.Integrations], onSuccess func(secret string)) {
+func (p *Pages) send(r protocol.Request[protocol.Integrations], onSuccess func(secret string)) {
 	p.all.Load(p.host, r, func(all protocol.Integrations, err error) {
 		if p.all.Value.Secret = ""; err == nil && onSuccess != nil {
 			onSuccess(all.Secret)
@@ -50,7 +48,7 @@ func (p *pages) send(r protocol.Request[protocol.Integrations], onSuccess func(s
 }
 
 // submit sends a form's request, and closes the form if it succeeds. onFailure reports whether it has shown the error.
-func (p *pages) submit(f *form.Form, r protocol.Request[protocol.Integrations], onFailure func(error) bool, onSuccess func(secret string)) {
+func (p *Pages) submit(f *form.Form, r protocol.Request[protocol.Integrations], onFailure func(error) bool, onSuccess func(secret string)) {
 	var secret string
 	done := f.BeginRequest(func() { onSuccess(secret) })
 	pane.Fetch(p.host, r, func(all protocol.Integrations, err error) {
@@ -65,37 +63,19 @@ func (p *pages) submit(f *form.Form, r protocol.Request[protocol.Integrations], 
 }
 
 // layout returns a page. The state of the latest request is shown above the buttons, where it is always in view.
-func (p *pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+func (p *Pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
 	var footer fyne.CanvasObject
 	if len(buttons) > 0 {
-		footer = row(buttons...)
+		footer = section.Row(buttons...)
 	}
 	return pane.FormLayout(title, p.host.Back, pane.FooterWithNotices(footer, p.all.Notices()...), objects...)
 }
 
-func (p *pages) buildList() fyne.CanvasObject {
-	if !p.all.IsLoaded {
-		return p.layout(i18n.T("integrations.title"), nil)
-	}
-	objects := []fyne.CanvasObject{heading(i18n.T("integrations.accounts")), secondary(i18n.T("integrations.accounts_help"))}
-	for _, a := range p.all.Value.Accounts {
-		objects = append(objects, widget.NewCard(p.accountCard(a), func() { p.openAccount(a.ID) }))
-	}
-	objects = append(objects, row(button("integrations.add_account", icons.Plus, func() { p.openAccountForm(protocol.ServiceAccount{}) })),
-		widget.Divider(), heading(i18n.T("integrations.webhooks")), secondary(i18n.T("integrations.webhooks_help")))
-	for _, w := range p.all.Value.Webhooks {
-		objects = append(objects, widget.NewCard(webhookCard(w), func() { p.openWebhook(w.ID) }))
-	}
-	objects = append(objects, row(button("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) })),
-		widget.Divider(), secondary(i18n.T("integrations.reference")))
-	return p.layout(i18n.T("integrations.title"), nil, objects...)
-}
-
 // showSecret shows a key or a signing secret, which the server never sends again.
-func (p *pages) showSecret(title, secret string) {
+func (p *Pages) showSecret(title, secret string) {
 	h, copied := p.host, false
-	h.Push(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil), heading(secret)}
+	h.PushPanel(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil), section.Heading(secret)}
 		if copied {
 			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
 		}
@@ -104,17 +84,17 @@ func (p *pages) showSecret(title, secret string) {
 			copied = true
 			h.Refresh()
 		}).WithIcon(icons.Copy)
-		return pane.FormLayout(title, h.Back, row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)), objects...)
+		return pane.FormLayout(title, h.Back, section.Row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)), objects...)
 	})
 }
 
 // confirm asks before a change that cannot be undone.
-func (p *pages) confirm(title, help, yes string, onYes func()) {
+func (p *Pages) confirm(title, help, yes string, onYes func()) {
 	p.host.Confirm(widget.Confirmation{Title: title, HelpText: help, YesLabel: yes, NoLabel: i18n.T("common.cancel"), Destructive: true}, onYes)
 }
 
 // deleteButton returns a button that deletes what the page shows. The page then closes, because its model is gone.
-func (p *pages) deleteButton(name, help string, r protocol.Request[protocol.Integrations]) fyne.CanvasObject {
+func (p *Pages) deleteButton(name, help string, r protocol.Request[protocol.Integrations]) fyne.CanvasObject {
 	return widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
 		p.confirm(i18n.T("integrations.delete_ask", name), help, i18n.T("integrations.delete_forever"), func() { p.send(r, nil) })
 	}).WithIcon(icons.Trash2)
@@ -139,7 +119,7 @@ func newChoices[T ~string](f *form.Form, keyPrefix string, all, selected []T) *c
 func (c *choices[T]) column(label string) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{form.NewControlLabel(label)}
 	for _, b := range c.Buttons {
-		objects = append(objects, row(b))
+		objects = append(objects, section.Row(b))
 	}
 	return widget.Column(4, objects...)
 }
@@ -166,16 +146,4 @@ func checkedLines(lines []string) (out []fyne.CanvasObject) {
 		out = append(out, deskui.TextLineWithIcon(icons.Check, line))
 	}
 	return out
-}
-
-func heading(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleHeading) }
-
-func secondary(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleSecondary) }
-
-func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, objects...)
-}
-
-func button(labelKey string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, onTapped).WithIcon(icon)
 }

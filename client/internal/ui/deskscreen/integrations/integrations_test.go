@@ -18,11 +18,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*pages]
+type harness = desktest.Harness[*Pages]
 
 const sampleKey = "phk_x5tb6wne_EXAMPLEEXAMPLEEXAMPLEEXAMP"
 
-var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
+var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	at, owner := desktest.SampleMeetingStartTime, device.PersonRow{ID: "admin", Name: "Trần Thu Vân", IsAdmin: true}
 	f.Roster.People = append(slices.Clip(f.Roster.People), owner)
 	f.IntegrationList = protocol.Integrations{
@@ -35,7 +35,9 @@ var suite = desktest.Suite[*pages](func(f *desktest.Fake) (*pages, *pane.Host) {
 			Pending: 2, LastAttempt: protocol.WebhookAttempt{At: at, Error: "HTTP 503 Service Unavailable"}}},
 	}
 	h := desktest.NewHost(f)
-	return open(h, f), h
+	p := New(h, f, nil)
+	p.Accounts().Push(h, i18n.T("integrations.accounts"))
+	return p, h
 })
 
 func run(t *testing.T, test func(harness)) {
@@ -111,6 +113,7 @@ func TestDeletingClosesThePage(t *testing.T) {
 
 func TestNewWebhookGetsASecretAfterALostResponse(t *testing.T) {
 	run(t, func(b harness) {
+		b.UI.Webhooks().Push(b.Host, "")
 		b.PressButton(i18n.T("integrations.add_webhook"))
 		b.TextFieldAt(0).SetText("http://example.vn")
 		b.PressButton(i18n.T("common.save"))

@@ -11,11 +11,11 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -33,9 +33,9 @@ func lastAttempt(w protocol.Webhook) string {
 	case w.LastAttempt.At.IsZero():
 		return i18n.T("integrations.never_sent")
 	case w.LastAttempt.Error != "":
-		return i18n.T("integrations.failed", datefmt.TimeAndDate(w.LastAttempt.At.In(workday.VietnamTimeZone)))
+		return i18n.T("integrations.failed", section.FormatTime(w.LastAttempt.At))
 	}
-	return i18n.T("integrations.sent", datefmt.TimeAndDate(w.LastAttempt.At.In(workday.VietnamTimeZone)))
+	return i18n.T("integrations.sent", section.FormatTime(w.LastAttempt.At))
 }
 
 func queueLines(w protocol.Webhook) (out []string) {
@@ -48,29 +48,42 @@ func queueLines(w protocol.Webhook) (out []string) {
 	return out
 }
 
-func webhookCard(w protocol.Webhook) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: hostOf(w), ShowChevron: true,
-		Subtitle: i18n.Join("\n", append([]string{lastAttempt(w)}, queueLines(w)...)...)}
-	if w.LastAttempt.Error != "" {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("integrations.failing"), widget.ChipNegative))
+// Webhooks returns the table of webhooks.
+func (p *Pages) Webhooks() *section.View {
+	view := section.NewRemoteTable(&p.all, p.listWebhooks, p.openWebhook)
+	view.Actions = func() section.Actions {
+		return section.Actions{Next: section.Action("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) })}
 	}
-	return data
+	return view
 }
 
-func (p *pages) openWebhook(id string) {
+func (p *Pages) listWebhooks() section.Listing {
+	l := section.Listing{Columns: []table.Column{section.Column("integrations.url", 240, 1), section.Column("audit.column.detail", 240, 1), section.Column("schedule.state", 130, 0)},
+		Empty: widget.EmptyState(icons.Send, i18n.T("integrations.webhooks"), i18n.T("integrations.webhooks_help"), nil)}
+	for _, w := range p.all.Value.Webhooks {
+		cells := []table.Cell{{Text: w.URL}, {Text: i18n.JoinWithDots(append([]string{lastAttempt(w)}, queueLines(w)...)...)}}
+		if w.LastAttempt.Error != "" {
+			cells = append(cells, table.ChipCell(i18n.T("integrations.failing"), widget.ChipNegative))
+		}
+		l.Rows = append(l.Rows, table.Row{ID: w.ID, Cells: cells})
+	}
+	return l
+}
+
+func (p *Pages) openWebhook(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.all.Value.Webhooks, func(w protocol.Webhook) bool { return w.ID == id })
 	}
-	p.host.Push(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildWebhook(p.all.Value.Webhooks[find()]) })
+	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildWebhook(p.all.Value.Webhooks[find()]) })
 }
 
-func (p *pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{heading(w.URL)}
+func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{section.Heading(w.URL)}
 	switch {
 	case w.LastAttempt.Error != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, lastAttempt(w), "", nil), secondary(i18n.T("integrations.failed_help", w.LastAttempt.Error)))
+		objects = append(objects, widget.NewBanner(widget.BannerError, lastAttempt(w), "", nil), section.Note(i18n.T("integrations.failed_help", w.LastAttempt.Error)))
 	case w.LastAttempt.At.IsZero():
-		objects = append(objects, secondary(lastAttempt(w)))
+		objects = append(objects, section.Note(lastAttempt(w)))
 	default:
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, lastAttempt(w), "", nil))
 	}
@@ -83,18 +96,18 @@ func (p *pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 		})
 	}
 	objects = slices.Concat(objects, []fyne.CanvasObject{widget.Divider(), form.NewControlLabel(i18n.T("integrations.events"))}, checkedLines(labels(eventKeyPrefix, w.Events)))
-	objects = append(objects, row(button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }), button("integrations.replace_secret", icons.KeyRound, replaceSecret),
+	objects = append(objects, section.Row(section.Button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }), section.Button("integrations.replace_secret", icons.KeyRound, replaceSecret),
 		p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), protocol.DeleteWebhook.At(w.ID))))
-	test := button("integrations.test", icons.Send, func() { p.send(protocol.TestWebhook.At(w.ID), nil) })
+	test := section.Button("integrations.test", icons.Send, func() { p.send(protocol.TestWebhook.At(w.ID), nil) })
 	return p.layout(i18n.T("integrations.webhook"), []fyne.CanvasObject{test}, objects...)
 }
 
-func (p *pages) showWebhookSecret(secret string) {
+func (p *Pages) showWebhookSecret(secret string) {
 	p.showSecret(i18n.T("integrations.new_secret"), secret)
 }
 
 // openWebhookForm edits a webhook. For the zero webhook, it creates one.
-func (p *pages) openWebhookForm(old protocol.Webhook) {
+func (p *Pages) openWebhookForm(old protocol.Webhook) {
 	id, f := cmp.Or(old.ID, uuid.NewString()), form.New(p.host, "webhook", old.ID)
 	if old.ID == "" {
 		old.Events = protocol.WebhookEventTypes()

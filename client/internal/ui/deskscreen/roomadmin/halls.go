@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"fyne.io/fyne/v2"
 	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/org"
@@ -18,26 +18,32 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openHalls lists the office's halls.
-func (rp *Pages) openHalls() {
-	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.Halls, v.CanEditLists}, true }, func() fyne.CanvasObject {
-		v := rp.roster()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("halls.help"), widget.StyleSecondary)}
-		for _, h := range v.Halls {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: h.Name, Subtitle: i18n.T("halls.no_map"), ShowChevron: v.CanEditLists}
-			if h.Plan.Seats > 0 {
-				data.Subtitle = i18n.T("halls.map", i18n.FormatNumber(h.Plan.Seats))
+// Halls returns the table of the office's halls.
+func (rp *Pages) Halls() *section.View {
+	view := section.NewTable(func() any { return rp.roster().Halls }, rp.listHalls, func(id string) {
+		for _, h := range rp.roster().Halls {
+			if string(h.ID) == id {
+				rp.editHall(h)
 			}
-			var open func()
-			if v.CanEditLists {
-				open = func() { rp.editHall(h) }
-			}
-			objects = append(objects, widget.NewCard(data, open))
 		}
-		add := widget.NewButton(i18n.T("halls.add"), widget.ButtonFilled, func() { rp.editHall(roster.Hall{}) }).WithIcon(icons.Plus)
-		add.SetEnabled(v.CanEditLists)
-		return pane.FormLayout(i18n.T("halls.title"), rp.host.Back, widget.NewWrappingRow(theme.Gap, add), objects...)
 	})
+	view.Actions = func() section.Actions {
+		return section.Actions{Next: section.Action("halls.add", icons.Plus, func() { rp.editHall(roster.Hall{}) })}
+	}
+	return view
+}
+
+func (rp *Pages) listHalls() section.Listing {
+	l := section.Listing{Columns: []table.Column{section.Column("halls.name", 200, 1), section.Column("halls.map_column", 200, 1)},
+		Empty: widget.EmptyState(icons.MapPin, i18n.T("halls.title"), i18n.T("halls.help"), nil)}
+	for _, h := range rp.roster().Halls {
+		seats := table.Cell{Text: i18n.T("halls.no_map"), Color: theme.SecondaryTextColor}
+		if h.Plan.Seats > 0 {
+			seats = table.Cell{Text: i18n.T("halls.map", i18n.FormatNumber(h.Plan.Seats))}
+		}
+		l.Rows = append(l.Rows, table.Row{ID: string(h.ID), Cells: []table.Cell{{Text: h.Name}, seats}})
+	}
+	return l
 }
 
 // editHall opens the form for a hall, which is new if it has no ID.

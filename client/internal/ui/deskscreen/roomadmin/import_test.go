@@ -105,7 +105,7 @@ func FuzzParseTable(f *testing.F) {
 // The new PINs are shown once and can be copied.
 func TestImportPeopleFromPastedTable(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.paste_people"))
 		pasteSampleTable(b)
 		if !b.ShowsText(i18n.T("desk.paste_known")) {
@@ -146,7 +146,7 @@ func TestImportPrintsPINSlips(t *testing.T) {
 			printed = pdf
 			done(nil)
 		}
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.paste_people"))
 		findPasteField(b).SetText("Vũ Thị Mai\tTrưởng phòng\n")
 		b.PressButton(i18n.N("desk.paste_add", 1))
@@ -173,7 +173,7 @@ func TestImportPrintsPINSlips(t *testing.T) {
 func TestImportUpdatesContacts(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.paste_people"))
 		findPasteField(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
 		b.PressButton(i18n.N("desk.paste_reach", 1))

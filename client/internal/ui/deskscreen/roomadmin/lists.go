@@ -8,11 +8,13 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
@@ -35,18 +37,20 @@ func isListCustomised(v admin.PeopleView, list roster.ListName) bool {
 	return ok
 }
 
-// OpenSuggestionLists shows the room's lists of values that form fields offer as suggestions.
-func (rp *Pages) OpenSuggestionLists() {
-	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEditLists}, true }, func() fyne.CanvasObject {
+// SuggestionLists returns the table of the room's lists of values that form fields offer as suggestions.
+func (rp *Pages) SuggestionLists() *section.View {
+	return rp.withHistory(section.NewTable(func() any { return rp.roster().SuggestionLists }, func() section.Listing {
+		l := section.Listing{Notes: []fyne.CanvasObject{section.Note(i18n.T("lists.help"))},
+			Columns: []table.Column{section.Column("lists.title", 170, 0), section.Column("schedule.state", 220, 0), section.Column("lists.entry", 200, 1)}}
+		l.Columns[2].WideOnly = true
 		v := rp.roster()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: suggestionListTitle(list), Subtitle: suggestionListSummary(v, list), ShowChevron: true},
-				func() { rp.openSuggestionList(list) }))
+			first := v.SuggestionEntries(list)
+			l.Rows = append(l.Rows, table.Row{ID: string(list), Cells: []table.Cell{{Text: suggestionListTitle(list)},
+				{Text: suggestionListSummary(v, list)}, {Text: strings.Join(first[:min(len(first), 6)], "; ")}}})
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: i18n.T("halls.title"), ShowChevron: true}, rp.openHalls))
-		return pane.FormLayout(i18n.T("lists.title"), rp.host.Back, nil, objects...)
-	})
+		return l
+	}, func(id string) { rp.openSuggestionList(roster.ListName(id)) }))
 }
 
 // openSuggestionList shows the entries of a suggestion list. Tapping an entry opens it for editing. The user can move
@@ -57,7 +61,7 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 	rows.OnMove = func(entry string, to sortable.DropTarget) {
 		rp.moveSuggestion(list, entry, to.BeforeID, rp.history.showRefusal)
 	}
-	rp.pushPageWithModel(func() (any, bool) {
+	rp.pushPanel(func() (any, bool) {
 		v := rp.roster()
 		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))

@@ -27,7 +27,7 @@ func TestEditSuggestionList(t *testing.T) {
 			b.Fake.PendingCallbacks[steps](nil)
 			steps++
 		}
-		b.UI.OpenSuggestionLists()
+		b.UI.SuggestionLists().Push(b.Host, i18n.T("lists.title"))
 		b.TapCard(i18n.T("lists.meetings"))
 		b.PressButton(i18n.T("lists.add"))
 		b.TextFieldAt(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")

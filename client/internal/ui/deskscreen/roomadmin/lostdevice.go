@@ -27,7 +27,7 @@ func (rp *Pages) openLostDevice(person meeting.PersonID) {
 	l := &lostDevicePage{pages: rp, person: person, component: pane.NewSpaceFillingComponent()}
 	l.devices.Load(rp.host, protocol.ListPersonDevices.At(string(person)), nil)
 	l.refresh()
-	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
+	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh, IsPanel: true})
 }
 
 func (l *lostDevicePage) refresh() bool {

@@ -5,7 +5,6 @@ package roomadmin
 import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/signinlog"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -23,7 +22,7 @@ type AgendaService interface{ Meetings() agenda.MeetingsView }
 
 // RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
-	signinlog.Service
+	People() admin.PeopleView
 	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.BulkPINChangeProgress))

@@ -117,7 +117,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		return true
 	}
 	refresh()
-	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh})
+	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh, IsPanel: true})
 	rp.services.RoomAdmin.SetPINs(people, deskui.GeneratePIN, onProgress)
 }
 

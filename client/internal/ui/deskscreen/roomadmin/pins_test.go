@@ -22,7 +22,7 @@ func TestBulkPINReset(t *testing.T) {
 			kept = data
 			done(nil)
 		}
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("pins.title"))
 		if len(matchingLabels(b, "Đỗ Thị Lan")) > 0 {
 			t.Error("the user's own PIN can be reset")
@@ -81,7 +81,7 @@ func TestPINIsNotStoredInDraft(t *testing.T) {
 // Resetting a forgotten PIN takes one tap.
 func TestResetPIN(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.TapCard("Lê Thu Hà")
 		b.PressButton(i18n.T("desk.new_pin"))
 		var pin string

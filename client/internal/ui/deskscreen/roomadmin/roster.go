@@ -22,7 +22,7 @@ import (
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
 	rp.fetchContacts(func(error) {})
-	rp.pushPageWithModel(func() (any, bool) {
+	rp.pushPanel(func() (any, bool) {
 		p, ok := rp.roster().Person(id)
 		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id]}, ok
 	}, func() fyne.CanvasObject {
@@ -180,8 +180,8 @@ func (rp *Pages) showAdmissionCode(name, code string) {
 	deskui.ShowPINOrAdmissionCode(rp.host, i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
 }
 
-// editRoomName opens the autosaving form for the room's name.
-func (rp *Pages) editRoomName() {
+// EditRoomName opens the autosaving form for the room's name.
+func (rp *Pages) EditRoomName() {
 	f := form.New(rp.host, "room")
 	now := func() (string, bool) { return rp.roster().RoomName, true }
 	name, _ := now()

@@ -20,7 +20,7 @@ import (
 func TestPersonFormEditsContactDetails(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"hung": {Mail: "hung@hailam.vn", Phone: "0912345678"}}
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.TapCard("Đỗ Văn Hưng")
 		if !b.ShowsText("hung@hailam.vn") {
 			t.Error("the person's page does not show the contact details")
@@ -38,7 +38,7 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.ErrToReturn = device.NewError("network")
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.TapCard("Đỗ Văn Hưng")
 		b.PressButton(i18n.T("common.edit"))
 		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 4 {
@@ -55,7 +55,7 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 // everything is saved. One undo reverts all changes made in the form.
 func TestRosterFormAutosaves(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.TapCard("Đỗ Văn Hưng")
 		b.PressButton(i18n.T("common.edit"))
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
@@ -114,7 +114,7 @@ func TestConcurrentRosterEdits(t *testing.T) {
 
 func TestRoster(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.add_person"))
 		b.TextFieldAt(0).SetText("Vũ Thị Mai")
 		b.TextFieldAt(1).SetText("Giám đốc")
@@ -143,7 +143,7 @@ func TestRoster(t *testing.T) {
 
 func TestEditRosterPerson(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.TextFieldAt(0).SetText("do van hung")
 		if n := uitest.CountWholeTableRows(b.Canvas); n != 1 {
 			t.Fatalf("%d people found", n)
@@ -172,7 +172,7 @@ func TestEditRosterPerson(t *testing.T) {
 
 func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.add_person"))
 		b.TextFieldAt(0).SetText("Vũ Thị Mai")
 		b.PressButton(i18n.T("common.add"))
@@ -190,7 +190,7 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 
 func TestProjectorCannotBeRoomAdmin(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.PressButton(i18n.T("desk.add_person"))
 		if !b.ShowsText(i18n.T("desk.room_secretary_help")) {
 			t.Fatal("a person is not offered admin rights")

@@ -10,13 +10,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/deskui"
-	"phonghop/client/internal/ui/deskscreen/signinlog"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
@@ -24,17 +20,14 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // rosterPage is the table of the room's people. An administrator edits it in place.
 type rosterPage struct {
 	*Pages
-	search *input.TextField
-	order  *input.Choice
-	table  *table.Table
-	scroll *widget.Scroll
-	// rows has no content; it only tracks whether the table's data has changed.
-	page, rows, footer *pane.Component
+	view  *section.View
+	table *table.Table
 	// pendingEdits are sent one at a time, because each request replaces all fields of a person.
 	pendingEdits []profileEdit
 	editCount    int // changes whenever pendingEdits does
@@ -46,107 +39,57 @@ type profileEdit struct {
 	apply  func(*profile)
 }
 
-// OpenRoster opens the page that lists the room's people.
-func (rp *Pages) OpenRoster() {
-	x := &rosterPage{Pages: rp, search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(rosterColumns()...), scroll: pane.NewScroll(),
-		page: pane.NewSpaceFillingComponent(), rows: pane.NewComponent(), footer: pane.NewComponent()}
-	x.order = input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, func(int) { x.refresh() })
-	x.search.OnCancelled = rp.host.Back
-	x.search.OnChanged = func(string) { x.refresh() }
-	x.search.OnWheel(x.scroll.Scrolled)
-	x.table.SetParentScroll(x.scroll)
-	rp.pushPage(x.page.Object(), x.refresh)
+// Roster returns the table of the room's people.
+func (rp *Pages) Roster() *section.View {
+	x := &rosterPage{Pages: rp}
+	x.view = rp.withHistory(section.NewTable(x.model, x.list, nil))
+	x.table, x.view.Actions = x.view.Register.Table, x.actions
 	if rp.roster().CanEdit {
 		rp.fetchContacts(func(error) {}) // without them, the two columns stay empty and read-only
 	}
+	return x.view
 }
 
-func rosterColumns() []table.Column {
-	return []table.Column{
-		{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 3},
-		{Title: i18n.T("desk.person_position"), Width: 140, Stretch: 5},
-		{Title: i18n.T("desk.person_unit"), Width: 120, Stretch: 6},
-		{Title: i18n.T("roster.mail"), Width: 190, Stretch: 1, WideOnly: true},
-		{Title: i18n.T("roster.phone"), Width: 125, WideOnly: true},
-		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true},
-		{Title: i18n.T("roster.rights"), Width: 115, Stretch: 1.5},
-	}
-}
-
-func (x *rosterPage) refresh() bool {
+func (x *rosterPage) model() any {
 	v := x.roster()
-	link := agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
-	v.Status = agenda.Status{}
-	changed := x.rows.RebuildIfChanged([]any{v, x.search.Text(), x.order.Selected(), x.contactsVersion, x.editCount}, func() fyne.CanvasObject { return x.updateTable(v) })
-	changed = x.footer.RebuildIfChanged([]any{x.table.Selection(), link}, func() fyne.CanvasObject { return x.buildFooter(link) }) || changed
-	if !x.page.RebuildIfChanged([]any{v.RoomName, v.CanEdit, x.history.buttonsModel()}, func() fyne.CanvasObject { return x.build(v) }) && changed {
-		x.page.Object().Refresh()
-	}
-	return true
+	return []any{v.People, v.Locked, v.CanEdit, x.contactsVersion, x.editCount}
 }
 
-func (x *rosterPage) build(v admin.PeopleView) fyne.CanvasObject {
-	button := func(key string, kind widget.ButtonKind, icon icons.Name, onTapped func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, x.afterCommit(onTapped)).WithIcon(icon)
+func (x *rosterPage) actions() (a section.Actions) {
+	if !x.roster().CanEdit {
+		return a
 	}
-	return pane.NewResponsive(func(wide bool) fyne.CanvasObject {
-		tools := []fyne.CanvasObject{x.search, x.order}
-		var trailing []fyne.CanvasObject
-		if v.CanEdit {
-			tools = append(tools, button("desk.add_person", widget.ButtonFilled, icons.Plus, x.addToRoster),
-				button("desk.paste_people", widget.ButtonTinted, icons.Copy, x.OpenPeopleImportPage),
-				button("pins.title", widget.ButtonTinted, icons.KeyRound, x.openPINReset))
-			rare := append(x.history.buttons(), button("desk.name_room", widget.ButtonPlain, icons.Pencil, x.editRoomName),
-				button("sign_ins.title", widget.ButtonPlain, icons.LogIn, func() { signinlog.Open(x.host, x.services.RoomAdmin) }))
-			if wide { // in the top bar, they leave more height for the rows
-				trailing = rare
-			} else {
-				tools = append(tools, rare...)
-			}
-		}
-		pane.SetScrollContent(x.scroll, widget.WithPadding(16, 8, widget.Column(8, widget.Row(8, 0, tools...), x.table, x.rows.Object())))
-		top := widget.NewTopBar(i18n.T("common.back"), x.afterCommit(x.host.Back), i18n.JoinWithDots(i18n.T("desk.roster"), v.RoomName), trailing...)
-		return widget.NewTopMiddleBottomLayout(top, x.scroll, x.footer.Object())
-	})
+	a.Next = section.Action("desk.add_person", icons.Plus, x.addToRoster)
+	a.Buttons = []widget.MenuItem{section.Action("desk.paste_people", icons.Copy, x.OpenPeopleImportPage),
+		section.Action("pins.title", icons.KeyRound, x.openPINReset)}
+	if len(x.history.undoStack) > 0 {
+		a.Menu = append(a.Menu, section.Action("common.undo", icons.Undo2, x.history.undo))
+	}
+	if len(x.history.redoStack) > 0 {
+		a.Menu = append(a.Menu, section.Action("common.redo", icons.Redo2, x.history.redo))
+	}
+	return a
 }
 
-// afterCommit returns a function that saves an open cell editor and then calls leave, unless the typed text is invalid.
-func (x *rosterPage) afterCommit(leave func()) func() {
-	return func() {
-		if x.table.CommitEdit() {
-			leave()
-		}
-	}
-}
-
-// updateTable fills the table, and returns the message to show below it, or nil.
-func (x *rosterPage) updateTable(v admin.PeopleView) fyne.CanvasObject {
-	people := v.People
-	if x.order.Selected() == 1 {
-		people = sortByGivenName(people)
-	}
-	found := deskui.SearchPeople(people, x.search.Text())
-	rows := make([]table.Row, len(found))
-	for i, p := range found {
-		rows[i] = table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
+func (x *rosterPage) list() section.Listing {
+	v := x.roster()
+	l := section.Listing{Empty: widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil), Columns: []table.Column{
+		section.Whole("desk.person_name", 190, 2), section.Column("desk.person_position", 130, 5), section.Filter("desk.person_unit", 120, 6),
+		{Title: i18n.T("roster.mail"), Width: 170, Stretch: 1, WideOnly: true}, {Title: i18n.T("roster.phone"), Width: 125, WideOnly: true},
+		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Filter("roster.rights", 135, 1)}}
+	for _, p := range v.People {
+		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
 		if v.Locked[p.ID] {
-			rows[i].Cells[0].Text, rows[i].Cells[0].Icon = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked")), icons.Lock
+			row.Cells[0].Text, row.Cells[0].Icon = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked")), icons.Lock
 		}
+		l.Rows = append(l.Rows, row)
 	}
-	x.table.OnSelectionChanged, x.table.OnActivated, x.table.OnDelete = nil, nil, nil
+	x.table.OnSelectionChanged, x.table.OnActivated, x.table.OnDelete, x.table.Menu = nil, nil, nil, nil
 	if v.CanEdit {
-		x.table.OnSelectionChanged, x.table.OnDelete = func() { x.refresh() }, x.confirmRemoval
+		x.table.OnSelectionChanged, x.table.OnDelete, x.table.Menu = x.showSelectionActions, x.confirmRemoval, x.menu
 		x.table.OnActivated = func(id string) { x.openPerson(meeting.PersonID(id)) }
 	}
-	x.table.SetColumns(rosterColumns()...)
-	x.table.SetRows(rows)
-	switch {
-	case len(people) == 0:
-		return widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil)
-	case len(found) == 0:
-		return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
-	}
-	return nil
+	return l
 }
 
 // cells returns a person's cells, with the pending edits applied.
@@ -172,7 +115,7 @@ func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
 	}
 	hasContact := x.contactsByPerson != nil && !row.IsProjector
 	return []table.Cell{
-		{Text: p.person.Name, Bold: true, Color: map[bool]fyne.ThemeColorName{true: theme.AccentColor}[canEdit]},
+		{Text: p.person.Name, SortKey: text.NameSortKey(p.person.Name), Color: map[bool]fyne.ThemeColorName{true: theme.AccentColor}[canEdit]},
 		editable(p.person.Position, true, setPosition), editable(p.person.Unit, true, setUnit),
 		editable(p.contact.Mail, hasContact, setMail), editable(p.contact.Phone, hasContact, setPhone),
 		editable(formatSortOrder(p.person.Order), true, setSortOrder), x.rightsCell(p.person, canEdit),
@@ -183,7 +126,7 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 	if p.Kind == roster.KindProjector {
 		return table.Cell{Text: i18n.T("role.projector"), Color: theme.SecondaryTextColor}
 	}
-	cell := table.Cell{Text: describeRoles(p.HeldRoles()), Bold: p.HasAnyRole()}
+	cell := table.Cell{Text: describeRoles(p.HeldRoles())}
 	if canEdit {
 		choices := [][]roster.Role{nil, roster.SetupRoles(), {roster.Administrator}, {roster.Secretary}, {roster.Auditor}, {roster.Leader}}
 		for _, roles := range choices {
@@ -244,7 +187,7 @@ func (x *rosterPage) edit(person meeting.PersonID, apply func(*profile)) {
 	if len(x.pendingEdits) == 1 {
 		x.sendNextEdit()
 	}
-	x.refresh()
+	x.view.Refresh()
 }
 
 // sendNextEdit sends the oldest pending edit as an undoable step. If it is refused, the table shows the old value again.
@@ -271,23 +214,35 @@ func (x *rosterPage) sendNextEdit() {
 	}
 }
 
-// buildFooter returns the connection banners and the actions for the selected people, or nil.
-func (x *rosterPage) buildFooter(link agenda.Status) fyne.CanvasObject {
-	objects := deskui.ConnectionBanners(link)
-	if ids := x.table.Selection(); len(ids) > 0 {
-		unit := widget.NewButton(i18n.T("roster.set_unit"), widget.ButtonTinted, nil).WithIcon(icons.ChevronDown)
-		unit.OnTapped = func() { x.chooseUnit(unit, ids) }
-		pins := widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonTinted, nil).WithIcon(icons.KeyRound)
-		others := slices.DeleteFunc(personIDs(ids), func(id meeting.PersonID) bool { return id == x.services.Agenda.Meetings().Me.ID })
-		pins.OnTapped = func() { x.confirmPINReset(others, func() { x.table.SetSelection(); x.refresh() }) }
-		pins.SetEnabled(len(others) > 0) // users change their own PIN in the settings
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewText(i18n.T("table.selected", i18n.FormatNumber(len(ids))), widget.StyleStrong), pins, unit,
-			widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() { x.confirmRemoval(ids) }).WithIcon(icons.Trash2)))
+// menu returns the actions on some people.
+func (x *rosterPage) menu(ids []string) (items []widget.MenuItem) {
+	// Users change their own PIN in the settings.
+	others := slices.DeleteFunc(personIDs(ids), func(id meeting.PersonID) bool { return id == x.services.Agenda.Meetings().Me.ID })
+	if len(others) > 0 {
+		items = append(items, section.Action("desk.new_pin", icons.KeyRound, func() { x.confirmPINReset(others, x.clearSelection) }))
 	}
-	if len(objects) == 0 {
-		return nil
+	return append(items, section.Action("common.remove", icons.Trash2, func() { x.confirmRemoval(ids) }))
+}
+
+func (x *rosterPage) clearSelection() {
+	x.table.SetSelection()
+	x.showSelectionActions()
+}
+
+// showSelectionActions offers the actions on the selected people above the table.
+func (x *rosterPage) showSelectionActions() {
+	if len(x.table.Selection()) == 0 {
+		x.view.Register.SetActions()
+		return
 	}
-	return widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.Column(8, objects...)))
+	var button *widget.Button
+	button = widget.NewButton(i18n.T("table.selected", i18n.FormatNumber(len(x.table.Selection()))), widget.ButtonTinted, func() {
+		if ids, c := x.table.Selection(), pane.CanvasOf(button); len(ids) > 0 && c != nil {
+			move := section.Action("roster.set_unit", icons.ListIndent, func() { x.chooseUnit(button, ids) })
+			widget.ShowMenu(c, append([]widget.MenuItem{move}, x.menu(ids)...)...)
+		}
+	}).WithIcon(icons.ChevronDown)
+	x.view.Register.SetActions(button)
 }
 
 func personIDs(rowIDs []string) []meeting.PersonID {
@@ -329,6 +284,8 @@ func (x *rosterPage) remove(people []meeting.PersonID) {
 	x.host.Send(protocol.RemovePerson.At(string(people[0])).Call, func(err error) {
 		if x.history.showRefusal(err); err == nil && len(people) > 1 {
 			x.remove(people[1:])
+		} else if err == nil {
+			x.clearSelection()
 		}
 		x.host.Refresh()
 	})

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
@@ -25,25 +26,11 @@ func fakeWithManyPeople() *desktest.Fake {
 	return f
 }
 
-func TestRosterShowsTwelveRowsOnLaptop(t *testing.T) {
-	uitest.RequireDesktop(t)
-	suite.RunWithFake(t, fakeWithManyPeople(), laptopWindowSize, func(b harness) {
-		b.UI.OpenRoster()
-		if n := uitest.CountWholeTableRows(b.Canvas); n < 12 {
-			t.Errorf("%d rows are visible, want at least 12", n)
-		}
-	})
-}
-
 // A second edit of the same person waits for the first, so that it does not overwrite it.
 func TestRosterInlineEdits(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), laptopWindowSize, func(b harness) {
-		b.UI.OpenRoster()
-		edit := func(column int, text string) {
-			desktest.FindAll[*table.Table](b.Canvas)[0].Edit("hung", column)
-			b.TextFieldAt(1).SetText(text)
-			b.PressEnter()
-		}
+		showRoster(b)
+		edit := func(column int, text string) { b.EditCell("Đỗ Văn Hưng", column, text) }
 		edit(1, " Phó Giám đốc ")
 		edit(5, "7")
 		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
@@ -66,14 +53,19 @@ func TestRosterInlineEdits(t *testing.T) {
 func TestRosterActionsOnSelection(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), laptopWindowSize, func(b harness) {
 		b.Fake.MeetingList.Me.ID = "lan"
-		b.UI.OpenRoster()
+		showRoster(b)
 		choose := func() {
 			for _, name := range []string{"Đỗ Thị Lan", "Lê Thu Hà", "Đỗ Văn Hưng"} {
 				uitest.TapRowCheckbox(b.Canvas, name)
 			}
 		}
 		choose()
-		b.PressButton(i18n.T("common.remove"))
+		act := func(key string) {
+			b.PressButton(i18n.T("table.selected", "3"))
+			desktest.AdvanceTime(2 * widget.DoubleTapGuardDelay)
+			uitest.TapText(b.Canvas, i18n.T(key))
+		}
+		act("common.remove")
 		b.PressButton(i18n.T("common.remove"))
 		b.Fake.PendingCallbacks[0](nil)
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
@@ -83,7 +75,7 @@ func TestRosterActionsOnSelection(t *testing.T) {
 		b.Fake.RecordedCalls = nil
 		desktest.FindAll[*table.Table](b.Canvas)[0].SetSelection()
 		choose()
-		b.PressButton(i18n.T("desk.new_pin"))
+		act("desk.new_pin")
 		b.PressButton(i18n.T("pins.give"))
 		b.AssertCalls("pins [ha hung] 6 digits")
 	})

@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -19,18 +18,12 @@ func TestScreenshots(t *testing.T) {
 		b.Fake.PeopleOfOtherRooms = samplePeopleOfOtherRooms()
 		typeNewPersonName(b, "Nguyễn")
 	})
-	suite.TakeScreenshot(t, "roster", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenRoster() })
+	suite.TakeScreenshot(t, "roster", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showRoster)
 	suite.TakeScreenshot(t, "roster-selection", fakeWithManyPeople, laptopWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		uitest.TapRowCheckbox(b.Canvas, "Lê Thu Hà")
 	})
-	suite.TakeScreenshot(t, "roster-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.OpenRoster() })
-	suite.TakeScreenshot(t, "roster-by-name", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
-		b.UI.OpenRoster()
-		c := desktest.FindAll[*input.Choice](b.Canvas)[0]
-		c.SetSelected(1)
-		c.OnSelected(1)
-	})
+	suite.TakeScreenshot(t, "roster-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, showRoster)
 	suite.TakeScreenshot(t, "pins-choose", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openPINReset() })
 	suite.TakeScreenshot(t, "pins-done-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) {
 		b.Host.Save = func(string, []byte, func(error)) {}
@@ -38,11 +31,11 @@ func TestScreenshots(t *testing.T) {
 		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 2, TotalCount: 3, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte{1}})
 	})
-	suite.TakeScreenshot(t, "lists", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenSuggestionLists() })
+	suite.TakeScreenshot(t, "lists", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.SuggestionLists().Push(b.Host, i18n.T("lists.title")) })
 	suite.TakeScreenshot(t, "list-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) { b.UI.openSuggestionList(roster.ListOfPositions) })
 	suite.TakeScreenshot(t, "list-changed-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { showReorderedList(b) })
 	suite.TakeScreenshot(t, "roster-changed-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) {
-		b.UI.OpenRoster()
+		showRoster(b)
 		b.UI.history.record(&undoStep{description: i18n.T("desk.did_room_person", "Đỗ Văn Hưng")})
 		b.Host.Refresh()
 	})
@@ -60,7 +53,7 @@ func TestScreenshots(t *testing.T) {
 
 func TestPagesFitSmallPhone(t *testing.T) {
 	suite.AssertFitsPhone(t, map[string]func(harness){
-		"roster":        func(b harness) { b.UI.OpenRoster() },
+		"roster":        showRoster,
 		"add to roster": func(b harness) { b.UI.addToRoster() },
 		"PIN":           func(b harness) { deskui.ShowPIN(b.Host, "Lê Thu Hà", "480217") },
 	})
@@ -68,7 +61,7 @@ func TestPagesFitSmallPhone(t *testing.T) {
 
 func TestExtremeContentIsNotClipped(t *testing.T) {
 	suite.AssertNotClipped(t, map[string]func(harness){
-		"roster": func(b harness) { b.UI.OpenRoster() },
+		"roster": showRoster,
 		"person": func(b harness) { b.UI.openPerson("ha") },
 		"PIN":    func(b harness) { deskui.ShowPIN(b.Host, desktest.LongName, "480217") },
 	})

@@ -2,6 +2,7 @@ package roomadmin
 
 import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 )
 
@@ -11,3 +12,5 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	host := desktest.NewHost(f)
 	return New(host, Services{Agenda: f, RoomAdmin: f}), host
 })
+
+func showRoster(b harness) { b.UI.Roster().Push(b.Host, i18n.T("desk.roster")) }

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -117,12 +118,7 @@ func (r *undoHistory) footerModel() any {
 func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
 
 // buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
-func (r *undoHistory) buildFooter() fyne.CanvasObject {
-	if b := r.banners(); len(b) > 0 {
-		return widget.WithPadding(16, 8, widget.MaxWidth(680, widget.Column(8, b...)))
-	}
-	return nil
-}
+func (r *undoHistory) buildFooter() fyne.CanvasObject { return section.Footer(r.banners()...) }
 
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
@@ -157,31 +153,24 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
 }
 
-// pushPageWithModel is like pane.Host.Push, but adds the footer of the room's undo history.
-func (rp *Pages) pushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
-	part := pane.NewSpaceFillingComponent()
-	rp.pushPage(part.Object(), func() bool {
-		m, exists := model()
-		if exists {
-			part.RebuildIfChanged(m, build)
-		}
-		return exists
-	})
+// withHistory adds the footer and the shortcuts of the room's undo history to a view.
+func (rp *Pages) withHistory(view *section.View) *section.View {
+	view.Undo, view.Redo = rp.history.undo, rp.history.redo
+	return view.WithFooter(rp.history.footerModel, rp.history.buildFooter)
 }
 
-// pushPage shows a page that refreshes itself, with the footer of the room's undo history.
-func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
-	footer := pane.NewComponent()
-	whole := widget.NewTopMiddleBottomLayout(nil, page, footer.Object())
-	all := func() bool {
-		exists := refresh()
-		if footer.RebuildIfChanged(rp.history.footerModel(), rp.history.buildFooter) {
-			whole.Refresh()
+// pushPanel is like pane.Host.PushPanel, with the room's undo history.
+func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
+	var current any
+	view := rp.withHistory(&section.View{Tab: pane.NewTab(func() any { return current }, build)})
+	refresh := func() (exists bool) {
+		if current, exists = model(); exists {
+			view.Refresh()
 		}
 		return exists
 	}
-	if all() {
-		rp.host.Stack.Push(pane.Page{Object: whole, Refresh: all, Undo: rp.history.undo, Redo: rp.history.redo})
+	if refresh() {
+		rp.host.Stack.Push(pane.Page{Object: view.Object(), Refresh: refresh, Undo: view.Undo, Redo: view.Redo, IsPanel: true})
 	}
 }
 

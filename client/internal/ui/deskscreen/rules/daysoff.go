@@ -11,8 +11,10 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -24,29 +26,30 @@ import (
 // maxDaysTextLen is the maximum length of a list of days, in characters.
 const maxDaysTextLen = 1000
 
-// buildDaysOffCardsByYear returns one card for each year, showing that year's days off. Tapping a card opens the form
-// for the official decree that sets the year's holidays.
-func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
-	for _, y := range v.DaysOffByYear {
-		mark, source := icons.Calendar, y.OfficialNotice
-		switch {
-		case !y.DaysOffKnown:
-			mark, source = icons.TriangleAlert, i18n.T("days_off.unknown")
-		case !y.DaysOffEntered:
-			source = i18n.T("days_off.built")
+// DaysOff returns the table of each year's days off. A row opens the form for the year's official notice.
+func (rp *Pages) DaysOff() *section.View {
+	return section.NewTable(func() any { return rp.service.Rules().DaysOffByYear }, rp.listDaysOff, func(year string) {
+		for _, y := range rp.service.Rules().DaysOffByYear {
+			if strconv.Itoa(y.Year) == year {
+				rp.editDaysOff(y)
+			}
 		}
-		var open func()
-		if v.CanEdit {
-			open = func() { rp.editDaysOff(y) }
+	})
+}
+
+func (rp *Pages) listDaysOff() section.Listing {
+	l := section.Listing{Columns: []table.Column{section.Column("days_off.year_column", 80, 0), section.Whole("days_off.off", 220, 2),
+		section.Whole("days_off.worked", 160, 1), section.Whole("days_off.source", 220, 2)}}
+	for _, y := range rp.service.Rules().DaysOffByYear {
+		year, source := strconv.Itoa(y.Year), table.Cell{Text: y.OfficialNotice}
+		if !y.DaysOffKnown {
+			source = table.Cell{Text: i18n.T("days_off.unknown"), Icon: icons.TriangleAlert, Color: theme.NoticeColor}
+		} else if !y.DaysOffEntered {
+			source = table.Cell{Text: i18n.T("days_off.built"), Color: theme.SecondaryTextColor}
 		}
-		lines := i18n.Join("\n", source, i18n.T("days_off.off_are", formatDays(y.DatesOff)))
-		if len(y.ExtraWorkingDates) > 0 {
-			lines = i18n.Join("\n", lines, i18n.T("days_off.worked_are", formatDays(y.ExtraWorkingDates)))
-		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, ShowChevron: v.CanEdit}, open))
+		l.Rows = append(l.Rows, table.Row{ID: year, Cells: []table.Cell{{Text: year}, {Text: formatDays(y.DatesOff)}, {Text: formatDays(y.ExtraWorkingDates)}, source}})
 	}
-	return objects
+	return l
 }
 
 // editDaysOff opens the form for entering the days off that a year's official holiday decree sets. The form is

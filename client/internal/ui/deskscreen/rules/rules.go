@@ -12,13 +12,12 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -42,41 +41,48 @@ type Pages struct {
 // New creates the pages.
 func New(host *pane.Host, service Service) *Pages { return &Pages{host: host, service: service} }
 
-// Open lists the committee's own voting rules, the days off of each year and the built-in rules.
-func (rp *Pages) Open() {
-	model := func() (any, bool) {
-		v := rp.service.Rules()
-		v.Status = agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
-		return v, true
+// Open shows the voting rules as a page of their own.
+func (rp *Pages) Open() { rp.VotingRules().Push(rp.host, i18n.T("rules.title")) }
+
+// VotingRules returns the table of the committee's own voting rules and the built-in ones.
+func (rp *Pages) VotingRules() *section.View {
+	view := section.NewTable(func() any { return rp.service.Rules().CustomRules }, rp.listRules, rp.openRule)
+	view.Actions = func() (a section.Actions) {
+		if rp.service.Rules().CanEdit {
+			a.Next = section.Action("rules.add", icons.Plus, func() { rp.editRule(defaultRule()) })
+		}
+		return a
 	}
-	rp.host.Push(model, func() fyne.CanvasObject {
-		v := rp.service.Rules()
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("rules.help"), widget.StyleSecondary)}
-		if v.CanEdit {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.ButtonFilled, func() { rp.editRule(defaultRule()) }).WithIcon(icons.Plus)))
-		}
-		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-		if len(v.CustomRules) == 0 {
-			objects = append(objects, widget.NewText(i18n.T("rules.none"), widget.StyleBody))
-		}
-		for _, r := range v.CustomRules {
-			var open func()
-			if v.CanEdit {
-				open = func() { rp.openRule(r.Rule.ID) }
-			}
-			objects = append(objects, widget.NewCard(ruleCard(r, v.CanEdit), open))
-		}
-		objects = append(objects, rp.buildDaysOffCardsByYear(v)...)
-		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-		for _, r := range v.BuiltInRules {
-			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
-		}
-		return pane.FormLayout(i18n.T("rules.title"), rp.host.Back, pane.FooterWithNotices(nil, deskui.ConnectionBanners(v.Status)...), objects...)
-	})
+	return view
 }
 
-func ruleCard(r admin.RuleRow, tappable bool) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(translatePhrase(r.Name)), Subtitle: i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
+// allRules returns the rules by the ID of their row, and these IDs in order. A built-in rule has no ID of its own.
+func (rp *Pages) allRules() (byID map[string]admin.RuleRow, ids []string) {
+	v := rp.service.Rules()
+	byID = map[string]admin.RuleRow{}
+	for i, r := range slices.Concat(v.CustomRules, v.BuiltInRules) {
+		id := cmp.Or(string(r.Rule.ID), "built-in "+strconv.Itoa(i-len(v.CustomRules)))
+		byID[id], ids = r, append(ids, id)
+	}
+	return byID, ids
+}
+
+func (rp *Pages) listRules() section.Listing {
+	l := section.Listing{Columns: []table.Column{section.Whole("rules.name", 220, 2), section.Whole("rules.need", 200, 2), section.Column("rules.source", 200, 2),
+		section.Filter("audit.topic", 190, 0)}}
+	byID, ids := rp.allRules()
+	for _, id := range ids {
+		r, origin := byID[id], table.ChipCell(i18n.T("rules.own"), widget.ChipPositive)
+		if r.Rule.ID == "" {
+			origin = table.Cell{Text: i18n.T("rules.built"), Color: theme.SecondaryTextColor}
+		}
+		l.Rows = append(l.Rows, table.Row{ID: id, Cells: []table.Cell{{Text: upperFirst(translatePhrase(r.Name))},
+			{Text: upperFirst(translatePhrase(r.Threshold))}, {Text: translatePhrase(r.SourceCitation)}, origin}})
+	}
+	if len(rp.service.Rules().CustomRules) == 0 {
+		l.Notes = append(l.Notes, section.Note(i18n.T("rules.help")))
+	}
+	return l
 }
 
 // ruleExamplesText returns examples, with concrete numbers, of how many votes a voting rule requires.
@@ -97,49 +103,18 @@ func defaultRule() roster.Rule {
 	return roster.Rule{Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, Quorum: roster.Fraction{Num: 2, Den: 3}}
 }
 
-func (rp *Pages) findRule(id roster.RuleID) (admin.RuleRow, bool) {
-	all := rp.service.Rules().CustomRules
-	at := slices.IndexFunc(all, func(r admin.RuleRow) bool { return r.Rule.ID == id })
-	if at < 0 {
-		return admin.RuleRow{}, false
+// openRule opens the form of one of the committee's rules. Another rule is only shown.
+func (rp *Pages) openRule(rowID string) {
+	byID, _ := rp.allRules()
+	r := byID[rowID]
+	if r.Rule.ID != "" && rp.service.Rules().CanEdit {
+		rp.editRule(r.Rule)
+		return
 	}
-	return all[at], true
-}
-
-// openRule shows one of the committee's rules with its actions.
-func (rp *Pages) openRule(id roster.RuleID) {
-	failure := pane.NewComponent()
-	rp.host.Push(func() (any, bool) { r, ok := rp.findRule(id); return r, ok }, func() fyne.CanvasObject {
-		r, _ := rp.findRule(id)
-		onResult := rp.host.Lifecycle.MainThreadCallback(func(err error) {
-			failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
-				if err == nil {
-					return nil
-				}
-				return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
-			})
-			rp.host.Stack.Object().Refresh()
-			rp.host.Refresh()
-		})
-		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(translatePhrase(r.SourceCitation), widget.StyleBody),
-			widget.NewText(upperFirst(translatePhrase(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieRuleTranslationKey(r.Rule.Tie)), widget.StyleBody)}
-		if r.Rule.RecusedLeaveBase {
-			lines = append(lines, widget.NewText(i18n.T("rules.recused_leave_base"), widget.StyleBody))
-		}
-		if r.Rule.SilenceIsConsent {
-			lines = append(lines, widget.NewText(i18n.T("rules.silence_is_consent"), widget.StyleBody))
-		}
-		if r.Rule.StandIns {
-			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
-		}
-		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
-				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), HelpText: i18n.T("rules.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-					func() { rp.service.RemoveRule(id, onResult) })
-			}).WithIcon(icons.Trash2))
-		return pane.FormLayout(i18n.T("rules.own"), rp.host.Back, nil, lines...)
-	})
+	facts := section.Facts("rules.name", upperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
+		"rules.need", upperFirst(translatePhrase(r.Threshold)))
+	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, section.Note(i18n.T("rules.example", ruleExamplesText(r))))
+	rp.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 
 // These are the choices offered in the rule form. The user can also type any other fraction.
@@ -149,13 +124,6 @@ var (
 	tieRules            = []string{roster.TieChairmanDecides, roster.TieFails, roster.TieUndecided}
 	zeroFraction        = roster.Fraction{}
 )
-
-func tieRuleTranslationKey(tie string) string {
-	if tie == roster.TieUndecided {
-		return "open"
-	}
-	return tie
-}
 
 // voteFractionField lets the user select a common fraction of the votes, such as 2/3, or type another one.
 type voteFractionField struct {
@@ -301,11 +269,16 @@ func (rp *Pages) editRule(r roster.Rule) {
 		rp.host.Send(protocol.SaveVotingRule.With(next, string(id)).Call, x.form.BeginRequest(nil))
 		return nil
 	}
-	title := "rules.add"
-	if r.ID != "" {
-		title = "rules.edit"
+	if r.ID == "" {
+		x.form.Open(i18n.T("rules.add"), i18n.T("common.save"), append([]fyne.CanvasObject{section.Note(i18n.T("rules.help"))}, x.objects()...)...)
+		return
 	}
-	x.form.Open(i18n.T(title), i18n.T("common.save"), x.objects()...)
+	remove := widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
+		ask := widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Name), HelpText: i18n.T("rules.remove_help"),
+			YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+		rp.host.Confirm(ask, func() { rp.service.RemoveRule(id, x.form.BeginRequest(nil)) })
+	}).WithIcon(icons.Trash2)
+	x.form.Open(i18n.T("rules.edit"), i18n.T("common.save"), append(x.objects(), section.Note(i18n.T("rules.version", r.Version)), section.Row(remove))...)
 }
 
 func upperFirst(s string) string {

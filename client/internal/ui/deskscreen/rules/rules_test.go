@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"testing"
 
 	"phonghop/client/internal/feature/admin"
@@ -95,4 +96,19 @@ func TestRuleRequiresLegalSource(t *testing.T) {
 	if len(r.RecordedCalls) != before {
 		t.Error("a rule without a name was sent")
 	}
+}
+
+func TestOnlyAnOwnRuleCanBeRemoved(t *testing.T) {
+	f := fakeWithRules()
+	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
+		b.UI.Open()
+		if b.UI.openRule("built-in 0"); slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("rules.remove")) {
+			t.Error("a built-in rule can be removed")
+		}
+		b.Host.Back()
+		b.TapCard(f.RoomRules.CustomRules[0].Rule.Name)
+		b.PressButton(i18n.T("rules.remove"))
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls("remove rule r-1")
+	})
 }

@@ -1,5 +1,5 @@
-// Package securityprofile is the administrator's page for the room's security profile, the approval of devices, the
-// administrator's own recovery codes and the account list. Open shows it.
+// Package securityprofile has two of the administrator's sections. Profile has the room's security profile, the
+// administrator's own recovery codes and the account list. Approvals lists the devices to approve.
 package securityprofile
 
 import (
@@ -11,16 +11,15 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -30,42 +29,43 @@ type Service interface {
 	SignInAgainToSetProfile(profile security.Profile)
 }
 
-// devicesPerBatch is how many more devices the page lists at a time.
-const devicesPerBatch = 30
-
 type page struct {
-	host    *pane.Host
-	service Service
-
-	settings     pane.Remote[protocol.Security]
-	devicesShown int
+	host     *pane.Host
+	service  Service
+	settings pane.Remote[protocol.Security]
 }
 
-// Open shows the page.
-func Open(h *pane.Host, service Service) { open(h, service) }
-
-func open(h *pane.Host, service Service) *page {
-	p := &page{host: h, service: service, devicesShown: devicesPerBatch}
+func newPage(h *pane.Host, service Service) *page {
+	p := &page{host: h, service: service}
 	p.send(protocol.GetSecurity.At())
-	h.Push(func() (any, bool) { return []int{p.settings.Revision, p.devicesShown}, true }, p.build)
 	return p
+}
+
+// Profile returns the section with the security profile.
+func Profile(h *pane.Host, service Service) *section.View {
+	p := newPage(h, service)
+	model := func() any { return p.settings.Revision }
+	return section.NewColumn(model, p.build).WithFooter(model, func() fyne.CanvasObject { return section.Footer(p.settings.Notices()...) })
+}
+
+// Approvals returns the table of the devices that wait for approval or have it.
+func Approvals(h *pane.Host, service Service) *section.View {
+	p := newPage(h, service)
+	view := section.NewRemoteTable(&p.settings, p.listDevices, nil)
+	view.Actions = func() section.Actions {
+		return section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, p.settings.Reload)}}
+	}
+	return view
 }
 
 // send sends a request whose reply is the new settings.
 func (p *page) send(r protocol.Request[protocol.Security]) { p.settings.Load(p.host, r, nil) }
 
-func (p *page) build() fyne.CanvasObject {
-	var objects []fyne.CanvasObject
-	if p.settings.IsLoaded {
-		pending := slices.IndexFunc(p.settings.Value.Devices, func(d protocol.DeviceApproval) bool { return d.Approved })
-		if pending < 0 {
-			pending = len(p.settings.Value.Devices)
-		}
-		objects = slices.Concat(p.deviceSection(i18n.T("security.pending"), i18n.T("security.pending_help"), p.settings.Value.Devices[:pending]), p.profileSection(),
-			p.accountSection(), p.deviceSection(i18n.T("security.approved"), i18n.T("security.approved_help"), p.settings.Value.Devices[pending:]))
+func (p *page) build() []fyne.CanvasObject {
+	if !p.settings.IsLoaded {
+		return nil
 	}
-	footer := row(button(i18n.T("common.reload"), icons.RefreshCw, p.settings.Reload))
-	return pane.FormLayout(i18n.T("security.title"), p.host.Back, pane.FooterWithNotices(footer, p.settings.Notices()...), objects...)
+	return slices.Concat(p.profileSection(), p.accountSection())
 }
 
 // profileTexts returns the name of a profile and the description of its rules.
@@ -81,14 +81,14 @@ func profileTexts(profile security.Profile) (name, help string) {
 }
 
 func (p *page) profileSection() []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{heading(i18n.T("security.profile"))}
+	var objects []fyne.CanvasObject
 	for _, profile := range security.Profiles() {
 		name, help := profileTexts(profile)
-		var action fyne.CanvasObject = widget.NewBanner(widget.BannerSuccess, i18n.T("security.current"), "", nil)
+		var action fyne.CanvasObject = widget.NewChip(i18n.T("security.current"), widget.ChipPositive)
 		if profile != p.settings.Value.Profile {
-			action = row(widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) }))
+			action = widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) })
 		}
-		objects = append(objects, widget.NewPanel(widget.Column(8, heading(name), widget.NewText(help, widget.StyleSecondary), action)))
+		objects = append(objects, widget.NewPanel(widget.Row(theme.Gap, 0, widget.Column(4, section.Heading(name), section.Note(help)), action)))
 	}
 	return objects
 }
@@ -113,15 +113,15 @@ func (p *page) confirm(title, help, yes string, onYes func()) {
 }
 
 func (p *page) accountSection() []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{heading(i18n.T("security.accounts"))}
+	objects := []fyne.CanvasObject{section.Heading(i18n.T("security.accounts"))}
 	if p.host.Save != nil {
-		objects = append(objects, row(button(i18n.T("security.save_accounts"), icons.Download, func() {
+		objects = append(objects, section.Row(section.Button("security.save_accounts", icons.Download, func() {
 			p.host.Download(protocol.ListAccounts.At().AsCSV(), i18n.T("account_list.file"), p.settings.ShowError)
 		})))
 	}
 	if p.settings.Value.SecondFactor {
 		objects = append(objects, widget.NewText(i18n.T("security.codes_left", p.settings.Value.RecoveryCodesLeft), widget.StyleSecondary),
-			row(button(i18n.T("security.new_codes"), icons.KeyRound, func() {
+			section.Row(section.Button("security.new_codes", icons.KeyRound, func() {
 				p.confirm(i18n.T("security.new_codes"), i18n.T("security.new_codes_help"), i18n.T("signin.continue"), func() {
 					p.settings.Load(p.host, protocol.ReplaceRecoveryCodes.At(), p.showRecoveryCodes)
 				})
@@ -135,49 +135,34 @@ func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
 	if p.settings.Value.RecoveryCodes = nil; codes == "" {
 		return
 	}
-	footer := row(widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back), button(i18n.T("integrations.copy"), icons.Copy, func() { input.CopyText(codes) }))
-	p.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("signin.recovery_codes"), p.host.Back, footer,
+	footer := section.Row(widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back), section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }))
+	p.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("signin.recovery_codes"), p.host.Back, footer,
 		widget.NewText(i18n.T("signin.recovery_codes_help"), widget.StyleBody), widget.NewPanel(widget.NewText(codes, widget.StyleBody.Centered())))})
 }
 
-// deviceSection lists devices. The default profile ignores approvals, so it shows none.
-func (p *page) deviceSection(title, help string, devices []protocol.DeviceApproval) []fyne.CanvasObject {
-	if len(devices) == 0 || p.settings.Value.Profile == security.Standard {
-		return nil
+// listDevices lists nothing in the default profile, which ignores approvals.
+func (p *page) listDevices() section.Listing {
+	l := section.Listing{Empty: widget.EmptyState(icons.Monitor, i18n.T("security.no_devices"), i18n.T("security.no_devices_help"), nil),
+		Columns: []table.Column{section.Column("sign_ins.device_id", 120, 0), section.Column("sign_ins.device", 140, 1), section.Whole("desk.column_name", 170, 1),
+			section.Column("sign_ins.when", 170, 0), section.Filter("schedule.state", 170, 0), {Width: 110}}}
+	if p.settings.Value.Profile == security.Standard {
+		return l
 	}
-	names := map[string]string{}
-	for _, person := range p.service.People().People {
-		names[string(person.ID)] = person.Name
-	}
-	objects := []fyne.CanvasObject{heading(title), widget.NewText(help, widget.StyleSecondary)}
-	for _, d := range devices[:min(len(devices), p.devicesShown)] {
-		label := display.JoinWithDots(d.Code, names[d.Person])
+	people := p.service.People()
+	for _, d := range p.settings.Value.Devices {
+		person, _ := people.Person(roster.PersonID(d.Person))
 		remove := func() { p.send(protocol.RejectDevice.At(d.ID)) }
-		buttons := row(widget.NewButton(i18n.T("security.approve"), widget.ButtonFilled, func() { p.send(protocol.ApproveDevice.At(d.ID)) }),
-			widget.NewButton(i18n.T("security.reject"), widget.ButtonTinted, remove))
+		state := table.Cell{Text: i18n.T("security.approve"), Icon: icons.Check, Color: theme.AccentColor, OnPress: func() { p.send(protocol.ApproveDevice.At(d.ID)) }}
+		refuse := table.Cell{Text: i18n.T("security.reject"), Color: theme.AccentColor, OnPress: remove}
 		if d.Approved {
-			buttons = row(widget.NewButton(i18n.T("security.withdraw"), widget.ButtonTinted, func() {
-				p.confirm(label, i18n.T("security.withdraw_help"), i18n.T("security.withdraw"), remove)
-			}))
+			state, refuse.Text = table.ChipCell(i18n.T("security.approved"), widget.ChipPositive), i18n.T("security.withdraw")
+			refuse.OnPress = func() {
+				p.confirm(i18n.JoinWithDots(d.Code, person.Name), i18n.T("security.withdraw_help"), refuse.Text, remove)
+			}
+		} else {
+			l.Notes = []fyne.CanvasObject{section.Note(i18n.T("security.pending_help"))}
 		}
-		objects = append(objects, widget.NewPanel(widget.Column(8, widget.NewText(label, widget.StyleBody),
-			widget.NewText(display.JoinWithDots(d.Name, datefmt.Date(d.Since.In(workday.VietnamTimeZone))), widget.StyleSecondary), buttons)))
+		l.Rows = append(l.Rows, table.Row{ID: d.ID, Cells: []table.Cell{{Text: d.Code}, {Text: d.Name}, {Text: person.Name}, section.TimeCell(d.Since), state, refuse}})
 	}
-	if len(devices) > p.devicesShown {
-		objects = append(objects, row(button(i18n.T("security.more"), icons.Plus, func() {
-			p.devicesShown += devicesPerBatch
-			p.host.Refresh()
-		})))
-	}
-	return objects
-}
-
-func heading(text string) fyne.CanvasObject { return widget.NewText(text, widget.StyleHeading) }
-
-func row(objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return widget.NewWrappingRow(theme.Gap, objects...)
-}
-
-func button(label string, icon icons.Name, onTapped func()) fyne.CanvasObject {
-	return widget.NewButton(label, widget.ButtonTinted, onTapped).WithIcon(icon)
+	return l
 }

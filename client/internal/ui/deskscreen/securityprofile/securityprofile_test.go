@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/uitest"
@@ -14,9 +15,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*page]
+type harness = desktest.Harness[*section.View]
 
-var suite = desktest.Suite[*page](func(f *desktest.Fake) (*page, *pane.Host) {
+var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
 	person, at := string(f.Roster.People[0].ID), desktest.SampleMeetingStartTime
 	f.SecuritySettings = protocol.Security{Profile: security.Level3, SecondFactor: true, RecoveryCodesLeft: 9, Devices: []protocol.DeviceApproval{
 		{ID: "new", Code: "3F9A61C0", Name: "Máy tính bảng 12", Person: person, Since: at},
@@ -24,17 +25,19 @@ var suite = desktest.Suite[*page](func(f *desktest.Fake) (*page, *pane.Host) {
 	}}
 	h := desktest.NewHost(f)
 	h.Save = func(_ string, _ []byte, done func(error)) { done(nil) }
-	return open(h, f), h
+	view := Approvals(h, f)
+	view.Push(h, i18n.T("security.approve"))
+	return view, h
 })
 
 func showStandard(b harness) {
 	b.Fake.SecuritySettings = protocol.Security{}
-	b.UI.settings.Reload()
+	Profile(b.Host, b.Fake).Push(b.Host, i18n.T("security.title"))
 }
 
 func TestApproveDevice(t *testing.T) {
 	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
-		b.PressButton(i18n.T("security.approve"))
+		b.PressCell("3F9A61C0", 4)
 		b.AssertCalls("PUT /v1/security/devices/new")
 	})
 }

@@ -1,16 +1,21 @@
+// Package serverstatus has the administrator's sections about the server: its devices, mail settings, backups, the
+// certificates that it trusts for signatures, and its log of errors.
 package serverstatus
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -46,93 +51,75 @@ func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string)
 	return out
 }
 
-func hasProblems(serverVersion string, d protocol.DeviceState) bool {
-	return len(deviceProblems(serverVersion, d)) > 0
+// Service is implemented by admin.RoomService.
+type Service interface {
+	People() admin.PeopleView
+	AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error))
 }
 
-// devicesPage lists the devices of the room.
-type devicesPage struct {
-	screen           *Screen
-	searchField      *input.TextField
-	filter           *input.Choice
-	deviceList       *sortable.List
-	component        *pane.Component
-	footer           *pane.Component
-	maxListedDevices int // maximum rows listed, because measuring all texts is slow
-}
-
-// devicesPageSize is the number of devices listed initially and added by the "show more" button.
-const devicesPageSize = 200
-
-// Filters of the device list.
-const (
-	filterAll = iota
-	filterOnline
-	filterProblems
-)
-
-func (s *Screen) openDeviceListPage() {
-	h := s.host
-	p := &devicesPage{screen: s, maxListedDevices: devicesPageSize, component: pane.NewSpaceFillingComponent(), footer: pane.NewComponent(), deviceList: sortable.NewList(h.Lifecycle, nil)}
-	p.searchField = input.NewTextField("", i18n.T("server_status.find"))
-	p.searchField.OnCancelled = h.Back
-	reload := func() { p.maxListedDevices = devicesPageSize; p.refresh() }
-	p.searchField.OnChanged = func(string) { reload() }
-	p.filter = input.NewChoice([]string{i18n.T("server_status.all"), i18n.T("server_status.online"), i18n.T("server_status.wanting")}, filterAll, func(int) { reload() })
-	p.deviceList.OnTap = s.openDeviceDetailsPage
-	p.refresh()
-	h.Stack.Push(pane.Page{Object: p.component.Object(), Refresh: p.refresh})
-}
-
-func (p *devicesPage) refresh() bool {
-	s := p.screen
-	names := s.personNamesByID()
-	found := p.filteredDevices(names)
-	rows := make([]sortable.Row, min(len(found), p.maxListedDevices))
-	for i, d := range found[:len(rows)] {
-		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
+// CountDevices counts the devices that are connected, that are signed in, and that have a problem.
+func CountDevices(all protocol.AllDevices) (online, signedIn, withProblems int) {
+	for _, d := range all.Devices {
+		if d.Wipe == "" {
+			signedIn++
+		}
+		if d.Online {
+			online++
+		}
+		if len(deviceProblems(all.Program, d)) > 0 {
+			withProblems++
+		}
 	}
-	p.deviceList.SetRows(rows, false, true)
-	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.Revision}, func() fyne.CanvasObject {
-		rest := s.devices.Status()
-		if len(rest) == 0 && len(found) == 0 {
-			rest = append(rest, widget.NewText(i18n.T("server_status.none"), widget.StyleSecondary))
-		}
-		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.ButtonTinted, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
-		} else if more := s.devices.Value.More; more > 0 {
-			rest = append(rest, widget.NewText(i18n.T("server_status.more", i18n.FormatNumber(more)), widget.StyleSecondary))
-		}
-		if len(rest) == 0 {
-			return nil
-		}
-		return widget.Column(8, rest...)
-	})
-	if !p.component.RebuildIfChanged(i18n.CurrentLanguage(), func() fyne.CanvasObject {
-		return pane.FormLayout(i18n.T("server_status.devices"), s.host.Back, nil, p.searchField, p.filter, p.deviceList, p.footer.Object())
-	}) {
-		p.component.Object().Refresh()
+	return online, signedIn + all.More, withProblems
+}
+
+// parseProgramVersion extracts the version from a program string such as "phonghop 1.0".
+func parseProgramVersion(program string) string {
+	return program[strings.LastIndexByte(program, ' ')+1:]
+}
+
+type deviceList struct {
+	host    *pane.Host
+	service Service
+	devices pane.Remote[protocol.AllDevices]
+}
+
+// Devices returns the table of the devices that are signed in.
+func Devices(h *pane.Host, service Service) *section.View {
+	s := &deviceList{host: h, service: service}
+	s.devices.Load(h, protocol.ListDevices.At(), nil)
+	view := section.NewRemoteTable(&s.devices, s.list, s.openDevice)
+	view.Actions = func() section.Actions {
+		return section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, s.devices.Reload)}}
 	}
-	return true
+	return view
 }
 
-// filteredDevices returns the devices that match the filter. The search text must match the name of the device or of
-// its user.
-func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
-	all := p.screen.devices.Value
-	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
-		return p.filter.Selected() == filterOnline && !d.Online || p.filter.Selected() == filterProblems && !hasProblems(all.Program, d)
-	})
-	return text.FilterByName(chosen, p.searchField.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
-}
-
-// personNamesByID returns the names of the people on the roster.
-func (s *Screen) personNamesByID() map[meeting.PersonID]string {
-	out := map[meeting.PersonID]string{}
+func (s *deviceList) list() section.Listing {
+	l := section.Listing{Columns: []table.Column{section.Column("server_status.device", 150, 1), section.Whole("desk.column_name", 180, 1),
+		section.Filter("schedule.state", 170, 1), section.Column("server_status.seen_column", 170, 0), section.Filter("server_status.wanting", 200, 2)}}
+	names := map[string]string{}
 	for _, p := range s.service.People().People {
-		out[p.ID] = p.Name
+		names[string(p.ID)] = p.Name
 	}
-	return out
+	for _, d := range s.devices.Value.Devices {
+		state := table.Cell{Text: i18n.T("server_status.offline"), Color: theme.SecondaryTextColor}
+		if d.Online {
+			state = table.ChipCell(i18n.T("server_status.online"), widget.ChipPositive)
+		} else if d.Wipe != "" {
+			state.Text = lastSeenText(d)
+		}
+		problems := table.Cell{Color: theme.NegativeColor}
+		for _, key := range deviceProblems(s.devices.Value.Program, d) {
+			problems.Text = i18n.JoinWithDots(problems.Text, problemText(key, d))
+		}
+		l.Rows = append(l.Rows, table.Row{ID: d.ID, Cells: []table.Cell{{Text: deviceName(d)},
+			{Text: names[d.Person], SortKey: text.NameSortKey(names[d.Person])}, state, section.TimeCell(d.Seen), problems}})
+	}
+	if more := s.devices.Value.More; more > 0 {
+		l.Notes = append(l.Notes, section.Note(i18n.T("server_status.more", i18n.FormatNumber(more))))
+	}
+	return l
 }
 
 func deviceName(d protocol.DeviceState) string {
@@ -140,18 +127,6 @@ func deviceName(d protocol.DeviceState) string {
 		return i18n.T("lost.unnamed")
 	}
 	return d.Device.Name
-}
-
-// deviceCard returns the list row of a device: its user and when it was last seen.
-func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), ShowChevron: true}
-	if d.Online {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.online"), widget.ChipPositive))
-	}
-	for _, key := range deviceProblems(s.devices.Value.Program, d) {
-		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNegative))
-	}
-	return data
 }
 
 func problemText(key string, d protocol.DeviceState) string {
@@ -171,15 +146,15 @@ func lastSeenText(d protocol.DeviceState) string {
 	case d.Online:
 		return ""
 	case d.Seen.IsZero():
-		return i18n.T("server_status.since", formatDateTime(d.Since))
+		return i18n.T("server_status.since", section.FormatTime(d.Since))
 	}
-	return i18n.T("server_status.seen", formatDateTime(d.Seen))
+	return i18n.T("server_status.seen", section.FormatTime(d.Seen))
 }
 
-// openDeviceDetailsPage shows the details and actions of one device.
-func (s *Screen) openDeviceDetailsPage(id string) {
+// openDevice shows the details and actions of one device.
+func (s *deviceList) openDevice(id string) {
 	h := s.host
-	h.Push(func() (any, bool) {
+	h.PushPanel(func() (any, bool) {
 		d, ok := s.findDevice(id)
 		return []any{d, s.devices.Revision}, ok
 	}, func() fyne.CanvasObject {
@@ -196,7 +171,7 @@ func (s *Screen) openDeviceDetailsPage(id string) {
 	})
 }
 
-func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
+func (s *deviceList) findDevice(id string) (protocol.DeviceState, bool) {
 	all := s.devices.Value.Devices
 	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.ID == id })
 	if at < 0 {
@@ -206,7 +181,7 @@ func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
 }
 
 // deviceDetailsText returns the details of a device as multi-line text.
-func (s *Screen) deviceDetailsText(d protocol.DeviceState) string {
+func (s *deviceList) deviceDetailsText(d protocol.DeviceState) string {
 	here := lastSeenText(d)
 	if d.Online {
 		here = i18n.T("server_status.online")
@@ -224,12 +199,12 @@ func (s *Screen) deviceDetailsText(d protocol.DeviceState) string {
 	if d.Documents > 0 {
 		documents = i18n.T("server_status.documents", i18n.FormatNumber(d.Ready), i18n.FormatNumber(d.Documents))
 	}
-	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("server_status.since", formatDateTime(d.Since)))
+	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("server_status.since", section.FormatTime(d.Since)))
 }
 
 // deviceButtons returns the buttons that sign a device out and report it as lost, each with an explanation. It returns
 // neither button for the device that the user is using.
-func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
+func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
 	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
 	}
@@ -252,7 +227,7 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 
 // onDeviceAction reloads the device list after an action on a device. It treats a "not found" error as success, because
 // that error means that the device has already signed out.
-func (s *Screen) onDeviceAction(err error) {
+func (s *deviceList) onDeviceAction(err error) {
 	if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
 		s.devices.Reload()
 	} else {

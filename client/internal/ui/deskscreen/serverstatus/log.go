@@ -4,89 +4,62 @@ import (
 	"strconv"
 	"strings"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/sortable"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
-// openServerLogPage shows the server's warnings and errors exactly as they were logged. The page is meant for
-// technical staff.
-func (s *Screen) openServerLogPage() {
-	h := s.host
-	rows := sortable.NewList(h.Lifecycle, nil)
-	part := pane.NewSpaceFillingComponent()
-	copied := false
-	var only *input.Choice
-	refresh := func() bool {
-		lines := s.logLines(only.Selected() == 1)
-		cards := make([]sortable.Row, len(lines))
-		for i, l := range lines {
-			cards[i] = sortable.Row{ID: strconv.Itoa(i), Card: logEntryCard(l)}
-		}
-		rows.SetRows(cards, false, true)
-		if !part.RebuildIfChanged([]any{s.serverLog.Revision, len(lines), copied}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(i18n.T("server_status.log_help", formatDateTime(s.serverLog.Value.Since)), widget.StyleSecondary), only}
-			if len(lines) == 0 {
-				objects = append(objects, widget.NewText(i18n.T("server_status.log_no_errors"), widget.StyleSecondary))
-			}
-			var notices []fyne.CanvasObject
-			if copied {
-				notices = append(notices, widget.NewBanner(widget.BannerSuccess, i18n.T("server_status.copied"), "", nil))
-			}
-			footer := pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("server_status.copy"), widget.ButtonTinted, func() {
-				input.CopyText(s.logText())
-				copied = true
-				h.Refresh()
-			}).WithIcon(icons.Copy)), notices...)
-			return pane.FormLayout(i18n.T("server_status.log"), h.Back, footer, append(objects, rows)...)
-		}) {
-			part.Object().Refresh()
-		}
-		return true
+// Log returns the server's warnings and errors exactly as they were logged. It is meant for technical staff.
+func Log(h *pane.Host) *section.View {
+	log, isCopied := &pane.Remote[protocol.ServerLog]{}, false
+	log.Load(h, protocol.GetServerLog.At(), nil)
+	view := section.NewRemoteTable(log, func() section.Listing { return listLog(log.Value) }, nil)
+	copyLog := func() {
+		input.CopyText(logText(log.Value))
+		isCopied = true
+		h.Refresh()
 	}
-	only = input.NewChoice([]string{i18n.T("server_status.log_all"), i18n.T("server_status.log_errors")}, 0, func(int) { refresh() })
-	refresh()
-	h.Stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
+	view.Actions = func() section.Actions {
+		action := section.Action("server_status.copy", icons.Copy, copyLog)
+		if isCopied {
+			action = section.Action("integrations.copied", icons.Check, copyLog)
+		}
+		return section.Actions{Buttons: []widget.MenuItem{action}}
+	}
+	return view
 }
 
-func (s *Screen) logLines(onlyErrors bool) (out []protocol.LogEntry) {
-	for _, l := range s.serverLog.Value.Lines {
-		if l.Error || !onlyErrors {
-			out = append(out, l)
+func listLog(log protocol.ServerLog) section.Listing {
+	l := section.Listing{
+		Columns: []table.Column{section.Column("sign_ins.when", 170, 0), section.Filter("audit.topic", 130, 0),
+			section.Whole("server_status.log_message", 260, 1), section.Column("sign_ins.times", 90, 0)},
+		Empty: widget.EmptyState(icons.CircleCheck, i18n.T("server_status.log_none", section.FormatTime(log.Since)), "", nil),
+	}
+	for i, line := range log.Lines {
+		kind := table.ChipCell(i18n.T("server_status.log_warning"), widget.ChipNeutral)
+		if line.Error {
+			kind = table.ChipCell(i18n.T("server_status.error"), widget.ChipNegative)
 		}
+		l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{section.TimeCell(line.At), kind,
+			{Text: i18n.Join("\n", line.Message, line.Details)}, {Text: i18n.FormatNumber(line.Count)}}})
 	}
-	return out
-}
-
-func logEntryCard(l protocol.LogEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: i18n.Join("\n", formatDateTime(l.At), l.Details)}
-	if l.Error {
-		data.Badge.Icon = icons.TriangleAlert
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.error"), widget.ChipNegative))
-	}
-	if l.Count > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("server_status.times", i18n.FormatNumber(l.Count)), widget.ChipNeutral))
-	}
-	return data
+	return l
 }
 
 // logText returns the log as plain text, to be sent to support.
-func (s *Screen) logText() string {
+func logText(log protocol.ServerLog) string {
 	var b strings.Builder
-	b.WriteString(s.devices.Value.Program + "\n")
-	for _, l := range s.serverLog.Value.Lines {
+	for _, l := range log.Lines {
 		kind := "warning"
 		if l.Error {
 			kind = "error"
 		}
-		b.WriteString(i18n.Join("  ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
+		b.WriteString(i18n.Join(" ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
 	}
 	return b.String()
 }

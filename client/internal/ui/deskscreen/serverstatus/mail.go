@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -33,37 +34,44 @@ type mailPage struct {
 	testTo   string
 }
 
-func (s *Screen) openMailPage() { (&mailPage{host: s.host}).open() }
-
-func (p *mailPage) open() {
-	p.settings.Load(p.host, protocol.GetMailSettings.At(), nil)
-	p.host.Push(func() (any, bool) {
-		return []any{p.settings.Revision, p.test.Revision}, true
-	}, p.build)
+// Mail returns the section with the mail settings.
+func Mail(h *pane.Host) *section.View {
+	p := &mailPage{host: h}
+	p.settings.Load(h, protocol.GetMailSettings.At(), nil)
+	view := section.NewColumn(func() any { return []int{p.settings.Revision, p.test.Revision} }, p.build)
+	view.Actions = p.actions
+	return view
 }
 
-func (p *mailPage) build() fyne.CanvasObject {
-	objects, now := p.settings.Status(), p.settings.Value
-	var buttons []fyne.CanvasObject
+func (p *mailPage) actions() (a section.Actions) {
+	now := p.settings.Value
 	switch {
 	case !p.settings.IsLoaded:
+		return a
 	case now.Host == "":
-		objects = append(objects, widget.NewText(i18n.T("mail.none"), widget.StyleBody))
-		buttons = append(buttons, widget.NewButton(i18n.T("mail.set_up"), widget.ButtonFilled, p.openSettingsForm))
-	default:
-		objects = slices.Concat(objects, p.buildTestResult(), []fyne.CanvasObject{
-			widget.NewText(now.Host+":"+strconv.Itoa(now.Port), widget.StyleHeading), widget.NewText(i18n.T("mail.from")+": "+now.From, widget.StyleBody)})
-		test := widget.NewButton(i18n.T("mail.test"), widget.ButtonFilled, p.openTestForm).WithIcon(icons.Send)
-		test.SetEnabled(!p.test.IsPending())
-		buttons = append(buttons, test)
-		if now.Fixed {
-			objects = append(objects, widget.NewText(i18n.T("mail.fixed"), widget.StyleSecondary))
-		} else {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.edit"), widget.ButtonTinted, p.openSettingsForm).WithIcon(icons.Pencil),
-				widget.NewButton(i18n.T("mail.turn_off"), widget.ButtonDestructive, p.confirmTurningOff)))
-		}
+		return section.Actions{Next: section.Action("mail.set_up", icons.Plus, p.openSettingsForm)}
+	case !now.Fixed:
+		a.Buttons = []widget.MenuItem{section.Action("mail.edit", icons.Pencil, p.openSettingsForm)}
+		a.Menu = []widget.MenuItem{section.Action("mail.turn_off", icons.Trash2, p.confirmTurningOff)}
 	}
-	return pane.FormLayout(i18n.T("mail.title"), p.host.Back, widget.NewWrappingRow(theme.Gap, buttons...), objects...)
+	if a.Next = section.Action("mail.test", icons.Send, p.openTestForm); p.test.IsPending() {
+		a.Next.Run = nil
+	}
+	return a
+}
+
+func (p *mailPage) build() []fyne.CanvasObject {
+	objects, now := p.settings.Status(), p.settings.Value
+	switch {
+	case !p.settings.IsLoaded:
+		return objects
+	case now.Host == "":
+		return append(objects, widget.EmptyState(icons.Send, i18n.T("admin.set_up_mail_help"), i18n.T("mail.none"), nil))
+	case now.Fixed:
+		objects = append(objects, section.Note(i18n.T("mail.fixed")))
+	}
+	facts := section.Facts("mail.host", now.Host+":"+strconv.Itoa(now.Port), "mail.from", now.From, "mail.user", now.User)
+	return append(slices.Concat(objects, p.buildTestResult()), widget.NewPanel(facts))
 }
 
 func (p *mailPage) buildTestResult() []fyne.CanvasObject {
@@ -90,7 +98,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
 	}
-	return append(out, widget.Divider())
+	return out
 }
 
 func (p *mailPage) sendTest() {

@@ -14,27 +14,28 @@ import (
 
 var sampleCertificate = strings.Repeat("9f86d081", 8)
 
-func openSampleMailPage(b harness) *mailPage {
+func showMailPage(b harness) {
 	b.Fake.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 587, From: "vp@hailam.gov.vn", User: "vp"}
-	p := &mailPage{host: b.Host, testTo: b.Fake.Mail.From}
-	p.open()
-	return p
+	showMail(b)
 }
 
-func showMailPage(b harness) { openSampleMailPage(b) }
-
-func showMailForm(b harness) { openSampleMailPage(b).openSettingsForm() }
+func showMailForm(b harness) {
+	showMailPage(b)
+	Mail(b.Host).Actions().Buttons[0].Run()
+}
 
 func showUntrustedMailServer(b harness) {
 	b.Fake.MailTest = protocol.MailTestResult{Code: protocol.MailCertificateUntrusted, ServerReply: "x509: certificate signed by unknown authority", Certificate: sampleCertificate}
-	openSampleMailPage(b).sendTest()
+	showMailPage(b)
+	uitest.TapText(b.Canvas, i18n.T("mail.test"))
+	b.TextFieldAt(0).OnSubmitted("")
 	b.Fake.PendingCallbacks[0](nil)
 }
 
 func TestSetUpMailServer(t *testing.T) {
 	r := fakeWithHealthyServer()
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		b.TapCard(i18n.T("mail.title"))
+		showMail(b)
 		b.PressButton(i18n.T("mail.set_up"))
 		for i, text := range []string{"mail hailam", "465", "vp@hailam.gov.vn", "vp", " secret"} {
 			b.TextFieldAt(i).SetText(text)
@@ -82,7 +83,7 @@ func TestFixedMailSettingsCanOnlyBeTested(t *testing.T) {
 	r := fakeWithHealthyServer()
 	r.Mail = protocol.MailSettings{Host: "mail.hailam.gov.vn", Port: 25, Fixed: true}
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		b.UI.openMailPage()
+		showMail(b)
 		if labels := desktest.ButtonLabels(b.Canvas); slices.Contains(labels, i18n.T("mail.edit")) || !slices.Contains(labels, i18n.T("mail.test")) {
 			t.Errorf("buttons: %q", labels)
 		}

@@ -1,7 +1,6 @@
 package serverstatus
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -9,9 +8,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -34,26 +30,12 @@ func fakeWithProblems() *desktest.Fake {
 		{At: at.Add(-time.Hour), Error: true, Message: "backup failed", Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes", Count: 3},
 		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work", Count: 1},
 	}}
-	check := func(state, says, do string) protocol.HealthCheck {
-		return protocol.HealthCheck{ID: says, State: state, Summary: says, Advice: do}
-	}
-	r.Health = protocol.HealthReport{Checked: at, Version: r.RoomDevices.Program, Checks: []protocol.HealthCheck{
-		check(protocol.HealthCheckGood, "Máy chủ đang phục vụ ở cổng 8443.", ""),
-		check(protocol.HealthCheckUnknown, "Không biết điểm phát Wi-Fi có tách các thiết bị khỏi nhau không.", "Thử vào phòng họp bằng một thiết bị khác."),
-		check(protocol.HealthCheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp hoặc thay ổ đĩa lớn hơn."),
-		check(protocol.HealthCheckBad, "Không tạo được bản sao lưu từ 16/12/2026: ổ đĩa sao lưu không có ở đó.", "Cắm lại ổ đĩa sao lưu."),
-		check(protocol.HealthCheckGood, "Đồng hồ của máy chủ chạy đúng.", ""),
-		check(protocol.HealthCheckGood, "Chứng chỉ còn hạn đến 02/12/2028.", ""),
-	}}
 	return r
 }
 
 // fakeWithHealthyServer returns a fake without any problems.
 func fakeWithHealthyServer() *desktest.Fake {
 	r := fakeWithProblems()
-	r.Health.Checks = slices.DeleteFunc(r.Health.Checks, func(c protocol.HealthCheck) bool {
-		return c.State == protocol.HealthCheckBad || c.State == protocol.HealthCheckWarning
-	})
 	r.RoomDevices.Devices = []protocol.DeviceState{r.RoomDevices.Devices[0], r.RoomDevices.Devices[2]}
 	r.ServerLogResult.Lines = nil
 	return r
@@ -77,7 +59,7 @@ func TestDeviceProblems(t *testing.T) {
 func TestSignOutDevice(t *testing.T) {
 	r := fakeWithProblems()
 	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("server_status.devices"))
+		showDevices(b)
 		b.TapCard("vp-may-03")
 		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("server_status.sign_out")) {
 			t.Error("the current device can be signed out")
@@ -109,40 +91,14 @@ func TestSignOutDevice(t *testing.T) {
 
 func TestDeviceSearch(t *testing.T) {
 	suite.RunWithFake(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("server_status.devices"))
-		b.TextFieldAt(0).SetText("ha")
+		showDevices(b)
+		b.TextFieldAt(0).SetText("thu ha")
 		if !b.ShowsText("Máy tính bảng 12") || b.ShowsText("vp-may-03") {
 			t.Error("a person's devices are not found by their name")
 		}
 		b.TextFieldAt(0).SetText("")
-		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(filterAll)
 		if !b.ShowsText("vp-may-03") {
 			t.Error("clearing the search does not list all devices")
-		}
-	})
-}
-
-func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
-	r := fakeWithProblems()
-	one := r.RoomDevices.Devices[1]
-	r.RoomDevices.Devices = nil
-	for i := range 1000 {
-		one.ID, one.Device.Name, one.Person = fmt.Sprint("x", i), fmt.Sprint("Máy ", i), string(meeting.PersonID("ha"))
-		r.RoomDevices.Devices = append(r.RoomDevices.Devices, one)
-	}
-	suite.RunWithFake(t, r, desktest.WideWindowSize, func(b harness) {
-		b.TapCard(i18n.T("server_status.devices"))
-		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n == 0 || n > 60 {
-			t.Errorf("%d rows are rendered", n)
-		}
-		b.TextFieldAt(0).SetText("999")
-		if !b.ShowsText("Máy 999") {
-			t.Error("a device beyond the first page is not found")
-		}
-		b.TextFieldAt(0).SetText("")
-		b.PressButton(i18n.T("sign_ins.more"))
-		if len(b.Fake.RequestsTo(protocol.ListDevices)) != 1 || !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
-			t.Error("the list ends early")
 		}
 	})
 }

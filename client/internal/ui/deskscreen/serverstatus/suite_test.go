@@ -2,13 +2,16 @@ package serverstatus
 
 import (
 	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-type harness = desktest.Harness[*Screen]
+type harness = desktest.Harness[*pane.Host]
 
-var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
-	s := New(pane.NewStack(widget.Column(0)), f, f, func() {}, nil)
-	return s, s.host
+var suite = desktest.Suite[*pane.Host](func(f *desktest.Fake) (*pane.Host, *pane.Host) {
+	h := desktest.NewHost(f)
+	return h, h
 })
+
+func showDevices(b harness) { Devices(b.Host, b.Fake).Push(b.Host, i18n.T("server_status.devices")) }
+func showMail(b harness)    { Mail(b.Host).Push(b.Host, i18n.T("mail.title")) }

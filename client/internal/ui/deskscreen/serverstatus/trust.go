@@ -12,8 +12,10 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -23,8 +25,9 @@ import (
 
 // trustPage lists the certificates and revocation lists that the room checks PDF signatures against.
 type trustPage struct {
-	screen *Screen
-	trust  pane.Remote[protocol.SignatureTrust]
+	host    *pane.Host
+	service Service
+	trust   pane.Remote[protocol.SignatureTrust]
 
 	isSaving     bool
 	wasSaved     bool
@@ -33,26 +36,38 @@ type trustPage struct {
 	changeNumber int // counts the changes, to redraw after each
 }
 
-func (s *Screen) openTrustPage() {
-	p := &trustPage{screen: s}
-	p.trust.Load(s.host, protocol.GetSignatureTrust.At(), nil)
-	s.host.Push(func() (any, bool) { return []any{p.trust.Revision, p.changeNumber, p.isSaving}, true }, p.build)
+// Trust returns the table of trusted certificates and revocation lists. pickFiles lets the user choose more.
+func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]admin.File))) *section.View {
+	p := &trustPage{host: h, service: service}
+	p.trust.Load(h, protocol.GetSignatureTrust.At(), nil)
+	view := section.NewTable(func() any { return []any{p.trust.Revision, p.changeNumber, p.isSaving} }, p.list, p.openEntry)
+	view.Actions = func() section.Actions {
+		add := section.Action("trust.add", icons.Upload, func() { pickFiles(p.addFiles) })
+		if p.isSaving {
+			add.Run = nil
+		}
+		return section.Actions{Next: add}
+	}
+	return view
 }
 
-func (p *trustPage) build() fyne.CanvasObject {
-	h := p.screen.host
-	objects := append([]fyne.CanvasObject{widget.NewText(i18n.T("trust.help"), widget.StyleSecondary)}, p.trust.Status()...)
-	if !p.trust.IsLoaded {
-		return pane.FormLayout(i18n.T("trust.title"), h.Back, nil, objects...)
+func (p *trustPage) list() section.Listing {
+	l := section.Listing{Notes: append(p.trust.Status(), p.buildResultBanner()...), Columns: []table.Column{section.Column("trust.name", 220, 2),
+		section.Filter("audit.topic", 170, 0), section.Column("audit.column.detail", 220, 2), section.Column("schedule.state", 160, 0)}}
+	if p.trust.IsLoaded {
+		l.Empty = widget.EmptyState(icons.ShieldCheck, i18n.T("trust.no_certificates"), i18n.T("trust.help"), nil)
 	}
-	objects = slices.Concat(p.buildResultBanner(), objects,
-		p.buildSection(protocol.TrustCertificate, i18n.T("trust.certificates"), i18n.T("trust.no_certificates")),
-		p.buildSection(protocol.TrustRevocationList, i18n.T("trust.lists"), i18n.T("trust.no_lists")))
-	add := widget.NewButton(i18n.T("trust.add"), widget.ButtonTinted, func() { p.screen.PickTrustFiles(p.addFiles) }).WithIcon(icons.Upload)
-	if p.isSaving {
-		add.Disable()
+	for _, e := range p.trust.Value.Entries {
+		kind, overdue := i18n.T("trust.certificates"), i18n.T("trust.expired")
+		if e.Kind == protocol.TrustRevocationList {
+			kind, overdue = i18n.T("trust.lists"), i18n.T("trust.outdated")
+		}
+		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(p.host.Now()) {
+			overdue = ""
+		}
+		l.Rows = append(l.Rows, table.Row{ID: e.ID, Cells: []table.Cell{{Text: e.Name}, {Text: kind}, {Text: entrySummary(e)}, table.ChipCell(overdue, widget.ChipNegative)}})
 	}
-	return pane.FormLayout(i18n.T("trust.title"), h.Back, widget.NewWrappingRow(theme.Gap, add), objects...)
+	return l
 }
 
 // buildResultBanner returns the progress or the result of the latest change, if there is one.
@@ -84,31 +99,6 @@ func trustErrorText(err error) string {
 	return i18n.ErrorMessage(err)
 }
 
-func (p *trustPage) buildSection(kind, title, emptyText string) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-	for _, e := range p.trust.Value.Entries {
-		if e.Kind == kind {
-			out = append(out, widget.NewCard(p.entryCard(e), func() { p.openEntry(e) }))
-		}
-	}
-	if len(out) == 1 {
-		out = append(out, widget.NewText(emptyText, widget.StyleSecondary))
-	}
-	return out
-}
-
-func (p *trustPage) entryCard(e protocol.TrustEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: e.Name, Subtitle: entrySummary(e), ShowChevron: true}
-	overdueKey := "trust.expired"
-	if e.Kind == protocol.TrustRevocationList {
-		data.Badge.Icon, overdueKey = icons.FileText, "trust.outdated"
-	}
-	if !e.ValidUntil.IsZero() && e.ValidUntil.Before(p.screen.host.Now()) {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T(overdueKey), widget.ChipNegative))
-	}
-	return data
-}
-
 func entrySummary(e protocol.TrustEntry) string {
 	if e.Kind == protocol.TrustRevocationList {
 		return i18n.T("trust.list_summary", datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)), i18n.FormatNumber(e.RevokedCount))
@@ -117,9 +107,10 @@ func entrySummary(e protocol.TrustEntry) string {
 }
 
 // openEntry shows the details of an entry, and lets the user remove it.
-func (p *trustPage) openEntry(e protocol.TrustEntry) {
-	h := p.screen.host
-	h.Push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
+func (p *trustPage) openEntry(id string) {
+	e := p.trust.Value.Entries[slices.IndexFunc(p.trust.Value.Entries, func(e protocol.TrustEntry) bool { return e.ID == id })]
+	h := p.host
+	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(entrySummary(e), widget.StyleBody)}
 		title, effect := i18n.T("trust.lists"), i18n.T("trust.remove_list_help")
 		if e.Kind == protocol.TrustCertificate {
@@ -149,13 +140,13 @@ func (p *trustPage) addFiles(files []admin.File) {
 		return
 	}
 	at := max(0, slices.IndexFunc(files, func(f admin.File) bool { return !strings.HasSuffix(strings.ToLower(f.Name), ".crl") }))
-	p.screen.service.AddSignatureTrust(files[at], p.beginChange(files[at].Name, slices.Concat(files[:at], files[at+1:])))
+	p.service.AddSignatureTrust(files[at], p.beginChange(files[at].Name, slices.Concat(files[:at], files[at+1:])))
 }
 
 // beginChange shows that a change is being saved, and returns the callback for its result. After a success, the callback
 // uploads the remaining files.
 func (p *trustPage) beginChange(fileName string, remaining []admin.File) func(protocol.SignatureTrust, error) {
-	h := p.screen.host
+	h := p.host
 	p.isSaving = true
 	h.Refresh()
 	return func(entries protocol.SignatureTrust, err error) {

@@ -27,19 +27,19 @@ func sampleTrustEntries() []protocol.TrustEntry {
 
 func showTrustPage(b harness) {
 	b.Fake.Trust.Entries = sampleTrustEntries()
-	b.UI.openTrustPage()
+	Trust(b.Host, b.Fake, nil).Push(b.Host, i18n.T("trust.title"))
 }
 
 func showTrustedCertificate(b harness) {
 	showTrustPage(b)
-	(&trustPage{screen: b.UI}).openEntry(sampleTrustEntries()[0])
+	b.TapCard(governmentCA)
 }
 
 func TestAddTrustFiles(t *testing.T) {
 	r := fakeWithHealthyServer()
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		b.UI.PickTrustFiles = desktest.FakeFileDialog{Selection: []admin.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}}}.Pick
-		b.TapCard(i18n.T("trust.title"))
+		pick := desktest.FakeFileDialog{Selection: []admin.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}}}.Pick
+		Trust(b.Host, r, pick).Push(b.Host, "")
 		if !b.ShowsText(i18n.T("trust.no_certificates")) {
 			t.Error("the empty list is not explained")
 		}

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -23,26 +24,38 @@ import (
 
 var roleKeys = map[org.Role]string{org.Chairman: "bodies.chairman", org.ViceChairman: "bodies.vice", org.OrdinaryMember: "bodies.member"}
 
-// openBodies lists the standing bodies.
-func (up *Pages) openBodies() {
-	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("bodies.help"), widget.StyleSecondary),
-			widget.NewWrappingRow(theme.Gap, button("bodies.add", icons.Plus, func() { up.editBody(org.Body{}) }))}
-		for _, b := range v.Room.Org.SortedBodies() {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: nameCell(b.Name, b.Dissolved).Text, Subtitle: bodySummary(v, b), ShowChevron: true},
-				func() { up.openBody(b.ID) }))
-		}
-		return p.layout(i18n.T("bodies.title"), up.host.Back, nil, objects...)
-	})
+// Bodies returns the table of the standing bodies.
+func (up *Pages) Bodies() *section.View {
+	view := section.NewTable(func() any { return up.service.Org() }, up.listBodies, func(id string) { up.openBody(org.BodyID(id)) })
+	view.Actions = func() section.Actions {
+		return section.Actions{Next: section.Action("bodies.add", icons.Plus, func() { up.editBody(org.Body{}) })}
+	}
+	return view
 }
 
-func bodySummary(v admin.OrgView, b org.Body) string {
-	members := slices.DeleteFunc(v.Room.Org.MembersOn(b.ID, v.Me.Today), func(m org.Membership) bool { return v.Room.People[m.Person].ID == "" })
-	parts := []string{i18n.N("bodies.members", len(members)), v.Room.Org.Units[b.Unit].Name}
-	for _, id := range b.Rules {
-		parts = append(parts, v.Room.VotingRules[roster.RuleID(id)].Name)
+func (up *Pages) listBodies() section.Listing {
+	l := section.Listing{Empty: widget.EmptyState(icons.Vote, i18n.T("bodies.title"), i18n.T("bodies.help"), nil), Columns: []table.Column{
+		section.Column("bodies.name", 220, 2), section.Column("bodies.member", 200, 0), section.Column("units.host", 160, 1), section.Column("bodies.rules", 160, 1)}}
+	v := up.service.Org()
+	for _, b := range v.Room.Org.SortedBodies() {
+		count := CountMembers(v.Room, b.ID, v.Me.Today)
+		members := table.Cell{Text: i18n.N("bodies.members", count)}
+		if count < 2 && !b.Dissolved {
+			members = table.Cell{Text: i18n.T("bodies.add_members"), Icon: icons.Plus, Color: theme.AccentColor}
+		}
+		var rules []string
+		for _, id := range b.Rules {
+			rules = append(rules, v.Room.VotingRules[roster.RuleID(id)].Name)
+		}
+		l.Rows = append(l.Rows, table.Row{ID: string(b.ID), Cells: []table.Cell{nameCell(b.Name, b.Dissolved), members,
+			{Text: v.Room.Org.Units[b.Unit].Name}, {Text: i18n.JoinWithDots(rules...)}}})
 	}
-	return i18n.JoinWithDots(parts...)
+	return l
+}
+
+// CountMembers counts the members that a body has on a day, and that are on the roster.
+func CountMembers(room roster.State, body org.BodyID, day org.Date) int {
+	return len(slices.DeleteFunc(room.Org.MembersOn(body, day), func(m org.Membership) bool { return room.People[m.Person].ID == "" }))
 }
 
 // changeBody returns the change that edits the current version of a body.
@@ -68,9 +81,9 @@ func (up *Pages) openBody(id org.BodyID) {
 		for i, m := range members {
 			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
 		}
-		return p.layout(b.Name, up.host.Back, nil, widget.NewText(bodySummary(v, b), widget.StyleSecondary),
-			widget.NewWrappingRow(theme.Gap, button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }),
-				button("issuer.title", icons.FileText, func() { up.openDefaults(id) }), button("common.edit", icons.Pencil, func() { up.editBody(b) })),
+		return p.layout(b.Name, up.host.Back, nil, section.Note(i18n.N("bodies.members", CountMembers(v.Room, id, v.Me.Today))),
+			widget.NewWrappingRow(theme.Gap, section.Button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }),
+				section.Button("issuer.title", icons.FileText, func() { up.openDefaults(id) }), section.Button("common.edit", icons.Pencil, func() { up.editBody(b) })),
 			personTable(rows, func(i int) { up.editMembership(v, id, members[i]) }))
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -45,7 +46,7 @@ type calendar struct {
 func (up *Pages) openCalendar(unit org.UnitID, opensPicker bool) {
 	c := &calendar{unit: unit, invitationCount: up.service.Org().UnitInvitations}
 	c.list = meetinglist.New(c.openMeeting, func() { c.rebuild() })
-	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
+	up.pushWide(func(p *page, v admin.OrgView) fyne.CanvasObject {
 		c.page = p
 		return c.build(v)
 	})
@@ -91,7 +92,7 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 	case c.errorCode == "":
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	default:
-		objects = append(objects, widget.NewWrappingRow(0, button("common.retry", icons.RefreshCw, c.fetch)))
+		objects = append(objects, widget.NewWrappingRow(0, section.Button("common.retry", icons.RefreshCw, c.fetch)))
 	}
 	return c.layout(i18n.JoinWithDots(i18n.T("units.calendar"), v.Room.Org.Units[c.unit].Name), c.host.Back, nil, objects...)
 }
@@ -203,7 +204,7 @@ func (c *calendar) openMeeting(id string) {
 			}
 		}
 		if slices.Contains(m.Roles, meeting.Secretary) {
-			objects = append(objects, widget.NewWrappingRow(0, button("desk.title", icons.Pencil, func() { c.links.OpenEditor(id) })))
+			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() { c.links.OpenMeeting(id) })))
 		}
 		return p.layout(i18n.T("units.calendar"), c.host.Back, nil, append(objects, c.invitationCards(p, v, m, false)...)...)
 	})

@@ -10,10 +10,12 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/issuingform"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/official"
@@ -26,12 +28,71 @@ func (up *Pages) OpenIssuing(body org.BodyID) {
 	if structure := up.service.Org().Room.Org; len(structure.IssuingBody("").Documents) > 0 {
 		up.openDefaults(structure.IssuingBody(body).ID)
 	} else {
-		up.openSetup()
+		up.OpenSetup()
 	}
 }
 
-// openSetup asks for the answers from which the office is proposed.
-func (up *Pages) openSetup() {
+// Office returns the section with the names of the office. rename opens the form for the name that devices show.
+func (up *Pages) Office(rename func()) *section.View {
+	view := section.NewColumn(func() any { return up.service.Org() }, func() []fyne.CanvasObject {
+		room := up.service.Org().Room
+		objects := []fyne.CanvasObject{section.Heading(i18n.T("desk.room_name")),
+			widget.NewCard(widget.CardData{Title: room.Name, ShowChevron: true}, rename), section.Heading(i18n.T("letterhead.title"))}
+		for _, id := range deskui.ActiveUnits(room.Org, "") {
+			if u := room.Org.Units[id]; len(u.Letterhead.Name) > 0 {
+				objects = append(objects, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: letterheadText(u.Letterhead), ShowChevron: true}, func() { up.editLetterhead(u) }))
+			}
+		}
+		return append(objects, section.Note(i18n.T("letterhead.where")))
+	})
+	view.Actions = up.setupActions
+	return view
+}
+
+func (up *Pages) setupActions() section.Actions {
+	if len(up.service.Org().Room.Org.IssuingBody("").Documents) == 0 {
+		return section.Actions{Next: section.Action("setup.title", icons.Landmark, up.OpenSetup)}
+	}
+	return section.Actions{Menu: []widget.MenuItem{section.Action("setup.again", icons.RotateCcw, up.OpenSetup)}}
+}
+
+// Issuing returns the table of how each body issues each kind of document.
+func (up *Pages) Issuing() *section.View {
+	view := section.NewTable(func() any { return up.service.Org() }, up.listDefaults, func(id string) {
+		room := up.service.Org().Room
+		kind, body, _ := strings.Cut(id, " ")
+		up.editDefault(room, room.Org.Bodies[org.BodyID(body)], official.Kind(kind))
+	})
+	view.Actions = up.setupActions
+	return view
+}
+
+func (up *Pages) listDefaults() section.Listing {
+	l := section.Listing{Empty: widget.EmptyState(icons.FileText, i18n.T("issuer.not_set"), i18n.T("setup.help"), nil), Columns: []table.Column{
+		section.Filter("lists.documents", 170, 1), section.Filter("bodies.title", 170, 1), section.Column("issuer.symbol", 120, 0),
+		section.Column("issuer.issuer", 170, 1), section.Whole("issuer.signer", 190, 0)}}
+	room := up.service.Org().Room
+	for _, b := range slices.DeleteFunc(room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }) {
+		for _, kind := range official.AllKinds() {
+			value, isSet := b.Documents[org.DocumentKind(kind)]
+			signer := table.Cell{Text: room.People[value.Signer].Name}
+			switch {
+			case !isSet:
+				signer = table.Cell{Text: i18n.T("issuer.not_set"), Color: theme.SecondaryTextColor}
+			case signer.Text == "" && slices.Contains(kind.SignerRoles(), official.SecretarySigner):
+				signer.Text = i18n.T("role.chair")
+			case signer.Text == "":
+				signer = table.ChipCell(i18n.T("issuer.needs_signer"), widget.ChipWaiting)
+			}
+			l.Rows = append(l.Rows, table.Row{ID: string(kind) + " " + string(b.ID), Cells: []table.Cell{nameCell(kind.Title(), false), {Text: b.Name},
+				{Text: value.Symbol}, {Text: room.Org.Units[value.Issuer].Name}, signer}})
+		}
+	}
+	return l
+}
+
+// OpenSetup asks for the answers from which the office is proposed.
+func (up *Pages) OpenSetup() {
 	v, f := up.service.Org(), form.New(up.host, "office")
 	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), official.Commune,
 		func(l official.Level) dropdown.Option {
@@ -138,7 +199,7 @@ func (up *Pages) openDefaults(id org.BodyID) {
 		b := v.Room.Org.Bodies[id]
 		other := fyne.CanvasObject(widget.NewText(i18n.T("issuer.serves_others"), widget.StyleSecondary))
 		if !b.IssuesForOtherMeetings {
-			other = widget.NewWrappingRow(theme.Gap, button("issuer.serve_others", icons.Check, func() { p.useForOtherMeetings(id) }))
+			other = widget.NewWrappingRow(theme.Gap, section.Button("issuer.serve_others", icons.Check, func() { p.useForOtherMeetings(id) }))
 		}
 		objects := []fyne.CanvasObject{widget.NewText(b.Name, widget.StyleHeading), other}
 		for _, kind := range official.AllKinds() {
@@ -150,7 +211,7 @@ func (up *Pages) openDefaults(id org.BodyID) {
 				func() { up.editDefault(v.Room, b, kind) }))
 		}
 		if b.IssuesForOtherMeetings && v.MayManage("") {
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, button("setup.again", icons.RotateCcw, up.openSetup)))
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, section.Button("setup.again", icons.RotateCcw, up.OpenSetup)))
 		}
 		return p.layout(i18n.T("issuer.title"), up.host.Back, nil, objects...)
 	})

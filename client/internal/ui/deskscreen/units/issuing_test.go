@@ -6,6 +6,7 @@ import (
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 )
@@ -14,6 +15,7 @@ var office = official.Office{Level: official.Commune, Place: "Tân Minh", Chairm
 
 func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
 	run(t, desktest.FakeWithUnits(), func(b harness) {
+		b.UI.Office(nil).Push(b.Host, "")
 		b.PressButton(i18n.T("setup.title"))
 		b.TextFieldAt(0).SetText("Xã Tân Minh")
 		b.OpenDropDown(i18n.T("setup.chairman"))
@@ -24,7 +26,9 @@ func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
 		}
 		b.PressButton(i18n.T("setup.confirm"))
 		answer(b, office.Propose(b.Fake.Units.Room.Org), nil)
-		b.PressButton(i18n.T("bodies.title")) // both pages have closed
+		if b.Host.Stack.Depth() != 2 {
+			t.Error("the form or the proposal stays open")
+		}
 	})
 }
 
@@ -33,8 +37,8 @@ func TestEditingADefault(t *testing.T) {
 	structure := &f.Units.Room.Org
 	*structure = org.Apply(*structure, office.Propose(*structure))
 	run(t, f, func(b harness) {
-		b.UI.OpenIssuing("")
-		b.TapCard(official.Notice.Title())
+		b.UI.Issuing().Push(b.Host, "")
+		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("notice committee")
 		b.OpenDropDown(i18n.T("issuer.signer"))
 		b.PickOption("Ngô Thị Hạnh")
 		b.PressButton(i18n.T("common.save"))

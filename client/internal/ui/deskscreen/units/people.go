@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
@@ -28,15 +29,15 @@ func (up *Pages) openUnit(id org.UnitID) {
 	up.push(func(s org.State) bool { return s.Units[id].ID != "" }, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		u := v.Room.Org.Units[id]
 		buttons := []fyne.CanvasObject{
-			button("units.place", icons.UserCheck, func() { p.placePeople(v, id) }),
-			button("units.new_person", icons.Plus, func() { up.addPerson(v, u) }),
-			button("units.add_below", icons.ListIndent, func() { up.editUnit(org.Unit{Parent: id}) }),
+			section.Button("units.place", icons.UserCheck, func() { p.placePeople(v, id) }),
+			section.Button("units.new_person", icons.Plus, func() { up.addPerson(v, u) }),
+			section.Button("units.add_below", icons.ListIndent, func() { up.editUnit(org.Unit{Parent: id}) }),
 		}
 		if v.MayManage(u.Parent) {
-			buttons = append(buttons, button("units.admins", icons.ShieldCheck, func() { p.chooseAdmins(v, u) }), button("common.edit", icons.Pencil, func() { up.editUnit(u) }))
+			buttons = append(buttons, section.Button("units.admins", icons.ShieldCheck, func() { p.chooseAdmins(v, u) }), section.Button("common.edit", icons.Pencil, func() { up.editUnit(u) }))
 		}
 		if v.MayManage("") {
-			buttons = append(buttons, button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
+			buttons = append(buttons, section.Button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
 		}
 		summary := v.Room.Org.PathText(id)
 		if names := deskui.PersonNames(v.Room, u.Admins); names != "" {
@@ -113,7 +114,7 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	var state table.Cell
 	switch {
 	case period.EndedBefore(v.Me.Today):
-		name.Bold, state = false, table.Cell{Text: i18n.T("units.ended"), Color: theme.SecondaryTextColor}
+		name.Color, state = theme.SecondaryTextColor, table.Cell{Text: i18n.T("units.ended"), Color: theme.SecondaryTextColor}
 	case v.Room.Locked[person]:
 		state = table.Cell{Text: i18n.T("accounts.locked"), Icon: icons.Lock, Color: theme.NoticeColor}
 	}
@@ -124,12 +125,12 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	if period.Until != "" {
 		dates = append(dates, i18n.T("units.until")+" "+datefmt.Day(period.Until))
 	}
-	return table.Row{ID: strconv.Itoa(index), Cells: []table.Cell{name, {Text: title}, {Text: i18n.Join("\n", dates...)}, state}}
+	state.Text = i18n.Join("\n", append(dates, state.Text)...)
+	return table.Row{ID: strconv.Itoa(index), Cells: []table.Cell{name, {Text: title}, state}}
 }
 
 func personTable(rows []table.Row, onActivated func(index int)) *table.Table {
-	t := table.New(table.Column{Title: i18n.T("desk.person_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.person_position"), Width: 160, Stretch: 1},
-		table.Column{Title: i18n.T("schedule.time"), Width: 200}, table.Column{Title: i18n.T("desk.column_notes"), Width: 140})
+	t := table.New(section.Whole("desk.person_name", 160, 1), section.Whole("desk.person_position", 130, 1), section.Column("desk.column_notes", 180, 0))
 	t.SetRows(rows)
 	t.OnActivated = func(id string) {
 		index, _ := strconv.Atoi(id) // personRow wrote it
@@ -198,7 +199,7 @@ func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.Person
 		deskui.LockButton(up.host, name, locked, func() {
 			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginRequest(nil))
 		}),
-		button("desk.new_pin", icons.KeyRound, func() {
+		section.Button("desk.new_pin", icons.KeyRound, func() {
 			up.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", 1), HelpText: i18n.T("desk.new_pin_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel")}, func() {
 				pin := deskui.GeneratePIN()
 				up.service.SetPIN(id, "", pin, f.BeginRequest(func() { deskui.ShowPIN(up.host, name, pin) }))

@@ -5,7 +5,6 @@ package units
 
 import (
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"github.com/google/uuid"
@@ -14,6 +13,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -36,14 +36,14 @@ type Service interface {
 	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
 }
 
-// Links connects the pages to the rest of the secretary's screen.
+// Links connects the pages to other screens.
 type Links struct {
 	// PickWorkbook lets the user choose an XLSX file.
 	PickWorkbook func(onChosen func([]admin.File))
 	// AddPeople adds people to the roster and shows their new PINs.
 	AddPeople func([]protocol.CreatePersonRequest)
-	// OpenEditor opens a meeting of which the user is a secretary.
-	OpenEditor func(meetingID string)
+	// OpenMeeting opens a meeting of which the user is a secretary.
+	OpenMeeting func(meetingID string)
 }
 
 // Pages opens the pages. Use it only on the main goroutine.
@@ -66,13 +66,29 @@ type page struct {
 	version int
 }
 
-// push opens a page that stays open as long as exists is true. exists may be nil.
+// push opens a side panel that stays open as long as exists is true. exists may be nil.
 func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) {
+	up.pushWith(up.host.PushPanel, exists, build)
+}
+
+// pushWide opens a page that takes the whole width.
+func (up *Pages) pushWide(build func(*page, admin.OrgView) fyne.CanvasObject) {
+	up.pushWith(up.host.Push, nil, build)
+}
+
+func (up *Pages) pushWith(push func(func() (any, bool), func() fyne.CanvasObject), exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) {
 	p := &page{Pages: up}
-	up.host.Push(func() (any, bool) {
-		v := up.service.Org()
-		return []any{v, p.errorCode, p.version}, exists == nil || exists(v.Room.Org)
-	}, func() fyne.CanvasObject { return build(p, up.service.Org()) })
+	push(func() (any, bool) { return p.model(), exists == nil || exists(up.service.Org().Room.Org) },
+		func() fyne.CanvasObject { return build(p, up.service.Org()) })
+}
+
+func (p *page) model() any { return []any{p.service.Org(), p.errorCode, p.version} }
+
+func (p *page) notices() []fyne.CanvasObject {
+	if p.errorCode == "" {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(p.errorCode), "", nil)}
 }
 
 func (p *page) rebuild() {
@@ -91,48 +107,31 @@ func (p *page) onResult(onSuccess func()) func(error) {
 }
 
 func (p *page) layout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	var notices []fyne.CanvasObject
-	if p.errorCode != "" {
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(p.errorCode), "", nil))
-	}
-	return pane.WideLayout(title, onBack, pane.FooterWithNotices(footer, notices...), objects...)
-}
-
-func button(key string, icon icons.Name, onTapped func()) *widget.Button {
-	return widget.NewButton(i18n.T(key), widget.ButtonTinted, onTapped).WithIcon(icon)
+	return pane.WideLayout(title, onBack, pane.FooterWithNotices(footer, p.notices()...), objects...)
 }
 
 func nameCell(name string, dissolved bool) table.Cell {
 	if dissolved {
 		return table.Cell{Text: i18n.JoinWithDots(name, i18n.T("units.dissolved")), Color: theme.SecondaryTextColor}
 	}
-	return table.Cell{Text: name, Bold: true, Color: theme.AccentColor}
+	return table.Cell{Text: name, Color: theme.AccentColor}
 }
 
-// Open shows the tree of the units that the user administers. onBack is called by the page's back button.
-func (up *Pages) Open(onBack func()) {
-	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
-		units := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) })
-		var buttons, objects []fyne.CanvasObject
-		if v.MayManage("") {
-			buttons = append(buttons, button("units.add", icons.Plus, func() { up.editUnit(org.Unit{}) }), button("bodies.title", icons.Vote, up.openBodies))
-		}
-		buttons = append(buttons, button("units.import", icons.Upload, p.importWorkbook))
+// Tree returns the table of the units that the user administers.
+func (up *Pages) Tree() *section.View {
+	p := &page{Pages: up}
+	view := section.NewTable(p.model, p.listUnits, func(id string) { up.openUnit(org.UnitID(id)) })
+	view.Actions = func() section.Actions {
+		a := section.Actions{Buttons: []widget.MenuItem{section.Action("units.import", icons.Upload, p.importWorkbook)}}
 		if up.host.Save != nil {
-			buttons = append(buttons, button("units.export", icons.Download, p.exportWorkbook))
+			a.Buttons = append(a.Buttons, section.Action("units.export", icons.Download, p.exportWorkbook))
 		}
-		if v.MayManage("") && len(v.Room.Org.IssuingBody("").Documents) == 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.lacking_issuing"), i18n.T("setup.title"), up.openSetup))
+		if up.service.Org().MayManage("") {
+			a.Next = section.Action("units.add", icons.Plus, func() { up.editUnit(org.Unit{}) })
 		}
-		if v.UnitInvitations > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))
-		}
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
-		if len(units) == 0 {
-			return p.layout(i18n.T("units.title"), onBack, nil, append(objects, widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil))...)
-		}
-		return p.layout(i18n.T("units.title"), onBack, nil, append(objects, up.unitTable(v, units))...)
-	})
+		return a
+	}
+	return view
 }
 
 // OpenInvitation opens the picker of who attends, over the unit's calendar, for the earliest invitation without an answer.
@@ -145,25 +144,27 @@ func (up *Pages) OpenInvitation() {
 	}
 }
 
-func (up *Pages) unitTable(v admin.OrgView, units []org.UnitID) fyne.CanvasObject {
+func (p *page) listUnits() section.Listing {
+	l := section.Listing{Notes: p.notices(), Empty: widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil),
+		Columns: []table.Column{section.Column("desk.person_unit", 240, 2), section.Column("units.staff", 120, 0), section.Whole("units.admins", 160, 1), {Width: 140}}}
+	v := p.service.Org()
 	structure, staff := v.Room.Org, map[org.UnitID]int{}
 	for id := range v.Room.People {
 		for _, unit := range structure.UnitsOf(id, v.Me.Today) {
 			staff[unit]++
 		}
 	}
-	rows := make([]table.Row, len(units))
-	for i, id := range units {
+	for _, id := range slices.DeleteFunc(structure.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) }) {
 		u := structure.Units[id]
-		level := len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
-		rows[i] = table.Row{ID: string(id), Cells: []table.Cell{nameCell(strings.Repeat("– ", level)+u.Name, u.Dissolved), {Text: i18n.N("desk.audience_count", staff[id])},
-			{Text: deskui.PersonNames(v.Room, u.Admins)}, {Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { up.openCalendar(id, false) }}}}
+		name := nameCell(u.Name, u.Dissolved)
+		name.Indent = len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
+		l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{name, {Text: i18n.N("desk.audience_count", staff[id])}, {Text: deskui.PersonNames(v.Room, u.Admins)},
+			{Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { p.openCalendar(id, false) }}}})
 	}
-	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 240, Stretch: 2}, table.Column{Title: i18n.T("units.staff"), Width: 120},
-		table.Column{Title: i18n.T("units.admins"), Width: 160, Stretch: 1}, table.Column{Width: 140})
-	t.SetRows(rows)
-	t.OnActivated = func(id string) { up.openUnit(org.UnitID(id)) }
-	return t
+	if v.UnitInvitations > 0 {
+		l.Notes = append(l.Notes, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))
+	}
+	return l
 }
 
 // editUnit opens the form for a unit, which is new if it has no ID.

@@ -41,7 +41,7 @@ func asUnitAdmin() *desktest.Fake {
 
 func run(t *testing.T, f *desktest.Fake, test func(harness)) {
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		b.UI.Open(b.Host.Back)
+		b.UI.Tree().Push(b.Host, i18n.T("units.title"))
 		test(b)
 	})
 }
@@ -57,7 +57,7 @@ func answer(b harness, want org.Change, err error) {
 
 func TestDeletingAUnitInUseShowsWhy(t *testing.T) {
 	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.PressCell("– Phòng Kinh tế", 0)
+		b.PressCell("Phòng Kinh tế", 0)
 		b.PressButton(i18n.T("common.edit"))
 		b.PressButton(i18n.T("common.delete"))
 		b.PressButton(i18n.T("common.delete"))
@@ -73,7 +73,7 @@ func TestDeletingAUnitInUseShowsWhy(t *testing.T) {
 
 func TestEditingAPositionKeepsAnOldFirstDay(t *testing.T) {
 	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.PressCell("– Phòng Kinh tế", 0)
+		b.PressCell("Phòng Kinh tế", 0)
 		b.PressCell("Nguyễn Văn An", 0)
 		b.TextFieldAt(2).SetText("31/5/25")
 		b.PressButton(i18n.T("common.save"))
@@ -86,7 +86,7 @@ func TestEditingAPositionKeepsAnOldFirstDay(t *testing.T) {
 
 func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 	run(t, asUnitAdmin(), func(b harness) {
-		if b.ShowsText("Văn phòng") || b.ShowsText(i18n.T("bodies.title")) || !b.ShowsText("Tổ Địa chính") {
+		if b.ShowsText("Văn phòng") || b.ShowsText(i18n.T("units.add")) || !b.ShowsText("Tổ Địa chính") {
 			t.Errorf("buttons: %v", desktest.ButtonLabels(b.Canvas))
 		}
 		b.PressCell("Phòng Kinh tế", 0)
@@ -98,7 +98,7 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 
 func TestNewMemberStartsAfterTheLastTerm(t *testing.T) {
 	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.PressButton(i18n.T("bodies.title"))
+		b.UI.Bodies().Push(b.Host, "")
 		b.TapCard("Ủy ban nhân dân xã")
 		b.PressButton(i18n.T("bodies.add_members"))
 		b.TickRows("Ngô Thị Hạnh", "Vũ Thị Chi")
@@ -153,14 +153,14 @@ func TestImportAddsPeopleInBatches(t *testing.T) {
 }
 
 var pages = map[string]func(harness){
-	"tree":     func(b harness) { b.UI.Open(b.Host.Back) },
+	"tree":     func(b harness) { b.UI.Tree().Push(b.Host, i18n.T("units.title")) },
 	"unit":     func(b harness) { b.UI.openUnit("economy") },
 	"position": func(b harness) { b.UI.openUnit("economy"); b.PressCell("Ngô Thị Hạnh", 0) },
 	"body":     func(b harness) { b.UI.openBody("committee") },
 	"bodyform": func(b harness) {
 		b.UI.editBody(org.Body{ID: "committee", Name: "Ủy ban", Unit: "office", Rules: []string{"r"}})
 	},
-	"setup": func(b harness) { b.UI.openSetup() },
+	"setup": func(b harness) { b.UI.OpenSetup() },
 	"default": func(b harness) {
 		b.UI.editDefault(b.Fake.Units.Room, org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}}, "notice")
 	},

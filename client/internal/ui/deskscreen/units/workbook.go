@@ -50,7 +50,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			up.links.AddPeople(batch)
 		}
 	}
-	up.push(nil, func(p *page, _ admin.OrgView) fyne.CanvasObject {
+	up.pushWide(func(p *page, _ admin.OrgView) fyne.CanvasObject {
 		start := widget.NewButton(i18n.N("units.import_rows", changing), widget.ButtonFilled, func() {
 			busy, p.errorCode = true, ""
 			p.rebuild()

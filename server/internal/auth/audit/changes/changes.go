@@ -11,6 +11,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -125,8 +126,8 @@ func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []au
 	return out
 }
 
-// MeetingChanged records the events that give access to a meeting or change its documents. It records only the listed
-// kinds of event, and therefore nothing about votes. It does not block.
+// MeetingChanged records the events that give access to a meeting, change its documents or make its record official. It
+// records only the listed kinds of event, and therefore nothing about votes. It does not block.
 func (r Recorder) MeetingChanged(ctx context.Context, id string, after meeting.State, events []meeting.Event) {
 	for _, event := range events {
 		if e, ok := r.meetingEntry(after, event); ok {
@@ -164,7 +165,43 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 	case meeting.DocumentRemoved:
 		return audit.Entry{Action: protocol.AuditDetached, Object: string(e.Document), Detail: s.Title}, true
 	}
-	return entry, false
+	entry = r.officialEntry(s, event)
+	entry.Category = protocol.AuditOfficial
+	return entry, entry.Action != ""
+}
+
+// officialEntry describes a step that makes a meeting's record official, or corrects it. For other events it returns the
+// zero value. It omits reasons, which are private, and the titles of items, which may be restricted.
+func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entry {
+	step := func(action string, t official.Target, hash string, roles ...string) audit.Entry {
+		v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: t.Type, Item: event.Item, Key: t.Key}}
+		v.Version, _ = s.OfficialDocument(v.Ref).Version(t.Version)
+		return audit.Entry{Action: action, Object: cmp.Or(hash, v.LatestFile().Hash), Title: s.OfficialTitle(v) + " · " + s.Title,
+			Detail: strings.Join(roles, " ")}
+	}
+	switch e := event.Body.(type) {
+	case official.VersionApproved:
+		return step(protocol.AuditApproved, e.Target, e.Hash)
+	case official.VersionSigned:
+		var roles []string
+		for _, signature := range e.Signatures {
+			roles = append(roles, "signs_"+string(signature.Role))
+		}
+		return step(protocol.AuditSigned, e.Target, e.File.Hash, roles...)
+	case official.VersionScanned:
+		return step(protocol.AuditScanned, e.Target, e.File.Hash)
+	case official.VersionNumbered:
+		return step(protocol.AuditNumbered, e.Target, "")
+	case official.VersionIssued:
+		return step(protocol.AuditIssued, e.Target, e.Hash)
+	case meeting.ConclusionApproved:
+		return audit.Entry{Action: protocol.AuditApproved, Object: string(event.Item),
+			Title: "Kết luận nội dung " + s.ItemNumber(event.Item) + " · " + s.Title}
+	case meeting.AttendanceCorrected:
+		return audit.Entry{Action: protocol.AuditAttendanceCorrected, Object: string(e.Person),
+			Title: r.Log.NameOf(string(e.Person)) + " · " + s.Title, Detail: string(e.As)}
+	}
+	return audit.Entry{}
 }
 
 // audienceEntry names the people who may see an item. It omits the item's title, which may itself be restricted.

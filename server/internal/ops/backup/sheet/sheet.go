@@ -4,12 +4,15 @@
 package sheet
 
 import (
+	"bytes"
 	"fmt"
 	"html/template"
 	"image/color"
 	"strings"
+	"time"
 
 	"phonghop/shared/discovery"
+	"phonghop/shared/typeset"
 )
 
 // ConfirmationCodeLength is the number of characters, from the end of the key, that the administrator types to confirm
@@ -100,4 +103,33 @@ func (s *Sheet) HTML() (template.HTML, error) {
 		"Title": title, "Warning": warning, "Steps": recoverySteps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
+}
+
+// PDF returns the sheet as one A4 page. now is the creation time in its metadata.
+func (s *Sheet) PDF(now time.Time) ([]byte, error) {
+	code, err := discovery.QRPNG(s.Key, 6)
+	if err != nil {
+		return nil, fmt.Errorf("draw the QR code: %w", err)
+	}
+	const codeSide = 45 // millimetres
+	d := typeset.New(typeset.Options{Title: title.Vi, Date: now, Sans: true, BodySize: 11})
+	write := func(size float64, style string, lines ...string) {
+		for _, line := range lines {
+			d.Paragraph(line, typeset.ParagraphStyle{Size: size, Style: style, Align: "L"})
+		}
+	}
+	write(18, "B", title.Vi+" ("+title.En+")")
+	write(0, "", s.Room, "Số hiệu khóa (key ID): "+s.KeyID, warning.Vi, warning.En)
+	write(16, "B", s.keyLines()...)
+	for i, step := range recoverySteps {
+		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi), step.En)
+		if step.Command != "" {
+			write(0, "B", step.Command)
+		}
+	}
+	d.RegisterImage("key", code)
+	d.DrawImage("key", d.LeftMargin(), d.Y(), codeSide, codeSide)
+	var out bytes.Buffer
+	err = d.Write(&out)
+	return out.Bytes(), err
 }

@@ -1,0 +1,139 @@
+package administration
+
+import (
+	"slices"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/auditscreen"
+	"phonghop/client/internal/ui/deskscreen/emblem"
+	"phonghop/client/internal/ui/deskscreen/erasefiles"
+	"phonghop/client/internal/ui/deskscreen/handling"
+	"phonghop/client/internal/ui/deskscreen/identityscreen"
+	"phonghop/client/internal/ui/deskscreen/integrations"
+	"phonghop/client/internal/ui/deskscreen/section"
+	"phonghop/client/internal/ui/deskscreen/securityprofile"
+	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/shared/domain/roster"
+)
+
+// access is a set of the rights that give sections.
+type access int
+
+const (
+	administrator access = 1 << iota
+	secretary
+	auditor
+	unitAdministrator
+)
+
+func accessOf(v agenda.MeetingsView) (out access) {
+	for i, holds := range []bool{v.CanAdminister, v.CanCreate, v.Me.Has(roster.Auditor), v.AdministersUnit} {
+		if holds {
+			out |= 1 << i
+		}
+	}
+	return out
+}
+
+// tab is a section, or one of its tabs.
+type tab struct {
+	id string // the address is /admin/ID
+	// sectionKey and labelKey are translation keys. labelKey is empty for a section without tabs.
+	sectionKey, labelKey string
+	// readers are the rights of which any one shows the tab. The server checks each request itself.
+	readers access
+	create  func(*Screen) *section.View
+}
+
+type tabList []tab
+
+// allTabs lists the sections in the order of the screen. The tabs of a section follow each other.
+func allTabs() tabList {
+	type view = *section.View
+	return tabList{
+		{"overview", "admin.overview", "", administrator | secretary, newOverview},
+		{"office", "admin.office", "admin.office_names", administrator, func(s *Screen) view { return s.units.Office(s.room.EditRoomName) }},
+		{"emblem", "admin.office", "emblem.title", secretary, func(s *Screen) view { return emblem.New(s.host, s.services.Emblem, s.links.PickEmblem) }},
+		{"days-off", "admin.office", "days_off.title", secretary, func(s *Screen) view { return s.rules.DaysOff() }},
+		{"lists", "admin.office", "lists.title", secretary, func(s *Screen) view { return s.room.SuggestionLists() }},
+		{"people", "admin.people", "units.staff", administrator | secretary, func(s *Screen) view { return s.room.Roster() }},
+		{"units", "admin.people", "units.title", administrator | unitAdministrator, func(s *Screen) view { return s.units.Tree() }},
+		{"bodies", "bodies.title", "bodies.title", administrator, func(s *Screen) view { return s.units.Bodies() }},
+		{"rules", "bodies.title", "rules.title", secretary, func(s *Screen) view { return s.rules.VotingRules() }},
+		{"halls", "admin.halls", "", secretary, func(s *Screen) view { return s.room.Halls() }},
+		{"documents", "admin.documents", "", administrator, func(s *Screen) view { return s.units.Issuing() }},
+		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
+		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backups().View() }},
+		{"security", "security.title", "security.profile", administrator, func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) }},
+		{"signatures", "security.title", "trust.title", administrator, func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) }},
+		{"lan", "security.title", "handling.lan", administrator, func(s *Screen) view { return handling.Pages{Host: s.host}.IndependentLAN() }},
+		{"erasures", "security.title", "erase.title", administrator | secretary, func(s *Screen) view { return erasefiles.New(s.host, s.services.Units) }},
+		{"devices", "server_status.devices", "admin.signed_in", administrator, func(s *Screen) view { return serverstatus.Devices(s.host, s.services.Server) }},
+		{"approvals", "server_status.devices", "security.approve", administrator, func(s *Screen) view { return securityprofile.Approvals(s.host, s.services.Security) }},
+		{"log", "admin.log", "audit.title", administrator | auditor, func(s *Screen) view { return s.auditLog(auditscreen.Filter{}) }},
+		{"errors", "admin.log", "server_status.log", administrator, func(s *Screen) view { return serverstatus.Log(s.host) }},
+		{"connections", "admin.connections", "integrations.accounts", administrator, func(s *Screen) view { return s.integrations().Accounts() }},
+		{"webhooks", "admin.connections", "integrations.webhooks", administrator, func(s *Screen) view { return s.integrations().Webhooks() }},
+		{"identity", "admin.connections", "identity.title", administrator, func(s *Screen) view { return identityscreen.New(s.host).Providers() }},
+		{"directory", "admin.connections", "identity.accounts", administrator, func(s *Screen) view { return identityscreen.New(s.host).Accounts() }},
+	}
+}
+
+func (s *Screen) backups() *serverstatus.Backups {
+	return &serverstatus.Backups{Host: s.host, HasUnstoredKey: func() bool { return s.services.Agenda.Meetings().Maintenance.RecoverySheet }}
+}
+
+func (s *Screen) auditLog(filter auditscreen.Filter) *section.View {
+	return auditscreen.New(s.host, s.services.Room, s.access()&auditor != 0, filter)
+}
+
+func (s *Screen) integrations() *integrations.Pages {
+	return integrations.New(s.host, s.services.Room, func(id, name string) { s.showLog(auditscreen.Filter{Person: id, Name: name}) })
+}
+
+func (s *Screen) showLog(filter auditscreen.Filter) {
+	s.showAs("log", func(*Screen) *section.View { return s.auditLog(filter) })
+}
+
+// showAs opens a tab that the user may see, with another way to create its view.
+func (s *Screen) showAs(id string, create func(*Screen) *section.View) {
+	if t := s.allowedTabs().find(id); t.id == id {
+		t.create = create
+		s.open(t)
+	}
+}
+
+func (l tabList) allowedFor(a access) tabList {
+	return slices.DeleteFunc(slices.Clone(l), func(t tab) bool { return t.readers&a == 0 })
+}
+
+func (l tabList) ofSection(key string) tabList {
+	return slices.DeleteFunc(slices.Clone(l), func(t tab) bool { return t.sectionKey != key })
+}
+
+// sections returns the first tab of each section.
+func (l tabList) sections() tabList {
+	return slices.CompactFunc(slices.Clone(l), func(a, b tab) bool { return a.sectionKey == b.sectionKey })
+}
+
+func (l tabList) ids() (out []string) {
+	for _, t := range l {
+		out = append(out, t.id)
+	}
+	return out
+}
+
+// find returns the tab with an ID, or else the first of the same section, or else the first of all. It returns the zero tab
+// if the list is empty.
+func (l tabList) find(id string) tab {
+	if at := slices.Index(l.ids(), id); at >= 0 {
+		return l[at]
+	}
+	if at := slices.Index(allTabs().ids(), id); at >= 0 {
+		l = slices.Concat(l.ofSection(allTabs()[at].sectionKey), l)
+	}
+	if len(l) == 0 {
+		return tab{}
+	}
+	return l[0]
+}
