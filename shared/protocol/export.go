@@ -5,11 +5,12 @@ import (
 	"time"
 )
 
-// Endpoints for exports. See [X1] and [X2].
+// Endpoints for exports. See [X1], [X2] and [X10].
 const (
-	CreateExport    Endpoint[ExportRequest, ExportStatus] = "POST /v1/exports"
-	GetExportStatus Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
-	DownloadExport  Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
+	CreateExport     Endpoint[ExportRequest, ExportStatus] = "POST /v1/exports"
+	GetExportStatus  Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
+	DownloadExport   Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
+	GetArchiveStatus Endpoint[None, ArchiveStatus]         = "GET /v1/meetings/{meeting}/archive"
 )
 
 // Endpoints for the approval of an ExportOffice by a second person. See [X9].
@@ -70,6 +71,15 @@ type Dossier struct {
 	// Retention is the Circular's code for the retention period: 1 is permanent, and 2 to MaxRetention are 70, 50, 30,
 	// 20 and 10 years.
 	Retention int `json:"retention"`
+}
+
+// ArchiveStatus describes the latest archive package of a meeting. It is zero if there is none.
+type ArchiveStatus struct {
+	At     time.Time `json:"at,omitzero"`
+	By     string    `json:"by,omitempty"`     // a name
+	Number string    `json:"number,omitempty"` // Dossier.Number
+	// Outdated is true if a document has been issued since.
+	Outdated bool `json:"outdated,omitempty"`
 }
 
 // Limits of a Dossier.

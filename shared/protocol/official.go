@@ -12,6 +12,7 @@ import (
 // Endpoints that take an official document from draft to issued. See [O4] to [O8].
 const (
 	GetOfficialStatus Endpoint[None, OfficialStatus]              = "GET /v1/meetings/{meeting}/official/{kind}{?item,key}"
+	GetDraftPage      Endpoint[None, DraftPage]                   = "GET /v1/meetings/{meeting}/official/{kind}/draft{?item,key,page,width}"
 	ConfigureDocument Endpoint[ConfigureOfficial, OfficialStatus] = "PUT /v1/meetings/{meeting}/official/{kind}/settings{?item,key}"
 	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/submit{?item,key}"
 	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/approve{?item,key}"
@@ -127,7 +128,17 @@ type IssueOfficial struct {
 	AcceptOutdated bool `json:"accept_outdated,omitempty"`
 }
 
-// NumberRegister is the response of GET /v1/register: the numbers of one year, by issuer, series and number.
+// DraftPage is one page of the text that a secretary would submit now. See [O18].
+type DraftPage struct {
+	Pages int `json:"pages"` // of the whole text
+	// Image is a PNG or JPEG file. It is empty for a page beyond the last.
+	Image []byte `json:"image,omitempty"`
+}
+
+// AllYears is the value of the parameter "year" that asks for the whole register.
+const AllYears = "all"
+
+// NumberRegister is the response of GET /v1/register: the numbers of one year, by issuer, series and number. Year is 0 for AllYears.
 type NumberRegister struct {
 	Year    int             `json:"year"`
 	Entries []RegisterEntry `json:"entries"`
@@ -147,6 +158,8 @@ type RegisterEntry struct {
 	Item    string `json:"item,omitempty"`
 	Key     string `json:"key,omitempty"`
 	Version int    `json:"version,omitempty"`
+	// Subject is that of OfficialNotice. It is set only for the meeting's secretaries and chairs.
+	Subject string `json:"subject,omitempty"`
 }
 
 // OfficialFileName returns the name for a file of a version. It has the meeting's date until the version has its own.

@@ -126,6 +126,8 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"SignServiceReceipt":   reflect.TypeFor[protocol.SignServiceReceipt](),
 	"ExportRequest":        reflect.TypeFor[protocol.ExportRequest](),
 	"ExportStatus":         reflect.TypeFor[protocol.ExportStatus](),
+	"DraftPage":            reflect.TypeFor[protocol.DraftPage](),
+	"ArchiveStatus":        reflect.TypeFor[protocol.ArchiveStatus](),
 	"NumberRegister":       reflect.TypeFor[protocol.NumberRegister](),
 	"Integrations":         reflect.TypeFor[protocol.Integrations](),
 	"WebhookSettings":      reflect.TypeFor[protocol.WebhookSettings](),

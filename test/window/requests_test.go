@@ -53,7 +53,8 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			s := c.secretary
 			return runAll(
 				c.tap(s, c.label("common.back")),
-				c.chooseFromMenu(s, "common.more_actions", "notes.title"),
+				c.tap(s, c.label("desk.tab_proceedings")),
+				c.waitForText(s, c.label("notes.heading")),
 				c.typeText(s, "De nghi bo sung so lieu"),
 				c.pressKeys(s, "Return"),
 				c.waitForText(s, "De nghi bo sung so lieu"),

@@ -242,3 +242,15 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 		t.Errorf("map to an unknown document: %v", err)
 	}
 }
+
+func TestPreviewRendersAPageAndKeepsNothing(t *testing.T) {
+	cacheDir := t.TempDir()
+	s := newPdfiumService(t, func(c *document.Config) { c.CacheDir = cacheDir })
+	img, pages, err := s.Preview(t.Context(), textPDF(t, 3), 2, 457)
+	if err != nil || pages != 3 || img.Width != 457 {
+		t.Fatalf("%d pages, width %d, error %v", pages, img.Width, err)
+	}
+	if left, _ := os.ReadDir(cacheDir + "/" + document.TempDirName); len(left) > 0 {
+		t.Errorf("files are left: %v", left)
+	}
+}

@@ -82,6 +82,7 @@ type Service struct {
 	outlines        *derivedCache[Outline]
 	comparisons     *derivedCache[protocol.Changes]
 
+	previewMu sync.Mutex // held by Preview
 	replaceMu sync.Mutex // keeps replaceRecord from restoring a record that Delete removes
 
 	mu                     sync.Mutex

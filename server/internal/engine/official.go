@@ -28,6 +28,8 @@ type officialSummary struct {
 	Number  official.Number `json:"number,omitzero"`
 	Issuer  org.UnitID      `json:"issuer"`
 	Symbol  string          `json:"symbol,omitempty"`
+	// Subject is empty for a document about a restricted item.
+	Subject string `json:"subject,omitempty"`
 	// MailedAt is when the version was issued, if it is sent by e-mail.
 	MailedAt time.Time `json:"mailed_at,omitzero"`
 }
@@ -37,6 +39,9 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 		for _, v := range s.OfficialDocument(ref).Versions {
 			entry := officialSummary{OfficialRef: ref, Version: v.Version, State: v.State, Number: v.Number,
 				Issuer: v.Issuing.Issuer, Symbol: v.Issuing.Symbol}
+			if ref.Item == "" {
+				entry.Subject = s.OfficialSubject(ref, v)
+			}
 			if v.Mail {
 				entry.MailedAt = v.Issued.At
 			}
@@ -179,16 +184,16 @@ func (reg *Registry) NextSerial(issuer org.UnitID, kind official.Kind, year int)
 	return highest + 1
 }
 
-// NumberRegister lists the numbers of a year, by issuer, series and number. It checks no permissions.
+// NumberRegister lists the numbers of a year, or of all years for 0, by issuer, series and number. It checks no permissions.
 func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	out := []protocol.RegisterEntry{}
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
-			if v.Number.Serial > 0 && v.Number.Day().Year() == year {
+			if v.Number.Serial > 0 && (year == 0 || v.Number.Day().Year() == year) {
 				out = append(out, protocol.RegisterEntry{Issuer: v.Issuer, Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
-					Meeting: id, Title: s.body.Title, Item: string(v.Item), Key: v.Key, Version: v.Version})
+					Meeting: id, Title: s.body.Title, Subject: v.Subject, Item: string(v.Item), Key: v.Key, Version: v.Version})
 			}
 		}
 	}

@@ -330,6 +330,9 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 	if v := f.scan(restrictedMinutesRef, 1); v.Number.Serial != 1 || f.register("") != "minutes 1 approved" {
 		t.Errorf("the next year starts at %d; register: %s", v.Number.Serial, f.register(""))
 	}
+	if got := f.register("?year=all"); strings.Count(got, "minutes 1 ") != 2 {
+		t.Errorf("the register of all years: %s", got)
+	}
 }
 
 func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {

@@ -216,6 +216,7 @@ var routeCases = []routeCase{
 	route(protocol.GetReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)),
 	route(protocol.EditReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)).withBody("{}"),
 	route(protocol.GetOfficialStatus, "O4", allowParticipants),
+	route(protocol.GetDraftPage, "O18", allowSecretaryOnly),
 	route(protocol.ConfigureDocument, "O14", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).withBody("no JSON"),
@@ -247,6 +248,7 @@ var routeCases = []routeCase{
 	route(protocol.CastSecretBallot, "Q9", allowEveryone).withBody("{}"),
 	route(protocol.CreateExport, "X1", allowIfBoth(allowAnyPerson, allowParticipants)).withBody(`{"kind":"pack","meeting":"m1"}`),
 	route(protocol.GetExportStatus, "X2", allowOnly(protocol.CodeNotFound)), // nobody has that export
+	route(protocol.GetArchiveStatus, "X10", allowChairOrSecretary),
 	route(protocol.DownloadExport, "X2", allowOnly(protocol.CodeNotFound)),
 	route(protocol.ListExportApprovals, "X9", allowAdminsOnly),
 	route(protocol.RequestExportApproval, "X9", allowAdminsOnly),

@@ -39,7 +39,9 @@ type Row struct {
 	// CommentsUntil is the deadline for comments while the version accepts them, and otherwise zero.
 	CommentsUntil time.Time
 	Returned      bool
-	FileName      string
+	// IsDue is true, in the result of BuildRows, for a document that is on its way or that the meeting needs, until it is issued.
+	IsDue    bool
+	FileName string
 }
 
 // Milestone records who took a step, and when. It is zero until the step is taken.
@@ -119,9 +121,17 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !wasDiscussed(item) {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
+		row.IsDue = row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead &&
+			(row.State != "" || isNeeded(c.State, ref))
 		out = append(out, row)
 	}
 	return out
+}
+
+// isNeeded reports whether a meeting's dossier is incomplete without a document. Many meetings do without the other kinds.
+func isNeeded(s meeting.State, ref meeting.OfficialRef) bool {
+	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.IsAdded() ||
+		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id meeting.ItemID) bool { return len(s.Contents[id].Conclusions) > 0 })
 }
 
 // shownVersion returns the version that View.Row describes.

@@ -32,8 +32,7 @@ type Area struct {
 	OpenAttendance    func(meetingID string)
 	OpenRecusals      func(meetingID string)
 	OpenQuestions     func(meetingID string)
-	OpenMinutes       func(meetingID string)
-	OpenReports       func(meetingID string)
+	OpenMinutes       func(meetingID string) // loads the program with the desk; nil in that program
 	OpenExports       func(meetingID string) // nil if the device cannot save files
 	OpenChairConsole  func(meetingID string) // nil if that console is not available
 	LoadDesk          func(meetingID string) // nil unless the program lacks the desk and can load it

@@ -82,7 +82,7 @@ func (v *Page) menu() (out []widget.MenuItem) {
 	add(m.IsSecretary, icons.List, stepPrepare, v.LoadDesk)
 	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
 	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
-	add(!m.IsProjector, icons.Download, "export.title", v.OpenExports)
+	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", v.OpenExports)
 	return out
 }
 

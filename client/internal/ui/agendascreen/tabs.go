@@ -132,13 +132,9 @@ func (v *Page) peopleTab() display.Section {
 }
 
 func (v *Page) documentsTab() display.Section {
-	m, issued := v.view, v.OfficialSection(v.view)
+	issued := v.OfficialSection(v.view)
 	return display.Section{Model: issued.Model, Draw: func() []fyne.CanvasObject {
 		out := issued.Draw()
-		wasHeld := m.Phase == meeting.Paused || m.Phase == meeting.Adjourned || m.Phase == meeting.Closed
-		if wasHeld && m.CancellationReason == "" && (m.IsSecretary || m.IsChair) && v.Shell.Options.SaveFile != nil {
-			out = append(out, v.linkCard(icons.FileText, "reports.title", i18n.T("reports.which"), v.OpenReports))
-		}
 		if len(out) == 0 {
 			out = append(out, widget.EmptyState(icons.FileText, i18n.T("agenda.no_official"), i18n.T("agenda.no_official_help"), nil))
 		}

@@ -112,10 +112,10 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
 	f.Consultation.List = []protocol.MeetingSummary{{ID: f.Consultation.ID, Purpose: string(meeting.ForOpinions)}}
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	for id, titleKey := range map[string]string{"m": "reports.title", f.Consultation.ID: "consultation.title"} {
+	for id, want := range map[string]string{"m": "/meeting/m/tab/documents", f.Consultation.ID: "/opinions/" + f.Consultation.ID} {
 		screentest.ScreensOf[*reportscreen.Area](s).LoadDesk(id)
-		if s.Update(); s.TopView().Title() != i18n.T(titleKey) {
-			t.Errorf("%s: the screen is %s", id, s.TopViewTypeName())
+		if s.Update(); h.address != want {
+			t.Errorf("%s: the address is %s", id, h.address)
 		}
 	}
 }

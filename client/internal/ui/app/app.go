@@ -83,6 +83,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
 	a.connectConsoleCallbacks()
+	a.connectDeskTabs()
 	a.connectChairConsole(services.Console)
 	a.connectConsultations(services.Consultations)
 	a.Agenda.AddAbsentChairPrompt()
@@ -107,7 +108,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenRecusals:   a.Attendance.OpenRecusals,
-		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
+		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions,
 		OfficialSection: a.Reports.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
 		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection,
 		NewNotesSection: a.Notes.NewSection, SpeakingNoteSection: a.Notes.SpeakingNoteSection,
@@ -116,9 +117,9 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
-	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
+	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
-		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed}
+		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/readerscreen"
@@ -81,6 +82,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			open("/console/reports/meeting/" + id)
 		}
 	}
+	a.Agenda.OpenMinutes = func(id string) { open("/meeting/" + id + "/tab/" + string(agendascreen.TabProceedings)) }
 }
 
 // openDocumentPageOfVote opens the document page that a vote refers to.

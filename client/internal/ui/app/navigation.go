@@ -42,7 +42,8 @@ func (a *App) autoOpenMeeting() {
 }
 
 // openReportsAfterClosing takes a secretary to the meeting's documents when the meeting closes in front of them. On a
-// screen where they may be reading or typing, it waits until they return to the agenda.
+// screen where they may be reading or typing, it waits until they return to the meeting's page. It leaves them
+// at their notes or in a form, where the page's button leads to the documents.
 func (a *App) openReportsAfterClosing() {
 	var page *agendascreen.Page
 	for _, v := range a.Shell.Views() {
@@ -61,8 +62,39 @@ func (a *App) openReportsAfterClosing() {
 		a.servedMeetingID = page.MeetingID
 	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isConsoleOf(top, page.MeetingID)):
 		a.servedMeetingID = ""
-		a.Reports.Open(page.MeetingID)
+		if top != shell.View(page) || page.Tab() != agendascreen.TabProceedings && a.Shell.Host.Stack.Depth() == 0 {
+			a.Reports.Open(page.MeetingID)
+		}
 	}
+}
+
+// meetingPage returns the topmost page of a meeting, or nil.
+func (a *App) meetingPage(meetingID string) *agendascreen.Page {
+	for _, v := range slices.Backward(a.Shell.Views()) {
+		if page, ok := v.(*agendascreen.Page); ok && page.MeetingID == meetingID {
+			return page
+		}
+	}
+	return nil
+}
+
+// openDocumentsTab returns to the page of a meeting if it is open, and otherwise opens it.
+func (a *App) openDocumentsTab(meetingID string) {
+	if a.meetingPage(meetingID) == nil {
+		a.Agenda.Open(meetingID)
+	}
+	page := a.meetingPage(meetingID)
+	for a.Shell.TopView() != shell.View(page) {
+		a.Shell.Pop()
+	}
+	a.Shell.Host.Stack.Clear()
+	page.ShowTab(agendascreen.TabDocuments)
+}
+
+// hasDocumentsTab reports whether the meeting's page gives the user the secretary's tabs. The meeting need not be loaded.
+func (a *App) hasDocumentsTab(meetingID string) bool {
+	return a.Agenda.NewDesk != nil && !a.Consultations.IsConsultation(meetingID) &&
+		(a.agenda.Meeting(meetingID).IsSecretary || slices.Contains(a.agenda.ListedMeeting(meetingID).Roles, meeting.Secretary))
 }
 
 func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string) {

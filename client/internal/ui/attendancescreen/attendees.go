@@ -50,6 +50,12 @@ func (v *rollCallPage) updateTable() {
 	for i, r := range found {
 		rows[i] = v.attendeeRow(r)
 	}
+	if v.isCompact {
+		v.table.SetColumns(table.Column{Title: i18n.T("desk.person_name"), Width: 120, Stretch: 1, Wraps: true},
+			table.Column{Title: i18n.T("attendance.title"), Width: 212})
+		v.table.SetRows(rows)
+		return
+	}
 	v.table.OnSelectionChanged = nil
 	if v.attendanceView.CanRecordAttendance {
 		v.table.OnSelectionChanged = v.Shell.Refresh
@@ -59,19 +65,23 @@ func (v *rollCallPage) updateTable() {
 }
 
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
-	name, presence := table.Cell{Text: r.Name}, presenceCell(r)
+	name, presence, column := table.Cell{Text: r.Name}, presenceCell(r), presenceColumn
 	if v.attendanceView.CanRecordAttendance {
 		name.OnPress = func() {
 			if r.Presence == "" {
 				v.record(attendance.Present, r.ID)
 				return
 			}
-			v.table.Edit(string(r.ID), presenceColumn)
+			v.table.Edit(string(r.ID), column)
 		}
 		for _, p := range presenceOptions {
 			presence.Options = append(presence.Options, i18n.T(p.key))
 		}
 		presence.OnChoose = func(i int) { v.record(presenceOptions[i].as, r.ID) }
+	}
+	if v.isCompact {
+		column = 1
+		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
 	}
 	remark := remarkCell(r)
 	if (r.Presence == "" || r.Presence == attendance.Absent) && slices.Contains(v.connected, string(r.ID)) {

@@ -21,12 +21,16 @@ import (
 
 // Open shows the attendance list of a meeting.
 func (a *Area) Open(meetingID string) {
+	a.Shell.Push(a.withServiceCalls(meetingID, a.newRollCallPage(meetingID)))
+}
+
+func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
 	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(attendeeColumns()...)}
 	v.search.OnChanged = func(string) { a.Shell.Refresh() }
 	v.search.OnCancelled = a.Shell.GoBack
 	v.search.OnWheel(v.scroll.Scrolled)
 	v.table.SetParentScroll(v.scroll)
-	a.Shell.Push(a.withServiceCalls(meetingID, v))
+	return v
 }
 
 // rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
@@ -38,6 +42,7 @@ type rollCallPage struct {
 	search         *input.TextField
 	table          *table.Table
 	attendanceView rollcall.AttendanceView
+	isCompact      bool // see NewCompactRollCall
 	// connected lists whose devices were connected at connectedAt.
 	connected   []string
 	connectedAt time.Time
@@ -125,20 +130,23 @@ func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleHeading)}
 	if q.Needed > 0 {
-		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipPositive).WithIcon(icons.Check)
-		if !q.IsMet() {
-			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNegative).WithIcon(icons.Clock)
-		}
 		source := i18n.T("attendance.no_rule")
 		if q.RuleCitation != "" {
 			source = i18n.T("attendance.rule", q.RuleCitation)
 		}
-		objects = append(objects, chip, widget.NewText(source, widget.StyleSecondary))
+		objects = append(objects, v.quorumChip(), widget.NewText(source, widget.StyleSecondary))
 	}
 	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
 		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount), widget.StyleBody))
 	}
 	return widget.NewWrappingRow(theme.Gap, objects...)
+}
+
+func (v *rollCallPage) quorumChip() *widget.Chip {
+	if q := v.attendanceView.Quorum; !q.IsMet() {
+		return widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNegative).WithIcon(icons.Clock)
+	}
+	return widget.NewChip(i18n.T("attendance.met"), widget.ChipPositive).WithIcon(icons.Check)
 }
 
 // countPeopleWithoutRecordedPresence returns how many people the "all present" button would record as present.

@@ -1,5 +1,5 @@
-// Package exportscreen implements the screen on which a user saves a meeting pack, paper forms, an archive package or a
-// data export.
+// Package exportscreen implements the screen on which a user saves a meeting pack or a data export, and the secretary's
+// tab that adds paper forms and the archive package.
 package exportscreen
 
 import (
@@ -17,7 +17,6 @@ import (
 	"phonghop/client/internal/feature/exports"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/progress"
@@ -56,15 +55,14 @@ type ExportService interface {
 }
 
 // Open shows the exports of a meeting, or the export of everything if meetingID is "".
-func (a *Area) Open(meetingID string) {
-	last := a.Exports.LastDossier()
-	v := &page{Area: a, scroll: pane.NewScroll(), request: protocol.ExportRequest{Meeting: meetingID, Dossier: last},
-		office: input.NewTextField(i18n.T("export.office"), "H26.12.34"), number: input.NewTextField(i18n.T("export.number"), "07.VP")}
+func (a *Area) Open(meetingID string) { a.Shell.Push(a.newPage(meetingID)) }
+
+func (a *Area) newPage(meetingID string) *page {
+	v := &page{Area: a, scroll: pane.NewScroll(), request: protocol.ExportRequest{Meeting: meetingID}}
 	if old := a.Exports.CurrentExport(); !old.IsActive() {
 		v.dismissedID = old.ID
 	}
-	v.office.SetText(last.Office)
-	a.Shell.Push(v)
+	return v
 }
 
 // OpenOffice shows the export of the whole office's unrestricted content.
@@ -77,19 +75,18 @@ func (a *Area) OpenOffice() {
 type page struct {
 	shell.BaseView
 	*Area
-	scroll         *widget.Scroll
-	request        protocol.ExportRequest // holds the options
-	office, number *input.TextField
-	dismissedID    string // an export that ended before the page was opened
-	isCreating     bool
-	model          model
+	scroll      *widget.Scroll
+	request     protocol.ExportRequest // holds the options
+	dismissedID string                 // an export that ended before the page was opened
+	isCreating  bool
+	model       model
 }
 
 type model struct {
-	Title                                            string
-	IsSecretary, IsClosed, HasRestricted, IsCreating bool
-	Export                                           exports.View
-	Language                                         i18n.Language
+	Title                                        string
+	IsClosed, WasHeld, HasRestricted, IsCreating bool
+	Export                                       exports.View
+	Language                                     i18n.Language
 }
 
 func (v *page) Title() string {
@@ -109,7 +106,7 @@ func (v *page) Model() any {
 	}
 	if v.request.Meeting != "" {
 		m := v.Agenda.Meeting(v.request.Meeting)
-		v.model.Title, v.model.IsSecretary = m.Title, m.IsSecretary
+		v.model.Title, v.model.WasHeld = m.Title, m.Phase != meeting.Draft && m.Phase != meeting.Published && m.CancellationReason == ""
 		v.model.IsClosed = m.Phase == meeting.Closed && m.CancellationReason == ""
 		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
 	}
@@ -122,28 +119,23 @@ func (v *page) Draw() fyne.CanvasObject {
 		objects[0] = v.section(protocol.ExportOffice, "export.whole_office", "export.whole_office_help", "export.save_zip")
 	}
 	if v.request.Meeting != "" {
-		objects = v.meetingSections()
+		objects = append([]fyne.CanvasObject{widget.NewText(v.model.Title, widget.StyleHeading)}, v.meetingSections(false)...)
 	}
 	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(v.warnings(), objects...)...), v.progress())
 }
 
-func (v *page) meetingSections() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(v.model.Title, widget.StyleHeading)}
-	if v.model.HasRestricted {
-		out = append(out, checkbox("export.restricted", &v.request.Restricted))
-	}
+func (v *page) meetingSections(offersForms bool) (out []fyne.CanvasObject) {
 	options := []fyne.CanvasObject{checkbox("export.notes", &v.request.Notes)}
-	offersForms := v.model.IsSecretary && !v.model.IsClosed
 	if offersForms {
 		options = append(options, checkbox("export.with_forms", &v.request.Forms))
+	}
+	if v.model.HasRestricted {
+		options = append(options, checkbox("export.restricted", &v.request.Restricted))
 	}
 	out = append(out, v.section(protocol.ExportPack, "export.pack", "export.pack_help", "export.save_pack", options...))
 	if offersForms {
 		out = append(out, v.section(protocol.ExportForms, "export.forms", "export.forms_help", "export.save_forms"))
-	}
-	if v.model.IsSecretary && v.model.IsClosed {
-		out = append(out, v.section(protocol.ExportArchive, "export.archive", "export.archive_help", "export.save_archive", v.office, v.number, v.retentionChoice()))
 	}
 	return append(out, v.section(protocol.ExportData, "export.data", "export.data_help", "export.save_zip"))
 }
@@ -155,22 +147,17 @@ func checkbox(key string, value *bool) fyne.CanvasObject {
 	return box.Object("")
 }
 
-func (v *page) retentionChoice() fyne.CanvasObject {
-	labels := []string{i18n.T("export.permanent")}
-	for _, years := range []int{70, 50, 30, 20, 10} {
-		labels = append(labels, i18n.T("export.years", years))
-	}
-	v.request.Dossier.Retention = min(max(v.request.Dossier.Retention, 1), protocol.MaxRetention)
-	choice := form.NewOptionGroup(false, labels, v.request.Dossier.Retention-1)
-	choice.OnChange = func() { v.request.Dossier.Retention = choice.SelectedIndex() + 1 }
-	return choice.Object(i18n.T("export.retention"))
-}
-
 func (v *page) section(kind protocol.ExportKind, titleKey, helpKey, buttonKey string, options ...fyne.CanvasObject) fyne.CanvasObject {
 	button := widget.NewButton(i18n.T(buttonKey), widget.ButtonTinted, func() { v.start(kind) }).WithIcon(icons.Download)
-	button.SetEnabled(!v.model.IsCreating && !v.model.Export.IsActive())
-	heading := []fyne.CanvasObject{widget.NewText(i18n.T(titleKey), widget.StyleHeading), widget.NewText(i18n.T(helpKey), widget.StyleSecondary)}
-	return widget.NewPanel(widget.Column(theme.Gap, append(append(heading, options...), widget.NewWrappingRow(theme.Gap, button))...))
+	button.SetEnabled(v.canStart())
+	return titledPanel(titleKey, helpKey, append(options, widget.NewWrappingRow(theme.Gap, button))...)
+}
+
+func (v *page) canStart() bool { return !v.model.IsCreating && !v.model.Export.IsActive() }
+
+func titledPanel(titleKey, helpKey string, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	heading := widget.Column(4, widget.NewText(i18n.T(titleKey), widget.StyleCardTitle), widget.NewText(i18n.T(helpKey), widget.StyleSecondary))
+	return widget.NewPanel(widget.Column(theme.Gap, append([]fyne.CanvasObject{heading}, objects...)...))
 }
 
 // progress returns the bar at the foot of the page, or nil if there is no export.
@@ -214,22 +201,9 @@ func (v *page) warnings() (out []fyne.CanvasObject) {
 	return out
 }
 
-// readDossier fills in the request's dossier, or shows what is wrong with it.
-func (v *page) readDossier() bool {
-	d, ok := &v.request.Dossier, true
-	for field, value := range map[*input.TextField]*string{v.office: &d.Office, v.number: &d.Number} {
-		field.SetError("")
-		if *value = strings.TrimSpace(field.Text()); !protocol.ValidDossierCode(*value) {
-			field.SetError(i18n.T("export.bad_code", protocol.MaxDossierCode))
-			ok = false
-		}
-	}
-	return ok
-}
-
 func (v *page) start(kind protocol.ExportKind) {
-	if kind == protocol.ExportArchive && !v.readDossier() {
-		v.Shell.Redraw()
+	if v.Shell.Options.SaveStream == nil {
+		v.Shell.ShowToast(i18n.T("export.cannot_save"))
 		return
 	}
 	v.request.Kind, v.isCreating = kind, true

@@ -2,12 +2,15 @@ package exportscreen
 
 import (
 	"io"
+	"strconv"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/exports"
+	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -46,6 +49,28 @@ func openWith(meetingID string, status protocol.ExportStatus) func(*screentest.H
 	}
 }
 
+// openTabWith is like openWith for the secretary's tab.
+func openTabWith(status protocol.ExportStatus) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
+		screentest.ScreensOf[*agendascreen.Area](s).NewDesk = screentest.NewEmptyDesk
+		s.OpenAgenda("m")
+		s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDossier)
+		s.Fake.Export = exports.View{ExportStatus: status, CanCancel: true}
+		s.Update()
+		s.RunQueuedWork()
+	}
+}
+
+// withDueMinutes returns a closed meeting whose minutes are not issued.
+func withDueMinutes() *screentest.Fake {
+	f := secretary(meeting.Closed)()
+	f.MeetingView.PhaseTranslationKey = "meetings.closed"
+	f.Official.User, f.Official.State = "van", meeting.State{Phase: meeting.Closed, Sittings: make([]meeting.Sitting, 1),
+		People: map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}}}
+	return f
+}
+
 var running = protocol.ExportStatus{ID: "e", Name: "tai-lieu-hop-phien-hop-thuong-ky_2026-11-23.pdf", State: protocol.ExportRunning, Percent: 42, Bytes: 18_400_000}
 
 func TestScreens(t *testing.T) {
@@ -54,8 +79,8 @@ func TestScreens(t *testing.T) {
 	failed := protocol.ExportStatus{ID: "e", Name: "du-lieu_2026-11-23.zip", State: protocol.ExportFailed, Percent: 60, Code: "device_disk_full"}
 	normal, phone := screentest.VietnameseOptions(1), fyne.NewSize(360, 740)
 	cases := []screentest.Case{
-		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openWith("m", running)},
-		{Name: "export-archive", Fake: secretary(meeting.Closed), Options: normal, Size: fyne.NewSize(800, 1280), Setup: openWith("m", done)},
+		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openTabWith(running)},
+		{Name: "export-archive", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openTabWith(done)},
 		{Name: "export-phone", Fake: member, Options: normal, Size: phone, Setup: openWith("m", running)},
 		{Name: "export-large-text", Fake: member, Options: screentest.VietnameseOptions(2), Size: desktopSize, Setup: openWith("m", running)},
 		{Name: "export-all-dark", Fake: member, Options: screentest.EnglishOptions(theme.Dark), Size: phone, Setup: openWith("", failed)},
@@ -84,22 +109,6 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	s.ExpectCommands("save export pack", "cancel export")
 }
 
-func TestArchiveNeedsTheDossierCodes(t *testing.T) {
-	f := secretary(meeting.Closed)()
-	f.LastExportRequest.Dossier = protocol.Dossier{Office: "H26.12", Number: "06.VP", Retention: 4}
-	s := screentest.New(t, f, withSaving(screentest.VietnameseOptions(1)), desktopSize)
-	openWith("m", protocol.ExportStatus{})(s)
-	v := s.TopView().(*page)
-	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
-		t.Fatal("the number of the last dossier was used again, or no error is shown")
-	}
-	v.number.SetText(" 07.VP ")
-	s.Tap(i18n.T("export.save_archive"))
-	if want := (protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 4}); f.LastExportRequest.Dossier != want {
-		t.Errorf("got %+v", f.LastExportRequest)
-	}
-}
-
 func TestBrowserDownloadsEverythingFromTheAccountMenu(t *testing.T) {
 	got, options := "", withSaving(screentest.VietnameseOptions(1))
 	options.DownloadURL = func(name, url string) { got = name + " from " + url }
@@ -118,5 +127,46 @@ func TestOfficeExportRequestsTheWholeOffice(t *testing.T) {
 	s.Tap(i18n.T("export.save_zip"))
 	if s.RunQueuedWork(); s.Fake.LastExportRequest != (protocol.ExportRequest{Kind: protocol.ExportOffice}) {
 		t.Errorf("got %+v", s.Fake.LastExportRequest)
+	}
+}
+
+func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
+	f := secretary(meeting.Closed)()
+	f.LastExportRequest.Dossier = protocol.Dossier{Office: "H26.12", Number: "06.VP", Retention: 4}
+	s := screentest.New(t, f, withSaving(screentest.DeskOptions()), screentest.DeskSize)
+	openTabWith(protocol.ExportStatus{})(s)
+	next := i18n.T("desk.next_step", i18n.T("export.step_archive"))
+	s.Tap(next)
+	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" {
+		t.Fatal("the number of the last dossier was used again")
+	}
+	number := screentest.FindAll[*input.TextField](s)[1]
+	number.SetText("07/VP")
+	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
+		t.Fatal("an invalid number is accepted, or no error is shown")
+	}
+	number.SetText(" 07.VP ")
+	s.Tap(i18n.T("export.save_archive"))
+	if want := (protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 4}); f.LastExportRequest.Dossier != want {
+		t.Errorf("got %+v", f.LastExportRequest)
+	}
+	for i, isOutdated := range []bool{false, true} {
+		f.Archive = protocol.ArchiveStatus{At: screentest.SampleMeetingTime, Number: "07.VP", Outdated: isOutdated}
+		f.Export.ID, f.Export.State = strconv.Itoa(i), protocol.ExportDone
+		s.Update()
+		if s.RunQueuedWork(); s.ShowsText(next) != isOutdated {
+			t.Errorf("outdated %t: the button is offered: %t", isOutdated, !isOutdated)
+		}
+	}
+}
+
+func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
+	s := screentest.New(t, withDueMinutes(), withSaving(screentest.DeskOptions()), screentest.DeskSize)
+	openTabWith(protocol.ExportStatus{})(s)
+	if s.ShowsText(i18n.T("desk.next_step", i18n.T("export.step_archive"))) {
+		t.Error("archiving is the next step before the minutes are issued")
+	}
+	if s.Tap(i18n.T("export.step_archive")); !s.ShowsText(i18n.T("export.lacks", i18n.T("reports.kind.minutes"))) {
+		t.Error("the form does not name the minutes")
 	}
 }

@@ -1,13 +1,10 @@
-// Package minutesscreen implements the secretary's notes during a discussion and the conclusions of agenda items.
+// Package minutesscreen implements the secretary's tab for the proceedings, with the notes of a discussion, and the conclusions of agenda items.
 package minutesscreen
 
 import (
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
-	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -18,9 +15,8 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
-	ServiceCallCard func(meetingID string) fyne.CanvasObject
-	TaskSection     func(meetingID string, item meeting.ItemID, revision int) display.Section
+	// TaskSection returns the tasks of a conclusion. Package app sets it.
+	TaskSection func(meetingID string, item meeting.ItemID, revision int) display.Section
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -28,7 +24,6 @@ type Services struct {
 	Commands    device.Submitter
 	Minutes     MinutesService
 	Conclusions ConclusionService
-	Requests    RequestService
 }
 
 // MinutesService is the part of minutes.Service that this package uses.
@@ -45,9 +40,4 @@ type MinutesService interface {
 // ConclusionService is the part of conclusions.Service that this package uses.
 type ConclusionService interface {
 	Conclusion(meetingID string, item meeting.ItemID) conclusions.View
-}
-
-// RequestService is the part of requests.Service that this package uses.
-type RequestService interface {
-	AssistanceRequests(meetingID string) requests.View
 }

@@ -185,9 +185,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 }
 
 func (v *conclusionPage) openEditor() {
-	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), revisionAtEditStart: v.conclusionView.Item.Conclusion.Revision}
+	w := &conclusionEditor{conclusionForm: v.newConclusionForm(v.meetingID, v.item, v.Shell.Pop)}
 	v.Shell.Push(w)
-	if w.Field != nil {
-		v.Shell.Window.Canvas().Focus(w.Field.Focusable())
-	}
+	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }

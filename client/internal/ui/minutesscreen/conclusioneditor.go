@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
@@ -17,19 +18,19 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// conclusionEditor is the screen for writing a conclusion during the discussion. It lists vote results, speakers and
-// notes below the text field, and tapping an entry inserts its text. The list is redrawn without the field, so the
-// cursor stays in place.
-type conclusionEditor struct {
-	shell.BaseView
+// conclusionForm is the field for writing an item's conclusion. It lists vote results, speakers and notes below the
+// field, and tapping an entry inserts its text. The list is redrawn without the field, so the cursor stays in place.
+type conclusionForm struct {
 	shell.TextFieldWithDraft
 	*Area
-	page                *conclusionPage
-	revisionAtEditStart int // revision number when editing began
-	conclusionView      conclusions.View
-	scroll              *widget.Scroll
-	conflictBanner      *pane.Component
-	insertableTexts     *pane.Component
+	meetingID       string
+	item            meeting.ItemID
+	original        agenda.Conclusion // when editing began
+	conclusionView  conclusions.View
+	scroll          *widget.Scroll
+	conflictBanner  *pane.Component
+	insertableTexts *pane.Component
+	onSaved         func()
 }
 
 // conclusionFieldLineCount is the height of the conclusion field in lines. Tiny screens use fewer.
@@ -39,41 +40,14 @@ const conclusionFieldLineCount = 9
 // conclusion.
 const maxInsertableNotes = 12
 
-func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
-
-// Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not
-// rebuilt. The components that show this data are updated separately.
-func (v *conclusionEditor) Model() any {
-	v.conclusionView = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
-	if v.insertableTexts != nil && v.Language == i18n.CurrentLanguage() {
-		v.rebuildChangedComponents()
-	}
-	return []any{i18n.CurrentLanguage(), theme.Scale(), v.conclusionView.CanWrite}
-}
-
-func (v *conclusionEditor) rebuildChangedComponents() {
-	conclusion := v.conclusionView.Item.Conclusion
-	changed := v.conflictBanner.RebuildIfChanged([]any{conclusion, v.revisionAtEditStart}, func() fyne.CanvasObject {
-		if conclusion.Revision <= v.revisionAtEditStart {
-			return nil
-		}
-		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())), "", nil)
-	})
-	notes := v.Minutes.NotesView(v.page.meetingID, v.page.item, maxInsertableNotes).Rows
-	if v.insertableTexts.RebuildIfChanged([]any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
-		v.scroll.Refresh()
-	}
-}
-
-func (v *conclusionEditor) Draw() fyne.CanvasObject {
-	if !v.conclusionView.CanWrite {
-		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
-	}
-	before := v.Field
-	v.EnsureField(v.Shell, conclusionDraftKey(v.page.meetingID, v.page.item), func() *input.TextField {
+// newConclusionForm starts with the draft on the device, or else with the current text.
+func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
+	v := &conclusionForm{Area: a, meetingID: meetingID, item: item, onSaved: onSaved, scroll: pane.NewScroll(),
+		conclusionView: a.Conclusions.Conclusion(meetingID, item), conflictBanner: pane.NewComponent(), insertableTexts: pane.NewComponent()}
+	v.original = v.conclusionView.Item.Conclusion
+	v.EnsureField(a.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {
 		lines := conclusionFieldLineCount
-		if v.Shell.IsTinyWidth() {
+		if a.Shell.IsTinyWidth() {
 			lines = 4
 		}
 		text := input.NewTextArea("", "", lines)
@@ -81,10 +55,48 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
-	if v.Field != before {
-		v.Draft.Prefill(v.conclusionView.Item.Conclusion.Text)
+	v.Draft.Prefill(v.original.Text)
+	return v
+}
+
+// refresh updates everything but the field, and offers the given notes for insertion.
+func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
+	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
+	conclusion := v.conclusionView.Item.Conclusion
+	changed := v.conflictBanner.RebuildIfChanged(conclusion, func() fyne.CanvasObject {
+		if conclusion.Revision <= v.original.Revision {
+			return nil
+		}
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())), "", nil)
+	})
+	model := []any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}
+	if v.insertableTexts.RebuildIfChanged(model, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
+		v.scroll.Refresh()
 	}
-	v.conflictBanner, v.insertableTexts = pane.NewComponent(), pane.NewComponent()
+}
+
+// conclusionEditor is the page of a conclusionForm, for the chair and for screens outside the secretary's tab.
+type conclusionEditor struct {
+	shell.BaseView
+	*conclusionForm
+}
+
+func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
+
+// Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not rebuilt.
+func (v *conclusionEditor) Model() any {
+	if v.Language != i18n.CurrentLanguage() {
+		v.conclusionForm = v.newConclusionForm(v.meetingID, v.item, v.onSaved)
+	}
+	v.refresh(v.Minutes.NotesView(v.meetingID, v.item, maxInsertableNotes).Rows)
+	return []any{pane.CurrentDisplaySettings(), v.conclusionView.CanWrite}
+}
+
+func (v *conclusionEditor) Draw() fyne.CanvasObject {
+	if !v.conclusionView.CanWrite {
+		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
+		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+	}
 	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)
 	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
@@ -92,12 +104,11 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil
 	}
 	b := pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, append(objects, v.insertableTexts.Object())...)
-	v.rebuildChangedComponents()
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: foot}, b)
 }
 
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
-func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.CanvasObject {
+func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
@@ -135,18 +146,18 @@ func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.Ca
 	return widget.Column(6, objects...)
 }
 
-func (v *conclusionEditor) insertSentence(sentence string) {
+func (v *conclusionForm) insertSentence(sentence string) {
 	v.Field.InsertSentence(sentence)
 	v.Shell.Window.Canvas().Focus(v.Field.Focusable())
 }
 
-func (v *conclusionEditor) save() {
+func (v *conclusionForm) save() {
 	if !v.SubmitText(meeting.MaxConclusion, func(text string) error {
-		return v.Commands.Submit(v.page.meetingID, meeting.RecordConclusion{Item: v.page.item, Text: text})
+		return v.Commands.Submit(v.meetingID, meeting.RecordConclusion{Item: v.item, Text: text})
 	}) {
 		v.scroll.Refresh()
 		return
 	}
 	v.Draft.Discard()
-	v.Shell.Pop()
+	v.onSaved()
 }

@@ -2,29 +2,50 @@ package minutesscreen
 
 import (
 	"slices"
+	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
+
+// openTab opens the meeting's page with the secretary's tabs, and returns the one for the proceedings.
+func openTab(s *screentest.Harness) (out *tab) {
+	area := screentest.ScreensOf[*agendascreen.Area](s)
+	create := area.NewDeskTab[agendascreen.TabProceedings]
+	area.NewDesk, area.NewDeskTab[agendascreen.TabProceedings] = screentest.NewEmptyDesk, func(id string, show func()) pane.Tab {
+		out = create(id, show).(*tab)
+		return out
+	}
+	s.OpenAgenda("m")
+	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabProceedings)
+	s.RunQueuedWork()
+	return out
+}
+
+func fakeSitting() *screentest.Fake {
+	f := screentest.FakeWithConclusion("")
+	f.AttendanceView = screentest.FakeWithAttendance(true).AttendanceView
+	return f
+}
 
 // The line being typed survives all updates of the screen.
 func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.TapInMenu(i18n.T("notes.title"))
-	page := s.TopView().(*minutesPage)
+	page := openTab(s)
 	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
 		t.Fatal("the text field is not focused")
 	}
@@ -54,7 +75,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 		t.Error("pending service calls are not shown while taking notes")
 	}
 	s.Tap(i18n.T("notes.all"))
-	s.Tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
+	s.Tap(i18n.T("agenda.item", "1"))
 	page.newNoteField.SetText("Bổ sung")
 	page.newNoteField.OnSubmitted("")
 	if !slices.Contains(f.RecordedCommands, `take "i1" Bổ sung`) {
@@ -65,7 +86,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 func TestEditAndRestoreNote(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screensUnderTest(s).OpenMinutes("m")
+	openTab(s)
 	f.RecordedCommands = nil
 	s.Tap("Thống nhất tổng mức đầu tư")
 	mending := s.TopView().(*noteEditor)
@@ -83,32 +104,84 @@ func TestEditAndRestoreNote(t *testing.T) {
 	}
 }
 
-func TestMinutesScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	english := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
-	for name, c := range map[string]struct {
-		size  fyne.Size
-		look  shell.Options
-		write string
-	}{
-		"noting":         {screentest.TabletSize, screentest.VietnameseOptions(1), ""},
-		"noting-writing": {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
-		"noting-dark":    {screentest.TabletSize, english, ""},
-		"noting-phone":   {screentest.PhoneSize, screentest.VietnameseOptions(1), ""},
-		"noting-200":     {screentest.PhoneSize, screentest.VietnameseOptions(2), ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := screentest.FakeWithSecretaryTakingMinutes()
-			s := screentest.New(t, f, c.look, c.size)
-			screensUnderTest(s).OpenMinutes("m")
-			if c.write != "" {
-				f.MinutesView.TypingSince = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
-				s.TopView().(*minutesPage).newNoteField.SetTextAndMoveToEnd(c.write)
-				s.Update()
-			}
-			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
-			s.AssertScreenshot(name)
-			s.AssertMessagesDisturbNothing()
-		})
+func TestNothingMovesUnderTheTypistWhenTheSittingMovesOn(t *testing.T) {
+	f := fakeSitting()
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	v := openTab(s)
+	form, positionOf := v.conclusion, fyne.CurrentApp().Driver().AbsolutePositionForObject
+	noteAt, conclusionAt := positionOf(v.newNoteField), positionOf(form.Field)
+	s.Window.Canvas().Focus(form.Field.Focusable())
+	s.TypeText("Thống nhất")
+	f.MinutesView.Target = minutes.ItemForNotes{ID: "i1", Number: "1", Title: screentest.LongTitle}
+	f.MinutesView.Speaker, f.AttendanceView.Quorum.Present = screentest.LongName, 1
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác"}
+	s.Update()
+	s.TypeText(".")
+	if positionOf(v.newNoteField) != noteAt || positionOf(form.Field) != conclusionAt || !form.Field.HasFocus() {
+		t.Error("a field moved, or lost the focus")
 	}
+	s.Window.Canvas().Unfocus()
+	s.Update()
+	f.RecordedCommands = nil
+	s.Tap(i18n.T("conclusion.record"))
+	s.ExpectCommands(meeting.RecordConclusion{Item: "i2", Text: "Thống nhất."})
+	if v.conclusion.item != "i1" {
+		t.Errorf("after saving, the form is that of %s", v.conclusion.item)
+	}
+}
+
+func TestDraftConclusionTakesANoteAndSurvivesChoosingAnotherItem(t *testing.T) {
+	s := screentest.New(t, fakeSitting(), screentest.DeskOptions(), screentest.DeskSize)
+	v := openTab(s)
+	const note = "Thống nhất tổng mức đầu tư"
+	s.Tap(note)
+	s.Tap(i18n.T("notes.insert"))
+	for _, want := range []struct {
+		option int
+		text   string
+	}{{1, ""}, {2, note}} {
+		screentest.FindAll[*dropdown.DropDown](s)[0].OnSelected(want.option)
+		if got := v.conclusion.Field.Text(); got != want.text {
+			t.Errorf("item %d has %q, want %q", want.option, got, want.text)
+		}
+	}
+}
+
+func TestRollCallIsTakenBesideTheNotes(t *testing.T) {
+	f := fakeSitting()
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	openTab(s)
+	at := slices.IndexFunc(f.AttendanceView.Rows, func(r rollcall.Attendee) bool { return r.Name == "Hoàng Tiến Dũng" })
+	f.RecordedCommands = nil
+	s.Tap(f.AttendanceView.Rows[at].Name)
+	if len(f.RecordedCommands) != 1 || !strings.Contains(f.RecordedCommands[0], string(f.AttendanceView.Rows[at].ID)) {
+		t.Errorf("commands: %q", f.RecordedCommands)
+	}
+}
+
+func TestOnlyASecretaryGetsTheNotes(t *testing.T) {
+	f := fakeSitting()
+	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, true
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	if openTab(s) != nil || s.ShowsText(f.MinutesView.Rows[0].Text) {
+		t.Error("the chair has the secretary's tab")
+	}
+}
+
+func TestTabScreens(t *testing.T) {
+	show := func(part int) func(*screentest.Harness) {
+		return func(s *screentest.Harness) {
+			openTab(s).part = part
+			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+			s.Update()
+		}
+	}
+	cases := []screentest.Case{
+		{"proceedings", fakeSitting, screentest.DeskOptions(), screentest.DeskSize, show(partNotes)},
+		{"proceedings-dark", fakeSitting, screentest.EnglishOptions(theme.Dark), screentest.TabletSize, show(partConclusion)},
+		{"proceedings-phone", fakeSitting, screentest.VietnameseOptions(1), screentest.PhoneSize, show(partRollCall)},
+		{"proceedings-200", fakeSitting, screentest.VietnameseOptions(2), screentest.PhoneSize, show(partNotes)},
+	}
+	screentest.AssertScreenshots(t, cases)
+	screentest.AssertNotClipped(t, cases)
 }

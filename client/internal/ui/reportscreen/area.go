@@ -1,5 +1,5 @@
-// Package reportscreen implements the screens of generated documents, such as the minutes: their list, preview, editing
-// and custom templates, and their path from draft to issued.
+// Package reportscreen implements the screens of official documents, such as the minutes: the secretary's tab with the
+// editor, the page on which others read, approve and sign, and the register of numbers.
 package reportscreen
 
 import (
@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -30,24 +29,54 @@ type Area struct {
 	OpenReader     func(display.ReaderOptions)
 	EmbedReader    func(display.ReaderOptions) display.Reader
 	AddToLibrary   func(t officialdocs.Target)
+	// OpenTab shows the tab for documents of a meeting's page. HasTab reports whether that is the user's result of NewTab.
+	OpenTab func(meetingID string)
+	HasTab  func(meetingID string) bool
 	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
 	LoadDesk func(meetingID string)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
 	// document's screen updates itself when the signature is recorded.
 	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string)
 
+	// requested is the document that a tab selects as soon as it lists it. A zero ref stands for the most urgent one.
+	requested  documentKey
 	autosavers map[documentKey]*autosaver
 	// afterFunc replaces the autosavers' timer in tests. It returns a function that cancels the call.
 	afterFunc func(delay time.Duration, f func()) (cancel func())
 }
 
-// Open shows the generated documents of a meeting.
-func (a *Area) Open(meetingID string) { a.Shell.Push(a.newReportsPage(meetingID)) }
+// Open shows the documents of a meeting.
+func (a *Area) Open(meetingID string) { a.openInTab(documentKey{meetingID: meetingID}) }
 
-func (a *Area) newReportsPage(meetingID string) *reportsPage {
-	v := &reportsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
-	v.loadTemplates()
-	return v
+func (a *Area) openInTab(key documentKey) {
+	a.requested = key
+	a.OpenTab(key.meetingID)
+}
+
+// OpenOfficial shows an official document with the user's next step: in the tab of a secretary, or else on its own page. A
+// positive page, as of a search hit, always shows the PDF at that page. The caller keeps the meeting subscribed.
+func (a *Area) OpenOfficial(meetingID string, ref meeting.OfficialRef, page int) {
+	a.openDocument(documentKey{meetingID, ref}, page, false)
+}
+
+// OpenFromList is like OpenOfficial for a screen outside the meeting. It keeps the meeting subscribed while the document is
+// open, unless the user takes no part in it (isExternal).
+func (a *Area) OpenFromList(meetingID string, ref meeting.OfficialRef, page int, isExternal bool) {
+	a.openDocument(documentKey{meetingID, ref}, page, !isExternal)
+}
+
+func (a *Area) openDocument(key documentKey, page int, subscribes bool) {
+	if page == 0 && a.HasTab(key.meetingID) {
+		a.openInTab(key)
+		return
+	}
+	if subscribes {
+		a.Device.OpenMeeting(key.meetingID)
+	}
+	v := &officialPage{hasSubscribed: subscribes}
+	v.document = a.newDocument(key, func() bool { return a.Shell.TopView() == shell.View(v) })
+	v.firstPage, v.onRemoved = page, a.Shell.Pop
+	a.Shell.Push(v)
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -1,6 +1,7 @@
 package reportscreen
 
 import (
+	"reflect"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -44,6 +45,9 @@ type autosaver struct {
 	err         error // of the latest request, if it will be retried
 	revision    int   // increases whenever the passages may have changed
 	cancelTimer func()
+	serverText  protocol.ReportText
+	// textVersion increases whenever the server's text has changed.
+	textVersion int
 	waiters     []func(saved bool)
 }
 
@@ -145,7 +149,10 @@ func (s *autosaver) sync() {
 	}
 	s.notifyWaiters()
 	if s.editorOpen {
-		s.schedule(pollInterval, s.reload)
+		s.schedule(pollInterval, func() { // the editor fetches the text if it is shown, or when it is shown again
+			s.stale = true
+			s.area.Shell.Update()
+		})
 	}
 }
 
@@ -153,6 +160,10 @@ func (s *autosaver) sync() {
 func (s *autosaver) onResponse(handle func(protocol.ReportText, error)) func(protocol.ReportText, error) {
 	return func(t protocol.ReportText, err error) {
 		if s.busy = false; s.isActive() {
+			if err == nil && !reflect.DeepEqual(t, s.serverText) {
+				s.serverText = t
+				s.textVersion++
+			}
 			handle(t, err)
 			s.saveDraft()
 			s.area.Shell.Update()

@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package reportscreen
 
 import (
@@ -20,7 +22,7 @@ import (
 
 // correctionsPage lists the attendance of each sitting and the speakers of the notes. Tapping a row corrects it.
 type correctionsPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	meetingID string
 	onClose   func()

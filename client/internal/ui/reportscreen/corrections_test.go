@@ -34,8 +34,8 @@ func fakeWithFactsToCorrect() *screentest.Fake {
 }
 
 func openCorrections(s *screentest.Harness) {
-	openMinutesEditor(s)
-	s.Tap(i18n.T("correct.title"))
+	openReports(s)
+	choose(s, "correct.title")
 }
 
 func openAttendanceForm(s *screentest.Harness) {

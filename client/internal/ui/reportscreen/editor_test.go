@@ -42,13 +42,6 @@ func fakeWithMinutesText() *screentest.Fake {
 	return f
 }
 
-func openMinutesEditor(s *screentest.Harness) {
-	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
-	openReports(s)
-	s.Tap(i18n.T("reports.open"))
-	s.RunQueuedWork()
-}
-
 // tapPassage taps the paragraph with the given text.
 func tapPassage(s *screentest.Harness, text string) {
 	s.T.Helper()
@@ -143,7 +136,7 @@ func newEditorFixture(t *testing.T, f *screentest.Fake) *editorFixture {
 	a := screensUnderTest(s.Harness)
 	s.server = &textServer{Sender: f, text: f.ReportText}
 	a.Shell.Host.Server = s.server
-	openMinutesEditor(s.Harness)
+	openReports(s.Harness)
 	a.afterFunc = func(_ time.Duration, f func()) func() {
 		s.timer = f
 		return func() { s.timer = nil }
@@ -152,7 +145,12 @@ func newEditorFixture(t *testing.T, f *screentest.Fake) *editorFixture {
 	return s
 }
 
-func (s *editorFixture) editor() *editor { return s.TopView().(*editor) }
+func (s *editorFixture) editor() *editor { return lastTab.editor }
+
+func (s *editorFixture) reopen() {
+	screensUnderTest(s.Harness).Open("m")
+	s.RunQueuedWork()
+}
 
 func (s *editorFixture) fireTimer() {
 	s.T.Helper()
@@ -203,7 +201,7 @@ func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
 		s.fireTimer() // the poll
 	}
 	s.TypeText("Nam")
-	s.wantShown(chairText+" Việt Nam", i18n.T("editor.saving")) // in the preview
+	s.wantShown(i18n.T("editor.saving"))
 	s.fireTimer()
 	s.wantStored("chair", chairText+" Việt Nam")
 	s.wantShown(i18n.T("editor.saved"))
@@ -245,7 +243,7 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.fireTimer()
 	s.wantShown(i18n.T("editor.kept"))
 	s.Fake.RecordedCommands = nil
-	s.tap("reports.pdf")
+	choose(s.Harness, "reports.draft_pdf")
 	s.ExpectCommands() // the file would lack the edit
 	s.Pop()
 	s.RunQueuedWork()
@@ -253,14 +251,14 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 	s.fireTimer()
 	s.wantStored("chair", chairText+" Một Hai")
 
-	s.tap("reports.open")
+	s.reopen()
 	tapPassage(s.Harness, chairText+" Một Hai")
 	s.server.offline = true
 	s.TypeText(" Ba")
 	s.Pop()
 	s.RunQueuedWork()
 	screensUnderTest(s.Harness).autosavers, s.server.offline = nil, false // as after a restart
-	s.tap("reports.open")
+	s.reopen()
 	s.wantStored("chair", chairText+" Một Hai Ba")
 }
 
@@ -274,7 +272,9 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 		s.server.store(protocol.PassageChange{ID: "chair", Text: "Chủ tọa: người khác."})
 		s.fireTimer()
 		s.wantStored("chair", "Chủ tọa: người khác.")
-		s.wantShown("Chủ tọa: người khác.", chairText+" Một")
+		if s.wantShown("Chủ tọa: người khác."); s.editor().open.field.Text() != chairText+" Một" {
+			t.Errorf("%s: the typed text is lost", choice)
+		}
 		s.tap(choice)
 		s.wantStored("chair", want)
 		if got := screentest.FindAll[*input.TextField](s.Harness)[0].Text(); got != want {
@@ -330,14 +330,13 @@ func BenchmarkKeystroke(b *testing.B) {
 			s := screentest.StartAppInWindow(fake(), w, screentest.VietnameseOptions(1))
 			defer s.Close()
 			start := time.Now()
-			screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
+			installDesk(s)
 			screensUnderTest(s).Open("m")
-			s.TopView().(*reportsPage).openEditor(minutesRef, "")
 			for i := 0; i < len(queue); i++ {
 				queue[i]()
 			}
 			opening := time.Since(start)
-			s.TopView().(*editor).editPassage("said")
+			lastTab.editor.editPassage("said")
 			for b.Loop() {
 				w.Canvas().Focused().TypedRune('a')
 				w.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
@@ -367,14 +366,4 @@ func TestEditsAreNotSentForAnotherUser(t *testing.T) {
 	s.Fake.MeetingsView.Me.ID = "another"
 	s.fireTimer()
 	s.wantStored("chair", chairText)
-}
-
-func TestReadOnlyDocumentShowsOnlyPreview(t *testing.T) {
-	f := fakeWithMinutesText()
-	f.ReportText.MayEdit = false
-	s := newEditorFixture(t, f)
-	s.wantShown(chairText, "CỘNG HÒA")
-	if len(screentest.FindAll[*excerpt.Passage](s.Harness)) > 0 || s.ShowsText(i18n.T("correct.title")) || s.ShowsText("Đỗ Khắc Tường") {
-		t.Error("the document is editable, or shows an omitted passage")
-	}
 }

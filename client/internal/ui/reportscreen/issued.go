@@ -11,23 +11,16 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/meeting"
 )
 
 // issuedPageSize is how many documents are listed at first, and how many the "show more" button adds.
 const issuedPageSize = 50
 
-// OpenIssued shows the issued documents that the user may read.
+// OpenIssued shows the issued documents that the user may read, and the register of numbers to those who prepare meetings.
 func (a *Area) OpenIssued() {
-	a.Shell.Push(&issuedPage{Area: a, maxListed: issuedPageSize, scroll: pane.NewScroll()})
-}
-
-// OpenFromList is like OpenOfficial for a screen outside the meeting. It keeps the meeting subscribed while the document is
-// open, unless the user takes no part in it (isExternal).
-func (a *Area) OpenFromList(meetingID string, ref meeting.OfficialRef, page int, isExternal bool) {
-	v := a.newOfficialPage(meetingID, ref, page)
-	if v.hasSubscribed = !isExternal; v.hasSubscribed {
-		a.Device.OpenMeeting(meetingID)
+	v := &issuedPage{Area: a, maxListed: issuedPageSize, scroll: pane.NewScroll()}
+	if a.Agenda.Meetings().CanCreate {
+		v.register, v.showsRegister = a.newNumberRegister(), true
 	}
 	a.Shell.Push(v)
 }
@@ -35,24 +28,46 @@ func (a *Area) OpenFromList(meetingID string, ref meeting.OfficialRef, page int,
 type issuedPage struct {
 	shell.BaseView
 	*Area
-	entries   []officialdocs.InboxEntry
-	status    agenda.Status
-	maxListed int
-	scroll    *widget.Scroll
+	entries       []officialdocs.InboxEntry
+	status        agenda.Status
+	maxListed     int
+	scroll        *widget.Scroll
+	register      *numberRegister // nil if the user may not see it
+	showsRegister bool
 }
 
 func (v *issuedPage) Title() string { return i18n.T("place.documents") }
 
 // StartSearch implements shell.SearchShortcutHandler.
-func (v *issuedPage) StartSearch() { v.Shell.OpenPlace(shell.PlaceSearch) }
+func (v *issuedPage) StartSearch() {
+	if v.showsRegister {
+		v.register.table.StartSearch()
+		return
+	}
+	v.Shell.OpenPlace(shell.PlaceSearch)
+}
 
 func (v *issuedPage) Model() any {
-	v.entries, v.status = v.Official.Issued(), v.Agenda.Meetings().Status
+	if v.status = v.Agenda.Meetings().Status; v.showsRegister {
+		v.register.refresh()
+		return []any{v.status}
+	}
+	v.entries = v.Official.Issued()
 	return []any{v.entries, v.status}
 }
 
 func (v *issuedPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title()}
+	if v.register != nil {
+		h.Tabs, h.OnTab = []string{i18n.T("register.title"), i18n.T("register.readable")}, func(i int) {
+			v.showsRegister = i == 0
+			v.Shell.Refresh()
+		}
+		if v.showsRegister {
+			return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.register.table.Object(), v.status), nil)
+		}
+		h.SelectedTab = 1
+	}
 	if len(v.entries) == 0 {
 		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.FileText, i18n.T("issuing.none"), i18n.T("issuing.none_help"), nil))
 	}

@@ -10,6 +10,7 @@ import (
 func TestIssuedDocumentIsOneStepFromItsList(t *testing.T) {
 	f := fakeAfter(memberID, issuedOnPaper...)()
 	f.Official.Entries = []officialdocs.InboxEntry{{Row: f.Official.Rows("m")[0]}}
+	f.MeetingsView.CanCreate = false
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	press(s, "place.documents", "reports.kind.minutes")
 	s.ExpectCommands("open m")

@@ -198,6 +198,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
 	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
 	c.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { c.count(); chosen([]admin.File{{Name: "signed.pdf"}}) }
+	installDesk(c.Harness)
 	c.OpenAgenda("m")
 	c.Update()
 	running.Phase = meeting.Closed
@@ -212,7 +213,11 @@ func (c clickCounter) click(keys ...string) {
 	c.T.Helper()
 	for _, key := range keys {
 		c.count()
-		press(c.Harness, key)
+		if label := i18n.T(key); c.Window.Canvas().Overlays().Top() == nil && offersNext(c.Harness, label) {
+			pressNext(c.Harness, label)
+		} else {
+			press(c.Harness, key)
+		}
 	}
 }
 
@@ -233,7 +238,7 @@ func (c clickCounter) signWithToken(buttonKey string, role official.SignerRole) 
 func (c clickCounter) comeBackAs(person meeting.PersonID) {
 	c.T.Helper()
 	o := &c.Fake.Official
-	o.User = person
+	o.User, c.Fake.MeetingView.IsSecretary, c.Fake.MeetingsView.Past[0].Roles = person, person == secretaryID, nil
 	o.Entries = []officialdocs.InboxEntry{{Row: o.Document("m", minutesRef).Row, MeetingTitle: "Phiên họp"}}
 	c.ResetToFirstView()
 	c.Update()
@@ -263,7 +268,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
 			t.Run(name, func(t *testing.T) {
 				c := newClickCounter(t, size, name == "digital")
-				c.click("reports.kind.minutes", "issuing.submit")
+				c.click("issuing.submit")
 				c.comeBackAs(chairID)
 				signAndNumber(c)
 				c.click("issuing.issue", "issuing.issue_and_mail")
@@ -281,13 +286,14 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 
 func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
 	c := newClickCounter(t, screentest.TabletSize, false)
-	c.Pop()
-	c.Update()
-	if got := c.TopViewTypeName(); got != "*agendascreen.Page" {
-		t.Errorf("going back shows %s", got)
+	page := c.TopView().(*agendascreen.Page)
+	if page.Tab() != agendascreen.TabDocuments {
+		t.Errorf("closing leads to the tab %q", page.Tab())
 	}
-	c.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
-	expectText(c.Harness, i18n.T("issuing.step_submit"), i18n.T("reports.title"))
+	page.ShowTab(agendascreen.TabAgenda)
+	if c.Update(); page.Tab() != agendascreen.TabAgenda {
+		t.Error("the secretary cannot leave the documents")
+	}
 }
 
 func TestChairReturnsWithAReason(t *testing.T) {
@@ -351,14 +357,12 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	tapPassage(s.Harness, chairText)
 	s.server.offline = true
 	s.TypeText(" Một")
-	s.Pop()
-	s.RunQueuedWork()
-	press(s.Harness, "reports.kind.minutes", "issuing.submit")
+	pressNext(s.Harness, i18n.T("issuing.submit"))
 	if latestMinutes(s.Harness).State != "" {
 		t.Fatal("the minutes were submitted without the edit")
 	}
 	s.server.offline = false
-	press(s.Harness, "issuing.submit")
+	pressNext(s.Harness, i18n.T("issuing.submit"))
 	if s.wantStored("chair", chairText+" Một"); latestMinutes(s.Harness).State != official.Submitted {
 		t.Error("the minutes were not submitted after the edit was saved")
 	}
@@ -480,11 +484,10 @@ func officialCases() []screentest.Case {
 		{"official-home", withInbox, vi, smallDesktop, nil},
 		{"official-issued", withInbox, vi, smallDesktop, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceDocuments) }},
 		{"official-agenda", fakeAfter(memberID, issuedOnPaper...), vi, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenAgenda("m") }},
-		{"official-list", fakeAfter(secretaryID, submitted, approved), vi, smallDesktop, openReports},
 		{"official-returned", fakeAfter(secretaryID, commented, returned), vi, portraitSize, openMinutes},
 		{"official-conclude", fakeAfter(chairID), vi, smallDesktop, openMinutes},
 		{"official-submit-warning", fakeAfter(secretaryID), vi, screentest.PhoneSize, then("issuing.submit")},
-		{"official-register", fakeWithRegister, vi, smallDesktop, openRegister},
+		{"official-register", fakeWithRegister, screentest.DeskOptions(), screentest.DeskSize, openRegister},
 		{"official-register-en-phone-200", fakeWithRegister, large, screentest.PhoneSize, openRegister},
 		{"official-approve", fakeAfter(chairID, commented), vi, smallDesktop, openMinutes},
 		{"official-approve-phone", fakeAfter(chairID, commented), vi, screentest.PhoneSize, openMinutes},

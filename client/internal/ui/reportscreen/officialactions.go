@@ -13,42 +13,43 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // actionButton describes the button of an officialdocs.Action.
 type actionButton struct {
 	labelKey    string
 	icon        icons.Name
-	run         func(*officialPage)
+	run         func(*document)
 	needsServer bool
 }
 
 var actionButtons = map[officialdocs.Action]actionButton{
-	officialdocs.ActionEdit:             {"reports.open", icons.Pencil, (*officialPage).edit, false},
-	officialdocs.ActionSubmit:           {"issuing.submit", icons.Send, (*officialPage).submit, true},
-	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*officialPage).requestComments, true},
-	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*officialPage).openCommentForm, false},
-	officialdocs.ActionApprove:          {"issuing.approve", icons.Check, (*officialPage).approve, true},
-	officialdocs.ActionReturn:           {"issuing.return", icons.Undo2, (*officialPage).openReturnForm, false},
-	officialdocs.ActionSign:             {"issuing.sign", icons.KeyRound, (*officialPage).sign, true},
-	officialdocs.ActionDownload:         {"issuing.download", icons.Download, (*officialPage).download, true},
-	officialdocs.ActionUploadSigned:     {"issuing.upload_signed", icons.Upload, (*officialPage).uploadSigned, true},
-	officialdocs.ActionNumber:           {"issuing.number", icons.List, (*officialPage).openNumberForm, true},
-	officialdocs.ActionAttachScan:       {"issuing.attach_scan", icons.ScanText, (*officialPage).attachScan, true},
-	officialdocs.ActionIssue:            {"issuing.issue", icons.Send, (*officialPage).issue, true},
-	officialdocs.ActionIssueWithoutMail: {"issuing.issue_without_mail", icons.Check, (*officialPage).issueWithoutMail, true},
-	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*officialPage).openCorrectionForm, false},
-	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*officialPage).openIssuingForm, true},
-	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*officialPage).openBlanksForm, true},
-	officialdocs.ActionUploadText:       {"issuing.upload_text", icons.Upload, (*officialPage).uploadText, true},
-	officialdocs.ActionUseTemplate:      {"issuing.use_template", icons.FileText, func(v *officialPage) { v.resetText(true) }, true},
-	officialdocs.ActionResetText:        {"issuing.reset_text", icons.RotateCcw, func(v *officialPage) { v.resetText(false) }, true},
-	officialdocs.ActionRemove:           {"issuing.remove", icons.Trash2, (*officialPage).remove, false},
+	officialdocs.ActionEdit:             {"reports.open", icons.Pencil, (*document).edit, false},
+	officialdocs.ActionSubmit:           {"issuing.submit", icons.Send, (*document).submit, true},
+	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*document).requestComments, true},
+	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*document).openCommentForm, false},
+	officialdocs.ActionApprove:          {"issuing.approve", icons.Check, (*document).approve, true},
+	officialdocs.ActionReturn:           {"issuing.return", icons.Undo2, (*document).openReturnForm, false},
+	officialdocs.ActionSign:             {"issuing.sign", icons.KeyRound, (*document).sign, true},
+	officialdocs.ActionDownload:         {"issuing.download", icons.Download, (*document).download, true},
+	officialdocs.ActionUploadSigned:     {"issuing.upload_signed", icons.Upload, (*document).uploadSigned, true},
+	officialdocs.ActionNumber:           {"issuing.number", icons.List, (*document).openNumberForm, true},
+	officialdocs.ActionAttachScan:       {"issuing.attach_scan", icons.ScanText, (*document).attachScan, true},
+	officialdocs.ActionIssue:            {"issuing.issue", icons.Send, (*document).issue, true},
+	officialdocs.ActionIssueWithoutMail: {"issuing.issue_without_mail", icons.Check, (*document).issueWithoutMail, true},
+	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*document).openCorrectionForm, false},
+	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*document).openIssuingForm, true},
+	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*document).openBlanksForm, true},
+	officialdocs.ActionUploadText:       {"issuing.upload_text", icons.Upload, (*document).uploadText, true},
+	officialdocs.ActionUseTemplate:      {"issuing.use_template", icons.FileText, func(v *document) { v.resetText(true) }, true},
+	officialdocs.ActionResetText:        {"issuing.reset_text", icons.RotateCcw, func(v *document) { v.resetText(false) }, true},
+	officialdocs.ActionRemove:           {"issuing.remove", icons.Trash2, (*document).remove, false},
 }
 
 // buildButtons returns the buttons of the actions that this device supports. If fillFirst is true, the first one is
 // the screen's primary button.
-func (v *officialPage) buildButtons(actions []officialdocs.Action, fillFirst bool) (out []fyne.CanvasObject) {
+func (v *document) buildButtons(actions []officialdocs.Action, fillFirst bool) (out []fyne.CanvasObject) {
 	for _, a := range actions {
 		if !v.supports(a) {
 			continue
@@ -58,14 +59,40 @@ func (v *officialPage) buildButtons(actions []officialdocs.Action, fillFirst boo
 			kind = widget.ButtonFilled
 		}
 		b := widget.NewButton(i18n.T(v.labelKey(a)), kind, func() { spec.run(v) }).WithIcon(spec.icon)
-		cannotBeRead := a == officialdocs.ActionApprove && !v.pages.IsLoaded()
-		b.SetEnabled(v.busyKey == "" && (v.view.InSync || !spec.needsServer) && !cannotBeRead)
+		b.SetEnabled(v.isEnabled(a))
 		out = append(out, b)
 	}
 	return out
 }
 
-func (v *officialPage) supports(a officialdocs.Action) bool {
+func (v *document) isEnabled(a officialdocs.Action) bool {
+	cannotBeRead := a == officialdocs.ActionApprove && !v.pages.IsLoaded()
+	return v.busyKey == "" && (v.view.InSync || !actionButtons[a].needsServer) && !cannotBeRead
+}
+
+// fileActions returns the downloads of a draft, including all edits, or the action that files an issued document.
+func (v *document) fileActions(hasTemplate bool) (out []widget.MenuItem) {
+	m := v.view
+	if m.State == official.Issued && !m.IsExternal {
+		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
+	}
+	if !m.Viewer.IsSecretary && !m.Viewer.IsChair || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
+		return nil
+	}
+	add := func(labelKey, format string, usesTemplate bool) {
+		request := protocol.GetReport.At(v.meetingID, string(v.ref.Type)+"."+format).ForDocument(v.ref).Flag("custom_template", usesTemplate)
+		out = append(out, widget.MenuItem{Icon: icons.Download, Label: i18n.T(labelKey), Run: func() {
+			v.afterSaving(func() { v.Shell.Download(request, "") })
+		}})
+	}
+	add("reports.draft_pdf", "pdf", false)
+	if add("reports.draft_word", "docx", false); hasTemplate {
+		add("reports.word_own", "docx", true)
+	}
+	return out
+}
+
+func (v *document) supports(a officialdocs.Action) bool {
 	switch a {
 	case officialdocs.ActionSign:
 		return v.OpenSignDialog != nil
@@ -78,7 +105,7 @@ func (v *officialPage) supports(a officialdocs.Action) bool {
 }
 
 // labelKey returns the translation key of an action's label, which for some actions depends on the document's state.
-func (v *officialPage) labelKey(a officialdocs.Action) string {
+func (v *document) labelKey(a officialdocs.Action) string {
 	switch m := v.view; {
 	case a == officialdocs.ActionSubmit && (m.State == official.Submitted || m.Returned):
 		return "issuing.resubmit"
@@ -98,7 +125,7 @@ func (v *officialPage) labelKey(a officialdocs.Action) string {
 
 // startRequest disables the buttons and shows the text with the given key. It returns the callback for the request's
 // result, which is safe to call from any goroutine.
-func (v *officialPage) startRequest(busyKey string) func(error) {
+func (v *document) startRequest(busyKey string) func(error) {
 	v.busyKey, v.failure = busyKey, ""
 	v.Shell.Update()
 	return func(err error) {
@@ -107,7 +134,7 @@ func (v *officialPage) startRequest(busyKey string) func(error) {
 				v.failure = failureText(err)
 				v.scroll.ScrollToTop()
 			}
-			if err != nil && v.Shell.TopView() != v {
+			if err != nil && !v.isShown() {
 				v.Shell.ShowToast(v.failure)
 			}
 			v.Shell.Update()
@@ -115,50 +142,45 @@ func (v *officialPage) startRequest(busyKey string) func(error) {
 	}
 }
 
-func (v *officialPage) edit() {
-	v.reloadWhenShown = true
-	v.newReportsPage(v.meetingID).openText(v.view.Row)
-}
-
 // afterSaving calls f once the server has this device's edits of the text.
-func (v *officialPage) afterSaving(f func()) {
+func (v *document) afterSaving(f func()) {
 	v.afterEditsAreSaved(documentKey{v.meetingID, v.ref}, f)
 }
 
-func (v *officialPage) submit() {
+func (v *document) submit() {
 	t := v.view.Target
 	v.afterSaving(func() { v.Official.Submit(t, time.Time{}, v.startRequest("issuing.busy")) })
 }
 
-func (v *officialPage) requestComments() { v.afterSaving(v.openDeadlineForm) }
+func (v *document) requestComments() { v.afterSaving(v.openDeadlineForm) }
 
 // approve reads the target before startRequest updates the view model, so that it names the file on the screen.
-func (v *officialPage) approve() {
+func (v *document) approve() {
 	t := v.view.Target
 	v.Official.Approve(t, v.startRequest("issuing.busy"))
 }
 
-func (v *officialPage) sign() {
+func (v *document) sign() {
 	v.failure = ""
 	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle))
 }
 
-func (v *officialPage) download() {
+func (v *document) download() {
 	t := v.view.Target
 	ref := session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}
 	v.Shell.Download(ref.Download(session.OriginalDocument), v.view.FileName)
 }
 
-func (v *officialPage) uploadSigned() {
+func (v *document) uploadSigned() {
 	role := v.view.SignerRole
 	v.pickAndUpload(func(t officialdocs.Target, file session.UploadFile, done func(error)) {
 		v.Official.AttachSignedFile(t, role, file, done)
 	})
 }
 
-func (v *officialPage) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
+func (v *document) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
 
-func (v *officialPage) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
+func (v *document) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
 	t := v.view.Target
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
 		switch len(files) {
@@ -172,12 +194,12 @@ func (v *officialPage) pickAndUpload(upload func(officialdocs.Target, session.Up
 	})
 }
 
-func (v *officialPage) issue() { v.confirmIssue(true) }
+func (v *document) issue() { v.confirmIssue(true) }
 
-func (v *officialPage) issueWithoutMail() { v.confirmIssue(false) }
+func (v *document) issueWithoutMail() { v.confirmIssue(false) }
 
 // confirmIssue asks before issuing, which cannot be undone.
-func (v *officialPage) confirmIssue(mail bool) {
+func (v *document) confirmIssue(mail bool) {
 	t, label := v.view.Target, i18n.T("issuing.issue")
 	if mail && v.view.CanMail {
 		label = i18n.T("issuing.issue_and_mail")

@@ -9,7 +9,7 @@ import (
 )
 
 // buildConclusionsBanner tells a chair which conclusions the approval includes.
-func (v *officialPage) buildConclusionsBanner() []fyne.CanvasObject {
+func (v *document) buildConclusionsBanner() []fyne.CanvasObject {
 	numbers := v.view.UnapprovedItemNumbers()
 	if len(numbers) == 0 || v.view.Step != official.StepApprove {
 		return nil
@@ -18,7 +18,7 @@ func (v *officialPage) buildConclusionsBanner() []fyne.CanvasObject {
 }
 
 // buildOpenConclusions lists the conclusions that can still be written or changed before the text is frozen.
-func (v *officialPage) buildOpenConclusions() (out []fyne.CanvasObject) {
+func (v *document) buildOpenConclusions() (out []fyne.CanvasObject) {
 	for _, i := range v.view.OpenConclusions {
 		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: i.Title, Subtitle: i18n.T("conclusion.none"), Compact: true, ShowChevron: true}
 		if i.Conclusion.Text != "" {

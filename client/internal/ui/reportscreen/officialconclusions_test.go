@@ -3,6 +3,7 @@ package reportscreen
 import (
 	"testing"
 
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
@@ -17,11 +18,16 @@ func TestChairIsToldThatApprovingIncludesTheConclusions(t *testing.T) {
 func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	openReports(s)
-	press(s, "issuing.add_statistics", "common.save", "issuing.choose_issuing", "common.save")
+	press(s, "issuing.add")
+	s.Tap(i18n.T("issuing.add_statistics"))
+	press(s, "common.save")
+	screentest.FindAll[*dropdown.DropDown](s)[0].Tapped(nil) // the issuer
+	press(s, "common.save")
 	if all := s.Fake.Official.State.Official; len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
 		t.Fatalf("documents: %+v", all)
 	}
-	if press(s, "issuing.remove", "issuing.remove"); len(s.Fake.Official.State.Official) > 0 {
+	choose(s, "issuing.remove")
+	if press(s, "issuing.remove"); len(s.Fake.Official.State.Official) > 0 || lastTab.doc.ref != minutesRef {
 		t.Error("the document is still there")
 	}
 }

@@ -107,12 +107,12 @@ func require(ok bool, field *input.TextField, message string) bool {
 	return ok
 }
 
-func (v *officialPage) openCommentForm() {
+func (v *document) openCommentForm() {
 	v.newRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment).open(v.Shell)
 }
 
 // openReturnForm asks for the reason. If the user has annotated the file, it offers to send those marks, which need no other reason.
-func (v *officialPage) openReturnForm() {
+func (v *document) openReturnForm() {
 	marks := v.pages.PrivateStrokes()
 	sent := marks
 	f := v.newRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return",
@@ -126,7 +126,7 @@ func (v *officialPage) openReturnForm() {
 	f.open(v.Shell)
 }
 
-func (v *officialPage) openCorrectionForm() {
+func (v *document) openCorrectionForm() {
 	help := "issuing.correct_help_approved"
 	if v.view.State == official.Issued {
 		help = "issuing.correct_help_issued"
@@ -135,7 +135,7 @@ func (v *officialPage) openCorrectionForm() {
 }
 
 // newRemarkForm returns a form that asks for a comment or a reason. The text is kept as a draft, so the user can go back to the PDF.
-func (v *officialPage) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) *stepForm {
+func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, send func(officialdocs.Target, string) error) *stepForm {
 	t, field := v.view.Target, input.NewTextArea(i18n.T(labelKey), "", 5)
 	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
 	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
@@ -162,7 +162,7 @@ const (
 )
 
 // openDeadlineForm asks until when the members may comment. For a draft, it also submits the document.
-func (v *officialPage) openDeadlineForm() {
+func (v *document) openDeadlineForm() {
 	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
 	date, clock := input.NewTextField(i18n.T("issuing.deadline_date"), ""), input.NewTextField(i18n.T("issuing.deadline_time"), "")
 	date.SetText(form.FormatDate(now.AddDate(0, 0, defaultCommentDays)))
@@ -192,7 +192,7 @@ func (v *officialPage) openDeadlineForm() {
 }
 
 // openNumberForm takes the next number from the register, unless the user types another number or date.
-func (v *officialPage) openNumberForm() {
+func (v *document) openNumberForm() {
 	m, now := v.view, v.Agenda.Meeting(v.meetingID).Now
 	f := &stepForm{title: i18n.T("issuing.number"), help: i18n.T("issuing.number_help"), submitLabel: i18n.T("issuing.number")}
 	serialHint, dateHint := official.Number{Serial: m.NextSerial}.Text(""), form.FormatDate(now)
@@ -203,7 +203,7 @@ func (v *officialPage) openNumberForm() {
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}
 	if v.Agenda.Meetings().CanCreate {
-		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, func() { v.openRegister(now.Year()) })
+		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenIssued)
 		f.otherButtons = []fyne.CanvasObject{register}
 	}
 	f.send = func(done func(error)) bool {

@@ -17,7 +17,7 @@ import (
 )
 
 // buildSettings says, until the approval, which text is submitted, and who issues, signs and receives it.
-func (v *officialPage) buildSettings() []fyne.CanvasObject {
+func (v *document) buildSettings() []fyne.CanvasObject {
 	m, source := v.view, ""
 	switch period := m.Settings.Statistics; {
 	case !m.Viewer.IsSecretary && !m.Viewer.IsChair, !m.Approved.At.IsZero():
@@ -36,29 +36,29 @@ func (v *officialPage) buildSettings() []fyne.CanvasObject {
 }
 
 // settingsWithoutText returns the settings that still apply when the text is replaced.
-func (v *officialPage) settingsWithoutText() official.Settings {
+func (v *document) settingsWithoutText() official.Settings {
 	return official.Settings{Subject: v.view.Settings.Subject, Issuing: v.view.Settings.Issuing}
 }
 
-func (v *officialPage) uploadText() {
+func (v *document) uploadText() {
 	v.pickAndUpload(func(t officialdocs.Target, file session.UploadFile, done func(error)) {
 		v.Official.Configure(t, v.settingsWithoutText(), &file, done)
 	})
 }
 
-func (v *officialPage) resetText(useTemplate bool) {
+func (v *document) resetText(useTemplate bool) {
 	t, settings := v.view.Target, v.settingsWithoutText()
 	settings.UseTemplate = useTemplate
 	v.Official.Configure(t, settings, nil, v.startRequest("issuing.busy"))
 }
 
-func (v *officialPage) remove() {
+func (v *document) remove() {
 	question := widget.Confirmation{Title: i18n.T("issuing.remove_ask"), HelpText: v.Title(), YesLabel: i18n.T("issuing.remove"),
 		NoLabel: i18n.T("common.cancel"), Destructive: true}
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
 		if v.Shell.ShowCommandResult(err); err == nil {
-			v.Shell.Pop()
+			v.onRemoved()
 		}
 	})
 }

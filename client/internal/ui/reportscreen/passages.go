@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package reportscreen
 
 import (
@@ -18,6 +20,9 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/protocol"
 )
+
+// blankPlaceholder marks a passage that is to be filled in by hand.
+const blankPlaceholder = "………………………………"
 
 // openPassage is the row of the passage that is being edited. Its field is never rebuilt, and its text is replaced
 // only if the passage really changed. Programs such as UniKey type a letter as backspaces followed by characters, so
@@ -68,7 +73,7 @@ func (v *editor) editPassage(id string) {
 			o.setText(p.Text) // again, because the end is known only after the layout
 			v.text.scroll.KeepVisible(o.field)
 		}
-		v.reveal(p)
+		v.text.reveal(p.ID)
 	}
 }
 
@@ -110,7 +115,7 @@ func (o *openPassage) onTyped(text string) {
 	v.saver.changed(saveDelay)
 	v.update()
 	if p, ok := v.openedPassage(); ok {
-		v.reveal(p)
+		v.text.reveal(p.ID)
 	}
 }
 
@@ -137,13 +142,10 @@ func (o *openPassage) update(p minutes.Passage) {
 
 // textRows returns a row for each passage.
 func (v *editor) textRows() []row {
-	out := make([]row, 0, len(v.passages)+2)
-	out = append(out, row{key: "help", build: func() fyne.CanvasObject {
-		return widget.WithPadding(14, 6, widget.NewText(i18n.T("reports.tap"), widget.StyleSecondary))
-	}})
+	out := make([]row, 0, len(v.passages))
 	for _, p := range v.passages {
 		if p.Style == "issuer" || p.Style == "signature" || p.Style == "recipients" {
-			continue // recorded data, which is chosen on the document's screen
+			continue // recorded data, which is chosen above the text
 		}
 		if o := v.open; p.ID == o.passageID() {
 			out = append(out, row{key: p.ID, model: o, live: true, build: func() fyne.CanvasObject {

@@ -1,118 +1,177 @@
+//go:build !no_desk
+
 package reportscreen
 
 import (
-	"cmp"
-	"strings"
+	"bytes"
+	"image"
+	"image/draw"
+	_ "image/jpeg" // the server sends a scanned page as JPEG
+	_ "image/png"
+	"reflect"
+	"strconv"
 
-	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
-
-	"phonghop/client/internal/feature/minutes"
-	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
 )
 
-// nationalHeading is printed at the top of every document. Documents are always in Vietnamese.
-const nationalHeading = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc"
+// preview shows the pages of a draft as the server renders them. It fetches only the visible pages, one at a time, and
+// keeps each image until its successor has arrived, so that the pages neither flash nor move.
+type preview struct {
+	host   *pane.Host
+	key    documentKey
+	list   *rowList
+	notice *pane.Component
+	object *fyne.Container
 
-// blankPlaceholder marks a passage that is to be filled in by hand.
-const blankPlaceholder = "………………………………"
-
-// minColumnWidth is the width below which the two columns of the letterhead or the signatures are stacked.
-const minColumnWidth = 200
-
-// letterheadScale shrinks the letterhead and the signatures, whose two columns share half of the screen.
-const letterheadScale = 0.8
-
-// Keys of the preview's rows that combine several passages.
-const (
-	letterheadKey = "letterhead"
-	signaturesKey = "signatures"
-)
-
-var (
-	previewText    = widget.Style{Size: theme.SecondaryTextSize}
-	previewHeading = widget.Style{Size: theme.SecondaryTextSize, Bold: true}
-	previewSmall   = widget.Style{Size: theme.SmallTextSize, Scale: letterheadScale}
-	previewOffice  = widget.Style{Size: theme.SmallTextSize, Scale: letterheadScale, Bold: true, Align: fyne.TextAlignCenter}
-)
-
-// letterhead and signatures hold the passages that are printed side by side.
-type (
-	letterhead struct{ superior, issuer, number, placeAndDate string }
-	signatures struct{ left, leftName, right, rightName, recipients string }
-)
-
-// previewKey returns the key of the preview's row that shows the passage.
-func previewKey(p minutes.Passage) string {
-	switch p.Style {
-	case "issuer", "number", "place_and_date":
-		return letterheadKey
-	case "signature", "recipients":
-		return signaturesKey
-	}
-	return p.ID
+	text     any // see show
+	revision int // increases with each other text
+	isBusy   bool
+	isClosed bool
+	err      error // of the latest request; nothing is fetched until the text changes or the user retries
 }
 
-// previewRows arranges the passages as they will be printed, without page breaks. Omitted passages do not appear.
-func previewRows(passages []minutes.Passage) []row {
-	out, around := make([]row, 1, len(passages)+2), map[string]string{}
-	for _, p := range passages {
-		switch {
-		case p.Orphaned:
-		case previewKey(p) != p.ID:
-			around[p.ID] = display.PassageText(p.Passage)
-		case p.Text != "" || p.Style == "blank":
-			out = append(out, row{key: p.ID, model: p.Text, build: func() fyne.CanvasObject { return buildPreviewPassage(p) }})
+func newPreview(host *pane.Host, key documentKey) *preview {
+	p := &preview{host: host, key: key, list: newRowList(), notice: pane.NewComponent()}
+	p.list.onPlaced = p.fetchNext
+	p.object = widget.NewTopMiddleBottomLayout(nil, p.list.view, p.notice.Object())
+	p.setPageCount(1)
+	return p
+}
+
+// show fetches the pages again if text, which is anything that the pages depend on, has changed.
+func (p *preview) show(text any) {
+	if !reflect.DeepEqual(text, p.text) {
+		p.text = text
+		p.reload()
+	}
+}
+
+func (p *preview) reload() {
+	p.revision++
+	p.setError(nil)
+	p.fetchNext()
+}
+
+func (p *preview) setError(err error) {
+	p.err = err
+	if p.notice.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
+		if err == nil {
+			return nil
+		}
+		text := i18n.Join(" ", i18n.T("editor.preview_failed"), i18n.ErrorMessage(err))
+		return widget.WithPadding(8, 8, widget.NewBanner(widget.BannerInfo, text, i18n.T("common.retry"), p.reload))
+	}) {
+		p.object.Refresh()
+	}
+}
+
+func (p *preview) setPageCount(count int) {
+	rows := make([]row, count)
+	for i := range rows {
+		rows[i] = row{key: strconv.Itoa(i), build: newSheet}
+	}
+	p.list.setRows(rows, "")
+}
+
+// fetchNext requests the first visible page that is out of date.
+func (p *preview) fetchNext() {
+	c := pane.CanvasOf(p.list)
+	if p.isBusy || p.isClosed || p.err != nil || p.revision == 0 || c == nil {
+		return
+	}
+	pixels, _ := c.PixelCoordinateForPosition(fyne.NewPos(rowWidth(p.list.Size().Width), 0))
+	wanted := sheetVersion{p.revision, min(max(pixels, protocol.WidthThumb), protocol.WidthLarge)}
+	for i, r := range p.list.rows {
+		if s := r.object.(*sheet); p.list.isVisible(r) && s.version != wanted {
+			p.isBusy = true
+			request := protocol.GetDraftPage.At(p.key.meetingID, string(p.key.ref.Type)).ForDocument(p.key.ref)
+			pane.Fetch(p.host, request.Number("page", int64(i+1)).Number("width", int64(wanted.width)),
+				func(reply protocol.DraftPage, err error) { p.receive(i, wanted, reply, err) })
+			return
 		}
 	}
-	head := letterhead{around["superior"], around["issuer"], around["number"], around["place_and_date"]}
-	foot := signatures{around["left"], around["left name"], around["right"], around["right name"], around["recipients"]}
-	out[0] = row{key: letterheadKey, model: head, build: head.build}
-	return append(out, row{key: signaturesKey, model: foot, build: foot.build})
 }
 
-func buildPreviewPassage(p minutes.Passage) fyne.CanvasObject {
-	style := previewText
-	switch p.Style {
-	case "title":
-		style = previewHeading.Centered()
-	case "centered":
-		style = previewText.Centered()
-	case "heading", "subheading":
-		style = previewHeading
+func (p *preview) receive(index int, version sheetVersion, reply protocol.DraftPage, err error) {
+	var img image.Image
+	if err == nil && index < reply.Pages {
+		img, err = decodePage(reply.Image)
 	}
-	var paragraphs []fyne.CanvasObject
-	for line := range strings.Lines(cmp.Or(p.Text, blankPlaceholder)) {
-		if line = strings.TrimSpace(line); line != "" {
-			paragraphs = append(paragraphs, widget.NewText(line, style))
+	if err == nil {
+		const keptAround = 3 // pages; the others give back their memory
+		p.setPageCount(reply.Pages)
+		for i, r := range p.list.rows {
+			if s := r.object.(*sheet); i == index {
+				s.set(img, version)
+			} else if max(i-index, index-i) > keptAround && !p.list.isVisible(r) {
+				s.set(nil, sheetVersion{})
+			}
 		}
 	}
-	return widget.WithPadding(12, 4, widget.Column(8, paragraphs...))
-}
-
-func (h letterhead) build() fyne.CanvasObject {
-	return widget.WithPadding(12, 16, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth,
-		widget.Column(2, widget.NewText(h.superior, previewSmall.Centered()), widget.NewText(h.issuer, previewOffice), widget.NewText(h.number, previewSmall.Centered())),
-		widget.Column(2, widget.NewText("", previewSmall), widget.NewText(nationalHeading, previewOffice), widget.NewText(h.placeAndDate, previewSmall.Centered()))))
-}
-
-func (s signatures) build() fyne.CanvasObject {
-	signature := func(title, name string) fyne.CanvasObject {
-		return widget.Column(40, widget.NewText(title, previewOffice), widget.NewText(name, previewOffice))
+	if p.isBusy = false; version.revision == p.revision {
+		p.setError(err)
 	}
-	recipients, right := widget.NewText(s.recipients, previewSmall), signature(s.right, s.rightName)
-	if s.left == "" && s.leftName == "" {
-		return widget.WithPadding(12, 16, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth, recipients, right))
-	}
-	return widget.WithPadding(12, 16, widget.Column(theme.Gap, widget.EqualColumnsOrStack(theme.Gap, minColumnWidth, signature(s.left, s.leftName), right), recipients))
+	p.fetchNext()
 }
 
-// onPaper puts o on a background that sets the preview apart from the editor.
-func onPaper(o fyne.CanvasObject) fyne.CanvasObject {
+// decodePage returns RGBA, which Fyne uploads without converting it again for each paint.
+func decodePage(data []byte) (image.Image, error) {
+	decoded, _, err := image.Decode(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	out := image.NewRGBA(decoded.Bounds())
+	draw.Draw(out, out.Rect, decoded, out.Rect.Min, draw.Src)
+	return out, nil
+}
+
+// sheetVersion identifies the image of a page. Its width is in pixels.
+type sheetVersion struct{ revision, width int }
+
+// sheet is one page of a preview, with the gap below it. It always has the shape of A4, and is blank until it has an image.
+type sheet struct {
+	fynewidget.BaseWidget
+	picture *canvas.Image
+	version sheetVersion
+}
+
+const a4Ratio = 297.0 / 210
+
+func newSheet() fyne.CanvasObject {
+	s := &sheet{picture: &canvas.Image{FillMode: canvas.ImageFillContain, ScaleMode: canvas.ImageScaleFastest}}
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+func (s *sheet) set(img image.Image, version sheetVersion) {
+	if s.version != version {
+		s.picture.Image, s.version = img, version
+		s.picture.Refresh()
+	}
+}
+
+// HeightFor implements widget.HeightForWidthProvider.
+func (s *sheet) HeightFor(width float32) float32 {
+	return float32(int(width*a4Ratio + theme.Scaled(theme.Gap)))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (s *sheet) CreateRenderer() fyne.WidgetRenderer {
 	paper := render.NewRect()
-	render.StyleRect(paper, theme.CardBackground, theme.BorderColor, 1, 0)
-	return container.NewStack(paper, o)
+	layout := func(size fyne.Size) {
+		render.Place(paper, -1, -1, size.Width+2, size.Width*a4Ratio+2)
+		render.Place(s.picture, 0, 0, size.Width, size.Width*a4Ratio)
+	}
+	refresh := func() { render.StyleRect(paper, theme.PageBackground, theme.SeparatorColor, 1, 0) }
+	return render.NewRenderer(s, layout, func() fyne.Size { return fyne.Size{} }, refresh, paper, s.picture)
 }

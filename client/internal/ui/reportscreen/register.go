@@ -1,6 +1,7 @@
 package reportscreen
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -9,71 +10,76 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
-// registerPage lists the document numbers of one year by series, highest first.
-type registerPage struct {
-	shell.BaseView
+// numberRegister is the table of the document numbers of all years, the latest first.
+type numberRegister struct {
 	*Area
-	currentYear int
-	year        int
-	register    pane.Remote[protocol.NumberRegister]
-	scroll      *widget.Scroll
+	numbers pane.Remote[protocol.NumberRegister]
+	table   *table.Register
+	shown   [2]any // the revision and the language of the table's rows
 }
 
-func (a *Area) openRegister(currentYear int) {
-	v := &registerPage{Area: a, currentYear: currentYear, scroll: pane.NewScroll()}
-	v.load(currentYear)
-	a.Shell.Push(v)
-}
-
-func (v *registerPage) load(year int) {
-	v.year = year
-	v.register.Clear()
-	v.register.Load(v.Shell.Host, protocol.GetNumberRegister.At().Number("year", int64(year)), nil)
-}
-
-func (v *registerPage) Title() string { return i18n.T("register.title") }
-
-func (v *registerPage) Model() any { return []any{v.register.Revision, i18n.CurrentLanguage()} }
-
-func (v *registerPage) Draw() fyne.CanvasObject {
-	// The choice always offers the year before the selected one, so that every earlier year can be reached.
-	const yearsOffered = 3
-	first := min(v.currentYear-yearsOffered+1, v.year-1)
-	var years []string
-	for n := range yearsOffered {
-		years = append(years, strconv.Itoa(first+n))
-	}
-	objects := []fyne.CanvasObject{input.NewChoice(years, v.year-first, func(n int) { v.load(first + n) })}
-	if objects = append(objects, v.register.Status()...); v.register.IsLoaded && len(v.register.Value.Entries) == 0 {
-		objects = append(objects, widget.EmptyState(icons.List, i18n.T("register.empty", strconv.Itoa(v.year)), "", nil))
-	}
-	objects = append(objects, v.buildEntries()...)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
-}
-
-func (v *registerPage) buildEntries() (out []fyne.CanvasObject) {
-	series, start := "", 0
-	for _, e := range v.register.Value.Entries {
-		if name := i18n.JoinWithDots(i18n.T("reports.kind."+string(e.Kind.Series())), e.IssuerName); name != series {
-			out = append(out, widget.WithPadding(0, 4, widget.NewText(name, widget.StyleCardTitle)))
-			series, start = name, len(out)
+func (a *Area) newNumberRegister() *numberRegister {
+	r := &numberRegister{Area: a, table: table.NewRegister()}
+	r.table.Table.OnActivated = r.open
+	r.table.Empty = func() fyne.CanvasObject {
+		if status := r.numbers.Status(); status != nil {
+			return widget.WithPadding(16, 8, status[0])
 		}
-		row := officialdocs.Row{State: e.State, Number: e.Text(e.Symbol), Date: e.Day()}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: numberText(row), Subtitle: e.Title, Chips: []*widget.Chip{stateChip(row)}, Compact: true}
-		switch {
-		case e.Meeting == "":
-			data.Subtitle = i18n.T("register.other_meeting")
-		case e.Item != "":
-			data.Subtitle = i18n.JoinWithDots(i18n.T("issuing.of_restricted_item", i18n.T("reports.kind."+string(e.Kind))), e.Title)
-		}
-		out = slices.Insert(out, start, fyne.CanvasObject(widget.NewCard(data, nil)))
+		return widget.EmptyState(icons.List, i18n.T("register.empty"), i18n.T("register.empty_help"), nil)
 	}
-	return out
+	r.numbers.Load(a.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
+	return r
+}
+
+func (r *numberRegister) refresh() {
+	now := [2]any{r.numbers.Revision, i18n.CurrentLanguage()}
+	if now == r.shown {
+		return
+	}
+	r.shown = now
+	entries := r.numbers.Value.Entries
+	slices.SortStableFunc(entries, func(a, b protocol.RegisterEntry) int { return cmp.Or(cmp.Compare(b.Date, a.Date), b.Serial-a.Serial) })
+	rows := make([]table.Row, len(entries))
+	for i, e := range entries {
+		rows[i] = table.Row{ID: strconv.Itoa(i), Cells: registerCells(e)}
+	}
+	r.table.Set([]table.Column{
+		{Title: i18n.T("register.number"), Width: 140},
+		{Title: i18n.T("register.date"), Width: 112},
+		{Title: i18n.T("issuing.kind"), Width: 150, Stretch: 0.5, IsFilter: true},
+		{Title: i18n.T("register.subject"), Width: 140, Stretch: 5},
+		{Title: i18n.T("issuer.issuer"), Width: 120, Stretch: 2, IsFilter: true},
+		{Title: i18n.T("register.state"), Width: 188, IsFilter: true},
+	}, rows)
+}
+
+func registerCells(e protocol.RegisterEntry) []table.Cell {
+	subject := table.Cell{Text: i18n.JoinWithDots(e.Subject, e.Title)}
+	switch {
+	case e.Meeting == "":
+		subject = table.Cell{Text: i18n.T("register.other_meeting"), Color: theme.SecondaryTextColor}
+	case e.Item != "":
+		subject.Text = i18n.JoinWithDots(i18n.T("state.restricted"), e.Title)
+	}
+	return []table.Cell{{Text: e.Text(e.Symbol)}, {Text: datefmt.Date(e.Day()), SortKey: e.Date}, {Text: i18n.T("reports.kind." + string(e.Kind))},
+		subject, {Text: e.IssuerName}, table.ChipCell(stateLabel(officialdocs.Row{State: e.State}))}
+}
+
+func (r *numberRegister) open(id string) {
+	i, _ := strconv.Atoi(id) // see refresh
+	e := r.numbers.Value.Entries[i]
+	if e.Meeting == "" {
+		r.Shell.ShowToast(i18n.T("register.not_yours"))
+		return
+	}
+	r.OpenFromList(e.Meeting, meeting.OfficialRef{Type: e.Kind, Item: meeting.ItemID(e.Item), Key: e.Key}, 0, false)
 }

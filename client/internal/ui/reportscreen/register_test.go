@@ -7,8 +7,8 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
@@ -17,7 +17,8 @@ func fakeWithRegister() *screentest.Fake {
 	f := fakeAfter(secretaryID, submitted, approved)()
 	f.MeetingsView.CanCreate, f.MeetingView.Now = true, screentest.SampleMeetingTime
 	entry := func(kind official.Kind, serial int, date, symbol string, state official.State, title string) protocol.RegisterEntry {
-		return protocol.RegisterEntry{Kind: kind, Number: official.Number{Serial: serial, Date: date}, Symbol: symbol, State: state, Meeting: title, Title: title}
+		return protocol.RegisterEntry{Kind: kind, Number: official.Number{Serial: serial, Date: date}, Symbol: symbol, State: state,
+			IssuerName: "Ủy ban nhân dân xã Tân Minh", Meeting: map[bool]string{true: "m"}[title != ""], Title: title}
 	}
 	f.Official.Numbers = []protocol.RegisterEntry{
 		entry(official.Minutes, 41, "2025-12-20", "BB-UBND", official.Issued, "Phiên họp cuối năm"),
@@ -30,30 +31,35 @@ func fakeWithRegister() *screentest.Fake {
 }
 
 func openRegister(s *screentest.Harness) {
-	openReports(s)
-	press(s, "register.title")
-}
-
-func selectYear(s *screentest.Harness, index int) {
-	screentest.FindAll[*input.Choice](s)[0].Parts()[index].(fyne.Tappable).Tapped(nil)
+	s.OpenPlace(shell.PlaceDocuments)
 	s.RunQueuedWork()
 }
 
-func TestRegisterShowsOneYear(t *testing.T) {
-	s := startOnMinutes(t, fakeWithRegister)
-	press(s, "issuing.sign_on_paper")
+func TestDocumentIsFoundByItsNumberAndOpened(t *testing.T) {
+	s := screentest.New(t, fakeWithRegister(), screentest.DeskOptions(), screentest.DeskSize)
+	installDesk(s)
 	s.Fake.Official.Offline = true
-	press(s, "register.title")
+	openRegister(s)
 	expectText(s, i18n.Refusal(session.CodeNetwork))
 	s.Fake.Official.Offline = false
 	press(s, "common.retry")
-	expectText(s, "06/BB-UBND", "12/TB-UBND", i18n.T("issuing.state_cancelled"), i18n.T("register.other_meeting"))
-	selectYear(s, 1)
-	if expectText(s, "41/BB-UBND"); s.ShowsText("06/BB-UBND") {
-		t.Error("2025 shows a number of 2026")
+	s.Tap("04/BB-UBND")
+	expectText(s, "41/BB-UBND", i18n.T("register.other_meeting"), i18n.T("register.not_yours"))
+	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+	if s.TypeText("12/tb"); s.ShowsText("06/BB-UBND") {
+		t.Error("the search does not narrow the register")
 	}
-	selectYear(s, 0)
-	expectText(s, i18n.T("register.empty", "2024"))
-	selectYear(s, 0)
-	expectText(s, i18n.T("register.empty", "2023"))
+	s.Tap("12/TB-UBND")
+	if s.TopViewTypeName() != "*agendascreen.Page" || lastTab.doc.ref.Type != official.Notice {
+		t.Errorf("the row opens %s with %v", s.TopViewTypeName(), lastTab.doc.ref)
+	}
+}
+
+func TestOnlyThoseWhoPrepareMeetingsHaveTheRegister(t *testing.T) {
+	f := fakeWithRegister()
+	f.MeetingsView.CanCreate = false
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	if openRegister(s); s.ShowsText(i18n.T("register.title")) || s.ShowsText("06/BB-UBND") {
+		t.Error("a member is offered the register")
+	}
 }

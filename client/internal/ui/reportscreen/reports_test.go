@@ -3,12 +3,15 @@ package reportscreen
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -33,55 +36,84 @@ func fakeClosedMeeting() *screentest.Fake {
 	return f
 }
 
+// lastTab is the tab that a meeting's page created last. The tests do not run in parallel.
+var lastTab *tab
+
+// installDesk makes the program one that has the secretary's tabs.
+func installDesk(s *screentest.Harness) {
+	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
+	page := screentest.ScreensOf[*agendascreen.Area](s)
+	create := page.NewDeskTab[agendascreen.TabDocuments]
+	page.NewDesk, page.NewDeskTab[agendascreen.TabDocuments] = screentest.NewEmptyDesk, func(id string, show func()) pane.Tab {
+		lastTab = create(id, show).(*tab)
+		return lastTab
+	}
+	for s.TopViewTypeName() == "*agendascreen.Page" { // it was opened without the desk
+		s.Pop()
+	}
+}
+
 func openReports(s *screentest.Harness) {
-	s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
+	installFileDialogs(s)
+	installDesk(s)
 	screensUnderTest(s).Open("m")
 	s.RunQueuedWork()
 }
 
-// openTemplates navigates to the custom templates screen.
-func openTemplates(s *screentest.Harness) {
-	openReports(s)
-	s.Tap(i18n.T("reports.own"))
+func hasAction(key string) bool {
+	return slices.ContainsFunc(lastTab.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T(key) })
 }
 
-// The secretary can download each document with two taps from the agenda.
-func TestExportGeneratedDocuments(t *testing.T) {
+// choose takes an action from the tab's menu.
+func choose(s *screentest.Harness, key string) {
+	s.T.Helper()
+	s.Tap(i18n.T("issuing.menu"))
+	s.Tap(i18n.T(key))
+	s.RunQueuedWork()
+}
+
+func offersNext(s *screentest.Harness, label string) bool {
+	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Label() == i18n.T("desk.next_step", label) })
+}
+
+// pressNext presses the page's filled button, which must have this label.
+func pressNext(s *screentest.Harness, label string) {
+	s.T.Helper()
+	s.Tap(i18n.T("desk.next_step", label))
+	s.RunQueuedWork()
+}
+
+func openTemplates(s *screentest.Harness) {
+	openReports(s)
+	choose(s, "reports.own")
+}
+
+func TestDownloadDrafts(t *testing.T) {
 	f := fakeClosedMeeting()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	var saved []string
-	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
-		saved = append(saved, name+" "+string(data))
-		done(nil)
-	}
-	s.OpenAgenda("m")
-	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDocuments)
-	s.Tap(i18n.T("reports.title"))
-	for _, paper := range []string{protocol.ReportMinutes, protocol.ReportNotice, protocol.ReportAttendance, protocol.ReportInvitation} {
-		if !s.ShowsText(i18n.T("reports.kind." + paper)) {
-			t.Errorf("no %s", paper)
+	openReports(s)
+	f.RecordedCommands = nil
+	choose(s, "reports.draft_word")
+	choose(s, "reports.word_own")
+	i := f.MeetingView.Items[1]
+	s.Tap(i18n.T("reports.apart", i18n.T("reports.kind.minutes"), i.Number, i.Title))
+	choose(s, "reports.draft_pdf")
+	const path = "GET /v1/meetings/m/reports/minutes."
+	s.ExpectCommands(path+"docx", path+"docx?custom_template=1", path+"pdf?item="+string(i.ID))
+}
+
+func TestChairDownloadsTheUnsubmittedMinutesButAMemberDoesNot(t *testing.T) {
+	for user, want := range map[meeting.PersonID]bool{chairID: true, memberID: false} {
+		s := screentest.New(t, fakeAfter(user)(), screentest.VietnameseOptions(1), screentest.TabletSize)
+		openReports(s)
+		if got := s.ShowsText(i18n.T("reports.kind.minutes")); got != want || s.ShowsText(i18n.T("desk.tab_dossier")) {
+			t.Fatalf("%s sees the minutes: %t, or has the secretary's tabs", user, got)
 		}
-	}
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("reports.word"))
-	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx")
-	if len(saved) != 1 || saved[0] != "minutes.docx /v1/meetings/m/reports/minutes.docx" {
-		t.Errorf("saved file: %q", saved)
-	}
-	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("reports.apart", i18n.T("reports.kind.minutes"), i.Number, i.Title)) {
-		t.Error("a restricted item has no minutes of its own")
-	}
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("reports.word_own"))
-	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/reports/minutes.docx?custom_template=1")
-	s.Pop()
-	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
-	s.Update()
-	if s.ShowsText(i18n.T("reports.title")) {
-		t.Error("a delegate is offered the generated documents")
+		if want {
+			s.Fake.RecordedCommands = nil
+			press(s, "reports.kind.minutes", "reports.draft_pdf")
+			s.ExpectCommands("GET /v1/meetings/m/reports/minutes.pdf")
+		}
 	}
 }
 
@@ -102,13 +134,12 @@ func TestManageCustomTemplates(t *testing.T) {
 		t.Error("the deleted template is still listed")
 	}
 	s.Pop()
-	if s.ShowsText(i18n.T("reports.word_own")) {
+	if hasAction("reports.word_own") {
 		t.Error("a deleted template is offered for export")
 	}
 	f.MeetingsView.CanCreate = false
 	s.Update()
-	s.Redraw()
-	if s.ShowsText(i18n.T("reports.own")) {
+	if hasAction("reports.own") {
 		t.Error("a user who cannot create meetings is offered the templates")
 	}
 }

@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package reportscreen
 
 import (
@@ -52,6 +54,8 @@ type rowList struct {
 	scroll   *widget.Scroll
 	rows     []*builtRow
 	renderer *render.Renderer
+	// onPlaced is called after a scroll or a layout. It may be nil.
+	onPlaced func()
 }
 
 func newRowList() *rowList {
@@ -169,7 +173,11 @@ func (l *rowList) placeRows(size fyne.Size) {
 	}
 	l.renderer.Children = children
 	render.Repaint(l)
+	render.CallIfSet(l.onPlaced)
 }
+
+// Parts returns the rows in the viewport, so that the focus inside them is found.
+func (l *rowList) Parts() []fyne.CanvasObject { return l.renderer.Children }
 
 // CreateRenderer implements fyne.Widget.
 func (l *rowList) CreateRenderer() fyne.WidgetRenderer { return l.renderer.Init() }

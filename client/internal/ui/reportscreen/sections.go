@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // documentCard returns the card data of a document: its name, state and next step.
@@ -22,11 +23,12 @@ func documentCard(r officialdocs.Row) widget.CardData {
 }
 
 // MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never
-// submitted, it shows the one that waits for the user: the invitation before the meeting, and the minutes after it.
+// submitted, it shows those that wait for the user, and to a chair the minutes and notices of a meeting that was held.
 func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 	rows := slices.DeleteFunc(a.Official.Rows(m.ID), func(r officialdocs.Row) bool {
-		isDue := r.Ref.Type == official.Minutes || r.Ref.Type == official.Invitation && m.Phase == meeting.Published
-		return r.State == "" && (!r.Step.NeedsAction() || !isDue)
+		invites := r.Ref.Type == official.Invitation && m.Phase == meeting.Published && r.Step.NeedsAction()
+		isRecord := (r.Ref.Type == official.Minutes || r.Ref.Type == official.Notice) && wasHeld(m)
+		return r.State == "" && !r.IsDue && !invites && !isRecord
 	})
 	offersInvitation := m.Phase == meeting.Published && !m.IsProjector && a.Shell.Options.SaveFile != nil &&
 		!slices.ContainsFunc(rows, func(r officialdocs.Row) bool { return r.Ref.Type == official.Invitation })
@@ -37,11 +39,16 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 		if offersInvitation { // many offices send it without issuing it here
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("reports.kind.invitation"), Subtitle: i18n.T("issuing.download")}
 			out = append(out, widget.NewCard(data, func() {
-				(&reportsPage{Area: a, meetingID: m.ID}).export(meeting.OfficialRef{Type: official.Invitation}, "pdf")
+				a.Shell.Download(protocol.GetReport.At(m.ID, protocol.ReportInvitation+".pdf"), "")
 			}))
 		}
 		return out
 	}}
+}
+
+// wasHeld reports whether a meeting's first sitting has begun.
+func wasHeld(m agenda.MeetingView) bool {
+	return m.Phase != meeting.Draft && m.Phase != meeting.Published && m.CancellationReason == ""
 }
 
 // ConsultationSection shows the documents of a consultation that the user has something to do with, or can read.

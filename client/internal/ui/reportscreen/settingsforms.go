@@ -29,7 +29,7 @@ func (a *Area) openForm(title, saveLabel string, build func(*form.Form) []fyne.C
 	f.Open(title, saveLabel, build(f)...)
 }
 
-func (v *officialPage) openIssuingForm() {
+func (v *document) openIssuingForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		editor := issuingform.New(f, v.Official.Office(), m.Issuing)
@@ -42,7 +42,7 @@ func (v *officialPage) openIssuingForm() {
 	})
 }
 
-func (v *officialPage) openBlanksForm() {
+func (v *document) openBlanksForm() {
 	m := v.view
 	v.openForm(i18n.T("issuing.fill_blanks"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("issuing.fill_blanks_help"), widget.StyleSecondary)}

@@ -41,14 +41,15 @@ func TestSecretaryUploadsATextAndFillsItsBlanks(t *testing.T) {
 
 func TestAddedTextNeedsItsKind(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(secretaryID))
-	screensUnderTest(s).Open("m")
+	openReports(s)
 	press(s, "issuing.add")
+	s.Tap(i18n.T("issuing.add_file"))
 	screentest.FindAll[*input.TextField](s)[0].SetText("Giám sát năm 2027")
 	press(s, "common.save")
 	expectText(s, i18n.Refusal("official_no_kind"))
 	screentest.FindAll[*dropdown.DropDown](s)[0].SetSelected(slices.Index(official.AddableKinds(), official.Plan))
 	press(s, "common.save")
-	if got := s.TopView().Title(); got != "Kế hoạch: Giám sát năm 2027" {
+	if got := lastTab.doc.Title(); got != "Kế hoạch: Giám sát năm 2027" {
 		t.Errorf("the screen after saving is %q", got)
 	}
 }

@@ -3,8 +3,6 @@ package reportscreen
 import (
 	"testing"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -17,30 +15,33 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
+	vi, desk, deskSize := screentest.VietnameseOptions(1), screentest.DeskOptions(), screentest.DeskSize
+	large := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
 	return append(officialCases(), []screentest.Case{
-		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
-		{"papers-laptop", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(1366, 768), openReports},
-		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
-		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openMinutesEditor},
-		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openMinutesEditor},
-		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, editPassage("said")},
-		{"papers-editor-desktop", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), editPassage("place")},
-		{"papers-preview-phone", fakeWithMinutesText, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, showPreview},
-		{"corrections", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), fyne.NewSize(1024, 768), openCorrections},
-		{"corrections-attendance-phone", fakeWithFactsToCorrect, screentest.VietnameseOptions(1), screentest.PhoneSize, openAttendanceForm},
+		{"tab", fakeDrafting(), desk, deskSize, openReports},
+		{"tab-returned", fakeDrafting(commented, returned), desk, deskSize, showSide(sideRemarks)},
+		{"tab-sign", fakeDrafting(submitted, approved), desk, deskSize, openReports},
+		{"tab-review", fakeWithMinutesText, vi, smallDesktop, editPassage("place")},
+		{"tab-phone", fakeDrafting(), vi, screentest.PhoneSize, editPassage("said")},
+		{"tab-en-phone-200", fakeDrafting(), large, screentest.PhoneSize, openReports},
+		{"tab-preview-phone", fakeDrafting(), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, showSide(sidePage)},
+		{"corrections", fakeWithFactsToCorrect, vi, smallDesktop, openCorrections},
+		{"corrections-attendance-phone", fakeWithFactsToCorrect, vi, screentest.PhoneSize, openAttendanceForm},
 		{"corrections-speaker-phone", fakeWithFactsToCorrect, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openSpeakerForm},
-		{"papers-forms", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openTemplates},
+		{"papers-forms", fakeClosedMeeting, vi, portraitSize, openTemplates},
 	}...)
 }
 
 func editPassage(id string) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		openMinutesEditor(s)
-		s.TopView().(*editor).editPassage(id)
+		openReports(s)
+		lastTab.editor.editPassage(id)
 	}
 }
 
-func showPreview(s *screentest.Harness) {
-	openMinutesEditor(s)
-	s.TopView().(*editor).selectPreview(true)
+func showSide(shown side) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		openReports(s)
+		lastTab.showSide(shown)
+	}
 }

@@ -1,7 +1,10 @@
+//go:build !no_desk
+
 package reportscreen
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -21,17 +24,17 @@ import (
 
 // templatesPage is the screen on which a secretary manages the custom document templates, which apply to all meetings.
 type templatesPage struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
-	reports *reportsPage
-	scroll  *widget.Scroll
+	tab    *tab
+	scroll *widget.Scroll
 	// rejection explains why the last upload, for the document kind rejectedKind, was refused. It stays on screen,
 	// because the user needs it while correcting the file in Word.
 	rejectedKind, rejection string
 }
 
 func (v *templatesPage) Model() any {
-	return []any{v.reports.templates, v.rejectedKind, v.rejection, i18n.CurrentLanguage()}
+	return []any{v.tab.templates, v.rejectedKind, v.rejection, i18n.CurrentLanguage()}
 }
 
 func (v *templatesPage) Title() string { return i18n.T("reports.own") }
@@ -53,7 +56,7 @@ func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 		actions = append(actions, button("reports.own_sample", icons.Download, func() { v.Shell.Download(protocol.GetSampleTemplate.At(kind), "") }))
 	}
 	caption, choose := i18n.T("reports.own_usual"), func() { v.chooseTemplateFile(kind) }
-	if f, own := v.reports.customTemplate(kind); own {
+	if f, own := v.tab.customTemplate(kind); own {
 		caption = display.JoinWithDots(f.Name, f.UploaderName, datefmt.Date(f.UploadedAt.Local()))
 		actions = append(actions, button("reports.own_replace", icons.Upload, choose),
 			button("reports.own_drop", icons.Trash2, func() { v.Shell.Host.Send(protocol.DeleteTemplate.At(kind).Call, v.resultHandler(kind)) }))
@@ -82,7 +85,7 @@ func (v *templatesPage) resultHandler(kind string) func(error) {
 	return func(err error) {
 		v.rejectedKind, v.rejection = kind, templateRejectionText(err)
 		if err == nil {
-			v.reports.loadTemplates()
+			v.tab.loadTemplates()
 		} else if v.rejection == "" {
 			v.Shell.ShowCommandResult(err)
 		}
@@ -106,4 +109,21 @@ func templateRejectionText(err error) string {
 		return i18n.T("reports.own_unknown", fields)
 	}
 	return i18n.T("reports.own_none")
+}
+
+// loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
+func (t *tab) loadTemplates() {
+	pane.Fetch(t.Shell.Host, protocol.ListTemplates.At(t.meetingID), func(reply protocol.ReportTemplates, _ error) {
+		t.templates = reply.Templates
+		t.Shell.Update()
+	})
+}
+
+// customTemplate returns the custom template for a kind of document, if there is one.
+func (t *tab) customTemplate(kind string) (protocol.ReportTemplate, bool) {
+	at := slices.IndexFunc(t.templates, func(f protocol.ReportTemplate) bool { return f.ReportKind == kind })
+	if at < 0 {
+		return protocol.ReportTemplate{}, false
+	}
+	return t.templates[at], true
 }

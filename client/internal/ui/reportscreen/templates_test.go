@@ -38,6 +38,7 @@ func TestRejectedTemplateIsExplained(t *testing.T) {
 func TestDownloadSampleTemplate(t *testing.T) {
 	s := screentest.New(t, fakeClosedMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	openTemplates(s)
+	s.Fake.RecordedCommands = nil
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, _ []byte, _ func(error)) { saved = name }
 	s.Tap(i18n.T("reports.own_sample"))

@@ -34,13 +34,13 @@ func TestSecretaryChoosesWhoApprovesAfterTheChairWasRemoved(t *testing.T) {
 }
 
 func TestVacancyScreens(t *testing.T) {
-	choose := func(s *screentest.Harness) {
+	choosePerson := func(s *screentest.Harness) {
 		openReports(s)
 		press(s, "issuing.vacancy_choose")
 	}
 	cases := []screentest.Case{
 		{"vacancy-banner", fakeWhoseChairWasRemoved, screentest.VietnameseOptions(1), smallDesktop, openMinutes},
-		{"vacancy-phone", fakeWhoseChairWasRemoved, screentest.VietnameseOptions(1), screentest.PhoneSize, choose},
+		{"vacancy-phone", fakeWhoseChairWasRemoved, screentest.VietnameseOptions(1), screentest.PhoneSize, choosePerson},
 	}
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases)

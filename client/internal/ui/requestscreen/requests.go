@@ -20,25 +20,6 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// ServiceCallCard returns the card that opens the screen for assistance requests, or nil if the user can neither make
-// nor handle them.
-func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
-	v := a.Requests.AssistanceRequests(meetingID)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("service.title"), Subtitle: i18n.T("service.lead"), ShowChevron: true, Compact: true}
-	switch {
-	case v.CanHandleRequests && len(v.OpenRequests) > 0:
-		data.Subtitle = i18n.N("service.waiting", len(v.OpenRequests))
-	case v.CanHandleRequests:
-		data.Subtitle = i18n.T("service.nobody")
-	case !v.CanRequestAssistance:
-		return nil
-	case len(v.OwnRequests) > 0:
-		last := v.OwnRequests[len(v.OwnRequests)-1]
-		data.Subtitle = display.JoinWithDots(serviceRequestKindLabel(last.Kind), serviceRequestStateLabel(last))
-	}
-	return widget.NewCard(data, func() { a.Shell.Push(&serviceRequestPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}) })
-}
-
 func serviceRequestKindLabel(kind secretariat.ServiceKind) string {
 	return i18n.T("service.kind." + string(kind))
 }

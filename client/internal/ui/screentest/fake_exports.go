@@ -10,6 +10,7 @@ import (
 // FakeExports is the part of Fake for exports.
 type FakeExports struct {
 	Export            exports.View
+	Archive           protocol.ArchiveStatus
 	LastExportRequest protocol.ExportRequest
 }
 

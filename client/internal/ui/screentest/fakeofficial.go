@@ -1,15 +1,20 @@
 package screentest
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"image"
+	"image/png"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -33,6 +38,8 @@ type FakeOfficial struct {
 	HasTemplate      bool
 	UploadErr        error
 	Numbers          []protocol.RegisterEntry // of all years
+	// DraftRequests lists the pages of drafts that were fetched, as "minutes 1".
+	DraftRequests []string
 }
 
 func fakeFile(content string, bytes int64) official.File {
@@ -162,14 +169,23 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 		File: fakeFile(t.Hash, v.LatestFile().Bytes+1), Signatures: []official.Signature{signature}}))
 }
 
-func (f *FakeOfficial) register(year string) (out protocol.NumberRegister, err error) {
+func (f *FakeOfficial) register() (out protocol.NumberRegister, err error) {
 	if f.Offline {
 		return out, &session.Error{Code: session.CodeNetwork}
 	}
-	for _, e := range f.Numbers {
-		if strconv.Itoa(e.Day().Year()) == year {
-			out.Entries = append(out.Entries, e)
-		}
+	return protocol.NumberRegister{Entries: slices.Clone(f.Numbers)}, nil
+}
+
+// draftPage returns a page of a draft of three pages.
+func (f *FakeOfficial) draftPage(r uitest.Request) (out protocol.DraftPage, err error) {
+	if f.Offline {
+		return out, &session.Error{Code: session.CodeNetwork}
 	}
-	return out, nil
+	page, _ := strconv.Atoi(r.Query("page"))
+	width, _ := strconv.Atoi(r.Query("width"))
+	f.DraftRequests = append(f.DraftRequests, strings.Split(r.Path, "/")[5]+" "+r.Query("page"))
+	var data bytes.Buffer
+	encoder := png.Encoder{CompressionLevel: png.NoCompression}
+	err = encoder.Encode(&data, new(FakeDocument).render(page, width, image.Rect(0, 0, width, width*842/595)))
+	return protocol.DraftPage{Pages: 3, Image: data.Bytes()}, err
 }

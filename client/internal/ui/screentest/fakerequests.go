@@ -18,7 +18,11 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 	case *protocol.ReportTemplates:
 		request.Respond(protocol.ReportTemplates{Templates: f.TemplateRows}, nil)
 	case *protocol.NumberRegister:
-		request.Respond(f.Official.register(request.Query("year")))
+		request.Respond(f.Official.register())
+	case *protocol.DraftPage:
+		request.Respond(f.Official.draftPage(request))
+	case *protocol.ArchiveStatus:
+		request.Respond(f.Archive, nil)
 	case *protocol.Bindings:
 		if request.Is(protocol.ListBindings) {
 			request.Respond(f.Bindings, nil)

@@ -78,6 +78,12 @@ func (s *Shell) IsPhoneWidth() bool {
 	return s.Window.Canvas().Size().Width < theme.Scaled(phoneWidthThreshold)
 }
 
+// IsCramped reports whether fixed bars inside a tab would leave too little space for its content, as with large text.
+func (s *Shell) IsCramped() bool {
+	const minHeight = 520 // at 100 % scale
+	return s.IsTinyWidth() || s.Window.Canvas().Size().Height < theme.Scaled(minHeight)
+}
+
 // IsTinyWidth reports whether a line fits only about one word, as on a phone at 200 % scale.
 func (s *Shell) IsTinyWidth() bool {
 	return s.Window.Canvas().Size().Width < theme.Scaled(tinyWidthThreshold)

@@ -63,6 +63,7 @@ func (h *ExportHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.CreateExport, h.createExport,
 		httpx.Route{Summary: "Request an export", Routine: true, Status: http.StatusCreated})
 	httpx.Handle(r, protocol.GetExportStatus, h.serveExportStatus, httpx.Route{Summary: "Get the progress of an export"})
+	httpx.Handle(r, protocol.GetArchiveStatus, h.serveArchiveStatus, httpx.Route{Summary: "Get when a meeting was last archived"})
 	httpx.Handle(r, protocol.DownloadExport, h.serveExportFile, httpx.Route{Summary: "Download an export", Produces: "pdf zip"})
 	h.registerApprovals(r)
 }
@@ -192,6 +193,7 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 	attributes := []any{"person", r.Caller.ID(), "kind", job.request.Kind, "meeting", job.request.Meeting}
 	if err == nil {
 		end = protocol.ExportStatus{State: protocol.ExportDone, SHA256: hex.EncodeToString(out.sum.Sum(nil))}
+		h.recordArchive(r.Context(), r.Caller, job.request)
 		h.Auth.Log.Info("export finished", append(attributes, "sha256", end.SHA256)...)
 		return nil
 	}

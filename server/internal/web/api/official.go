@@ -26,6 +26,7 @@ type officialRequest struct {
 
 func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetOfficialStatus, h.serveOfficialStatus, httpx.Route{Summary: "Get the state of an official document"})
+	httpx.Handle(r, protocol.GetDraftPage, h.serveDraftPage, httpx.Route{Summary: "Render a page of a draft"})
 	httpx.Handle(r, protocol.ConfigureDocument, officialStep(h, meeting.Secretary, h.configureOfficial),
 		httpx.Route{Summary: "Add a document, or choose its text, issuer, signer and recipients"})
 	httpx.Handle(r, protocol.SubmitForApproval, officialStep(h, meeting.Secretary, h.submitOfficial),
@@ -244,20 +245,26 @@ func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.Numbe
 		return out, httpx.ErrNotAllowed
 	}
 	year, kind := h.Registry.Now().In(workday.VietnamTimeZone).Year(), official.Kind(r.Query("kind"))
-	if param := r.Query("year"); param != "" {
+	if param := r.Query("year"); param == protocol.AllYears {
+		year = 0
+	} else if param != "" {
 		var err error
 		if year, err = strconv.Atoi(param); err != nil {
 			return out, httpx.NewBadRequestError("year")
 		}
 	}
-	takesPart := map[string]bool{}
+	takesPart, seesDrafts := map[string]bool{}, map[string]bool{}
 	for _, m := range h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
+		seesDrafts[m.ID] = slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
 	}
 	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
 	for _, e := range h.Registry.NumberRegister(year) {
 		if !takesPart[e.Meeting] {
 			e.Meeting, e.Title, e.Item, e.Key, e.Version = "", "", "", "", 0
+		}
+		if !seesDrafts[e.Meeting] {
+			e.Subject = ""
 		}
 		e.IssuerName = h.Registry.Roster().State().Org.Units[e.Issuer].Name
 		if kind == "" || kind.Series() == e.Kind.Series() {

@@ -24,21 +24,16 @@ func (h *ReportHandler) storeOfficialFile(r httpx.Request, t officialText) (file
 			err = httpx.NewError(http.StatusUnprocessableEntity, refusal.Code, refusal.Excerpt)
 		}
 	}()
-	settings := t.history.Settings
 	if t.source.Hash != "" {
 		return h.storeFairCopy(r.Context(), t, t.source.Hash)
 	}
-	if settings.Statistics != (org.Period{}) {
-		figures, err := h.buildStatistics(r, protocol.StatisticsQuery{Period: settings.Statistics, Body: t.data.Meeting.Body}, t.data)
-		if err != nil {
-			return file, anchors, err
-		}
-		t.Document = t.data.ForApproval(figures.Document(), t.history)
+	if t, err = h.withStatistics(r, t); err != nil {
+		return file, anchors, err
 	}
 	if err := faircopy.CheckFinished(t.Document); err != nil {
 		return file, anchors, err
 	}
-	if !settings.UseTemplate {
+	if !t.history.Settings.UseTemplate {
 		return h.storeOfficialPDF(r, t.Document)
 	}
 	filled, err := h.storeFilledTemplate(r.Context(), t)
@@ -46,6 +41,19 @@ func (h *ReportHandler) storeOfficialFile(r httpx.Request, t officialText) (file
 		return file, anchors, err
 	}
 	return h.storeFairCopy(r.Context(), t, filled)
+}
+
+// withStatistics fills in the body of a statistics report. It returns other texts unchanged.
+func (h *ReportHandler) withStatistics(r httpx.Request, t officialText) (officialText, error) {
+	period := t.history.Settings.Statistics
+	if period == (org.Period{}) {
+		return t, nil
+	}
+	figures, err := h.buildStatistics(r, protocol.StatisticsQuery{Period: period, Body: t.data.Meeting.Body}, t.data)
+	if err == nil {
+		t.Document = t.data.ForApproval(figures.Document(), t.history)
+	}
+	return t, err
 }
 
 // storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.

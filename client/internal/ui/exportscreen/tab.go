@@ -1,0 +1,151 @@
+//go:build !no_desk
+
+package exportscreen
+
+import (
+	"reflect"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// Documents returns the list of a meeting's official documents, and the names of those that are not issued yet.
+type Documents func(meetingID string) (list display.Section, missing []string)
+
+// tab is the secretary's tab for a meeting's dossier: archiving, with what is still missing, beside the other exports.
+type tab struct {
+	pane.Tab
+	*page
+	documents Documents
+	show      func()
+	list      display.Section
+	missing   []string
+
+	archive protocol.ArchiveStatus
+	// fetchedFor names the state for which archive was last requested, and isLoaded is true once there was an answer.
+	fetchedFor any
+	isLoaded   bool
+}
+
+// NewTab returns the secretary's tab for the dossier. show brings it to the front. The tab also has the method NextStep.
+func (a *Area) NewTab(meetingID string, show func(), documents Documents) pane.Tab {
+	t := &tab{page: a.newPage(meetingID), documents: documents, show: show}
+	t.Tab = pane.NewTab(func() any {
+		t.load()
+		return []any{t.model, t.list.Model, t.archive, t.request.Restricted}
+	}, t.build)
+	return t
+}
+
+// load updates the tab's data. It asks the server again after each export, change of a document and reconnection.
+func (t *tab) load() {
+	t.Model()
+	t.list, t.missing = t.documents(t.request.Meeting)
+	isOnline := !t.Agenda.Meeting(t.request.Meeting).Status.ConnState.IsDisconnected()
+	now := []any{t.list.Model, t.model.Export.ID, t.model.Export.IsActive(), isOnline}
+	if !t.model.IsClosed || reflect.DeepEqual(now, t.fetchedFor) {
+		return
+	}
+	t.fetchedFor = now
+	pane.Fetch(t.Shell.Host, protocol.GetArchiveStatus.At(t.request.Meeting), func(status protocol.ArchiveStatus, err error) {
+		if err == nil && reflect.DeepEqual(now, t.fetchedFor) {
+			t.archive, t.isLoaded = status, true
+			t.Shell.Update()
+		}
+	})
+}
+
+// NextStep offers archiving once the documents are issued, until there is a package that has them all.
+func (t *tab) NextStep() pane.Step {
+	if t.load(); !t.isLoaded || len(t.missing) > 0 || !t.canStart() || !t.archive.At.IsZero() && !t.archive.Outdated {
+		return pane.Step{}
+	}
+	return pane.Step{Label: i18n.T("export.step_archive"), Run: func() {
+		t.show()
+		t.openArchiveForm()
+	}}
+}
+
+func (t *tab) build() fyne.CanvasObject {
+	left := []fyne.CanvasObject{t.buildArchive()}
+	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
+		get := func(labelKey, format string) fyne.CanvasObject {
+			request := protocol.GetAttendanceList.At(t.request.Meeting).Query("format", format)
+			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { t.Shell.Download(request, "") }).WithIcon(icons.Download)
+		}
+		left = append(left, titledPanel("reports.kind.attendance", "export.attendance_help",
+			widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
+	}
+	left, right := append(left, widget.Column(0)), append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
+	if !t.model.IsClosed {
+		left, right = right, left
+	}
+	columns := widget.EqualColumnsOrStack(16, 400, widget.Column(theme.Gap, left...), widget.Column(theme.Gap, right...))
+	pane.SetScrollContent(t.scroll, widget.WithPadding(16, 16, widget.Column(theme.Gap, append(t.warnings(), columns)...)))
+	return widget.NewTopMiddleBottomLayout(nil, t.scroll, t.progress())
+}
+
+func (t *tab) buildArchive() fyne.CanvasObject {
+	if !t.model.IsClosed {
+		return titledPanel("export.archive", "export.archive_later")
+	}
+	var objects []fyne.CanvasObject
+	add := func(kind widget.BannerKind, text string) {
+		objects = append(objects, widget.NewBanner(kind, text, "", nil))
+	}
+	if last := t.archive; last.Outdated {
+		add(widget.BannerNotice, i18n.T("export.archive_outdated", last.Number))
+	} else if !last.At.IsZero() {
+		add(widget.BannerSuccess, i18n.T("export.archived", last.Number, last.By, display.FormatDateTime(last.At)))
+	}
+	if len(t.missing) > 0 {
+		add(widget.BannerInfo, i18n.T("export.missing", len(t.missing)))
+	}
+	button := widget.NewButton(i18n.T("export.step_archive"), widget.ButtonTinted, t.openArchiveForm).WithIcon(icons.FolderOpen)
+	button.SetEnabled(t.canStart())
+	return titledPanel("export.archive", "export.archive_help", slices.Concat(objects, t.list.Draw(), []fyne.CanvasObject{widget.NewWrappingRow(0, button)})...)
+}
+
+// openArchiveForm asks for the facts that only the office knows. It proposes those of the last dossier, except its number.
+func (t *tab) openArchiveForm() {
+	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
+	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
+	number := f.AddInput(i18n.T("export.number"), "", t.archive.Number, true, protocol.MaxDossierCode)
+	office.Field.SetHelp(i18n.T("export.example", "H26.12.34"))
+	number.Field.SetHelp(i18n.T("export.example", "07.VP"))
+	labels := []string{i18n.T("export.permanent")}
+	for _, years := range []int{70, 50, 30, 20, 10} {
+		labels = append(labels, i18n.T("export.years", years))
+	}
+	retention := dropdown.New(i18n.T("export.retention"), dropdown.Labels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
+	f.Save = func() error {
+		for _, in := range []*form.Input{office, number} {
+			if !protocol.ValidDossierCode(in.Value()) {
+				f.ShowFieldError(in, i18n.T("export.bad_code", protocol.MaxDossierCode))
+				return nil
+			}
+		}
+		t.request.Dossier = protocol.Dossier{Office: office.Value(), Number: number.Value(), Retention: retention.Selected() + 1}
+		f.Close()
+		t.start(protocol.ExportArchive)
+		return nil
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention}
+	if t.model.HasRestricted {
+		objects = append(objects, checkbox("export.restricted", &t.request.Restricted))
+	}
+	if len(t.missing) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
+	}
+	f.Open(i18n.T("export.archive"), i18n.T("export.save_archive"), objects...)
+}
