@@ -64,7 +64,7 @@ func (v *issuedPage) Draw() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}
 		if v.showsRegister {
-			return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.register.table.Object(), v.status), nil)
+			return v.Shell.TablePage(h, v.status, v.register.table)
 		}
 		h.SelectedTab = 1
 	}

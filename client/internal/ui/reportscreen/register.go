@@ -28,8 +28,8 @@ type numberRegister struct {
 }
 
 func (a *Area) newNumberRegister() *numberRegister {
-	r := &numberRegister{Area: a, table: table.NewRegister()}
-	r.table.Table.OnActivated = r.open
+	r := &numberRegister{Area: a}
+	r.table = a.Shell.NewRegister(i18n.T("register.title"), r.open)
 	r.table.Empty = func() fyne.CanvasObject {
 		if status := r.numbers.Status(); status != nil {
 			return widget.WithPadding(16, 8, status[0])
