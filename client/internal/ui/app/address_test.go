@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -130,5 +131,16 @@ func TestTabOfAMeetingHasAnAddress(t *testing.T) {
 	s.Tap(i18n.T("agenda.people"))
 	if s.RunQueuedWork(); h.address != "/meeting/m/tab/people" {
 		t.Errorf("address = %q", h.address)
+	}
+}
+
+func TestProgramWithoutDeskKeepsTheSectionOfTheAdministration(t *testing.T) {
+	f, o := fakeWithoutAutoOpen(), screentest.VietnameseOptions(1)
+	var loaded []string
+	o.History, o.Consoles.LoadDesk = &fakeHistory{request: "/admin/backups"}, func(address string) { loaded = append(loaded, address) }
+	f.MeetingsView.CanAdminister = true
+	screentest.New(t, f, o, screentest.TabletSize).OpenPlace(shell.PlaceAdministration)
+	if !slices.Equal(loaded, []string{"/admin/backups", "/admin"}) {
+		t.Errorf("loaded %q", loaded)
 	}
 }

@@ -99,7 +99,7 @@ func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.V
 	s.object = widget.NewBar(widget.NewTopMiddleBottomLayout(s.controls.Object(), s.scroll, nil))
 	s.fetchNextPage()
 	view := &section.View{Tab: s, Actions: s.actions}
-	return view.WithFooter(func() any { return []any{s.log.Value.Forwarding, s.saveErr} }, s.buildErrors)
+	return view.WithNotices(func() any { return []any{s.log.Value.Forwarding, s.saveErr} }, s.buildErrors)
 }
 
 // Object implements pane.Tab.
@@ -219,15 +219,14 @@ func (s *screen) fillTable() fyne.CanvasObject {
 	return widget.WithPadding(10, 12, below)
 }
 
-func (s *screen) buildErrors() fyne.CanvasObject {
-	var banners []fyne.CanvasObject
+func (s *screen) buildErrors() (banners []fyne.CanvasObject) {
 	if f := s.log.Value.Forwarding; f != nil && f.Error != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.T("audit.forwarding_failed", f.Server, f.Error), "", nil))
 	}
 	if s.saveErr != nil {
 		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil))
 	}
-	return section.Footer(banners...)
+	return banners
 }
 
 func recordRow(r protocol.AuditRecord) table.Row {

@@ -47,7 +47,7 @@ func (p *Pages) Providers() *section.View {
 		}
 		return a
 	}
-	return view.WithFooter(model, func() fyne.CanvasObject { return section.Footer(p.state.Notices()...) })
+	return view.WithNotices(model, p.state.Notices)
 }
 
 // send sends a request whose reply is the new state.

@@ -110,15 +110,12 @@ func (r *undoHistory) showRefusal(err error) {
 	}
 }
 
-// footerModel returns the data that buildFooter displays.
+// footerModel returns the data that banners displays.
 func (r *undoHistory) footerModel() any {
 	return []any{r.footerMessage, device.ErrorCode(r.lastErr), r.buttonsModel()}
 }
 
 func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
-
-// buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
-func (r *undoHistory) buildFooter() fyne.CanvasObject { return section.Footer(r.banners()...) }
 
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
@@ -153,10 +150,10 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
 }
 
-// withHistory adds the footer and the shortcuts of the room's undo history to a view.
+// withHistory adds the banners and the shortcuts of the room's undo history to a view.
 func (rp *Pages) withHistory(view *section.View) *section.View {
 	view.Undo, view.Redo = rp.history.undo, rp.history.redo
-	return view.WithFooter(rp.history.footerModel, rp.history.buildFooter)
+	return view.WithNotices(rp.history.footerModel, rp.history.banners)
 }
 
 // pushPanel is like pane.Host.PushPanel, with the room's undo history.

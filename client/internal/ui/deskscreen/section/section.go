@@ -116,14 +116,14 @@ func (b body) Refresh() {
 	}
 }
 
-// WithFooter puts the result of build, which may be nil, below the view whenever model changes.
-func (v *View) WithFooter(model func() any, build func() fyne.CanvasObject) *View {
-	inner, footer := v.Tab, pane.NewComponent()
+// WithNotices shows banners over the view, and asks for them again whenever model changes; see widget.WithNotices.
+func (v *View) WithNotices(model func() any, banners func() []fyne.CanvasObject) *View {
+	inner := v.Tab
 	refreshThenModel := func() any {
 		inner.Refresh()
 		return model()
 	}
-	v.Tab = body{widget.NewTopMiddleBottomLayout(nil, inner.Object(), footer.Object()), footer, refreshThenModel, build}
+	v.Tab = pane.NewTab(refreshThenModel, func() fyne.CanvasObject { return widget.WithNotices(inner.Object(), pane.BannerStack(banners())) })
 	return v
 }
 

@@ -45,7 +45,7 @@ func newPage(h *pane.Host, service Service) *page {
 func Profile(h *pane.Host, service Service) *section.View {
 	p := newPage(h, service)
 	model := func() any { return p.settings.Revision }
-	return section.NewColumn(model, p.build).WithFooter(model, func() fyne.CanvasObject { return section.Footer(p.settings.Notices()...) })
+	return section.NewColumn(model, p.build).WithNotices(model, p.settings.Notices)
 }
 
 // Approvals returns the table of the devices that wait for approval or have it.
