@@ -29,17 +29,23 @@ func TestOnlyASecretaryOfTheDocumentGetsItsDraftPages(t *testing.T) { // [O18]
 			t.Errorf("the %s gets a draft page", name)
 		}
 	}
-	state, err := f.room.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
-	if err != nil {
-		t.Fatal(err)
-	}
-	f.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: state.People[servertest.Delegate].WithRole(meeting.Secretary)})
-	if _, status := f.draftPage(f.delegate, restrictedMinutesRef, first); status != http.StatusNotFound {
-		t.Errorf("a secretary outside the item's audience: status %d", status)
-	}
 	for _, query := range []string{"", "&page=0&width=440", "&page=1&width=199", "&page=1&width=1601"} {
 		if _, status := f.draftPage(f.secretary, minutesRef, query); status != http.StatusBadRequest {
 			t.Errorf("%q: status %d", query, status)
+		}
+	}
+}
+
+func TestSecretaryOutsideTheAudienceGetsNoDraftPageOfARestrictedItem(t *testing.T) { // [O18]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	f, other := &officialFixture{t: t, meetingID: testMeetingID}, newSignedInDevice(t, r, servertest.Delegate)
+	participant := meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: participant})
+	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
+	for ref, want := range map[meeting.OfficialRef]int{minutesRef: http.StatusOK, restrictedMinutesRef: http.StatusNotFound} {
+		if _, status := f.draftPage(other, ref, "&page=1&width=440"); status != want {
+			t.Errorf("%v: status %d, want %d", ref, status, want)
 		}
 	}
 }

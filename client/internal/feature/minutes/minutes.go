@@ -34,7 +34,6 @@ type ItemForNotes struct {
 	ID            meeting.ItemID
 	Number, Title string
 	Running       bool
-	NoteCount     int
 }
 
 // View is the view model of a meeting's notes and of the note being written.
@@ -119,7 +118,7 @@ func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
 }
 
 func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) ItemForNotes {
-	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, NoteCount: len(c.State.Secretariat[id].Notes)}
+	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current}
 }
 
 // newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".

@@ -45,7 +45,7 @@ func (f *Fake) NotesView(_ string, item meeting.ItemID, limit int) minutes.View 
 }
 
 func (f *Fake) NoteTargets(string) []minutes.ItemForNotes {
-	return []minutes.ItemForNotes{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", NoteCount: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, NoteCount: 14}}
+	return []minutes.ItemForNotes{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true}}
 }
 
 func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
