@@ -90,7 +90,7 @@ func (t *tab) build() fyne.CanvasObject {
 	if !t.model.IsClosed {
 		left, right = right, left
 	}
-	columns := widget.EqualColumnsOrStack(16, 400, widget.Column(theme.Gap, left...), widget.Column(theme.Gap, right...))
+	columns := pane.EqualColumnsOrStack(16, 400, widget.Column(theme.Gap, left...), widget.Column(theme.Gap, right...))
 	pane.SetScrollContent(t.scroll, widget.WithPadding(16, 16, widget.Column(theme.Gap, append(t.warnings(), columns)...)))
 	return widget.NewTopMiddleBottomLayout(nil, t.scroll, t.progress())
 }

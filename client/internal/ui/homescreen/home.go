@@ -79,7 +79,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	}
 	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
 	if schedule := v.buildSchedule(); len(schedule) > 0 {
-		lists = widget.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
+		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
 	}
 	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
 		column.Add(lists)

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -117,7 +118,7 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 	for _, d := range m.Covers {
 		covers.Add(v.NewCover(m.ID, d, coverSize, func() { v.OpenDocument(m.ID, d.Item, d.ID) }))
 	}
-	return widget.NewPanel(widget.WithSideColumn(content, covers, 300, float32(len(m.Covers))*(coverSize.Width+theme.Gap)-theme.Gap))
+	return widget.NewPanel(pane.WithSideColumn(content, covers, 300, float32(len(m.Covers))*(coverSize.Width+theme.Gap)-theme.Gap))
 }
 
 // buildNextMeetingState returns the line above the title: when and where, or how far the sitting is.

@@ -188,7 +188,7 @@ func (e *Editor) validate() bool {
 func (e *Editor) Objects() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{e.issuer.field, e.symbol.Field, e.signer.field, widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary)}
 	for _, line := range e.lines {
-		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
+		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
 	}
 	return append(out, form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
 }

@@ -171,7 +171,7 @@ func (t *tab) buildHead() fyne.CanvasObject {
 		if isSignedByChair(m.Ref) {
 			signer = i18n.T("issuing.signed_by_chair")
 		}
-		objects = append(objects, widget.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.Issuing.Issuer].Name),
+		objects = append(objects, pane.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.Issuing.Issuer].Name),
 			t.issuingField("issuer.signer", cmp.Or(office.People[m.Issuing.Signer].Name, signer))), widget.Column(0))
 	}
 	return widget.WithPadding(16, 6, widget.Column(4, objects...))

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/ballotbutton"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/resultview"
@@ -193,7 +194,7 @@ func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
 	if long {
 		return widget.Column(10, buttons...)
 	}
-	return widget.EqualColumnsOrStack(16, 180, buttons...)
+	return pane.EqualColumnsOrStack(16, 180, buttons...)
 }
 
 // multiChoiceButtons returns a list in which several choices can be checked.
@@ -273,7 +274,7 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 			}
 			objects[g] = row[g]
 		}
-		out = append(out, widget.Column(8, widget.Column(0, name...), widget.EqualColumnsOrStack(8, 180, objects...)))
+		out = append(out, widget.Column(8, widget.Column(0, name...), pane.EqualColumnsOrStack(8, 180, objects...)))
 	}
 	b.updateMissingGradeCount()
 	return out
@@ -341,7 +342,7 @@ func (b *Ballot) buildConfirmationPage() *overlayPage {
 	send := widget.NewButton("", widget.ButtonFilled, b.castBallot).WithHeight(widget.ButtonHeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
 	send.SetLabel(i18n.T("vote.send"))
 	again := widget.NewButton(i18n.T("vote.choose_again"), widget.ButtonTinted, func() { b.Back() }).WithHeight(widget.ButtonHeightExtraLarge)
-	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
+	return &overlayPage{widget.Column(16, objects...), pane.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
 }
 
 func (b *Ballot) acceptsRemark() bool {
@@ -415,7 +416,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		}
 		buttons = []fyne.CanvasObject{widget.NewButton(label, widget.ButtonTinted, b.changeBallot).WithHeight(widget.ButtonHeightLarge), back}
 	}
-	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
+	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, pane.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
 }
 
 // selectionText returns the selected choices in one line. Callers must not leave a secret choice on the screen.

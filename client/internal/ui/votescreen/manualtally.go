@@ -62,7 +62,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 		for i, field := range f.countFields {
 			counts[i] = field
 		}
-		objects = append(objects, widget.EqualColumnsOrStack(theme.Gap, 180, counts...))
+		objects = append(objects, pane.EqualColumnsOrStack(theme.Gap, 180, counts...))
 		if f.ballotsCastField != nil {
 			objects = append(objects, f.ballotsCastField, f.invalidField)
 		} else {

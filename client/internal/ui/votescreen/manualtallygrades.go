@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
@@ -42,7 +43,7 @@ func (f *manualTallyForm) layOutGradeFields() (out []fyne.CanvasObject) {
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
-		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualColumnsOrStack(theme.Gap, 150, fields...), f.grades[i].sumText))
+		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), pane.EqualColumnsOrStack(theme.Gap, 150, fields...), f.grades[i].sumText))
 	}
 	return out
 }

@@ -135,7 +135,7 @@ func projectorTurnout(v votes.VoteOnProjector) []fyne.CanvasObject {
 	}
 	figures = append(figures, buildLabeledNumberPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
 	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
-	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
+	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 
 func buildLabeledNumberPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {

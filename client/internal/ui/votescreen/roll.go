@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/attendance"
@@ -83,5 +84,5 @@ func (b *Ballot) obstaclePage() *overlayPage {
 	away := widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, b.dismiss).WithHeight(widget.ButtonHeightLarge)
 	objects := append(b.header(), widget.NewBanner(widget.BannerNotice, i18n.T("vote.obstacle.not_checked_in"), "", nil))
 	objects = append(objects, b.refusalBanner()...)
-	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, away, checkIn), narrowPageWidth}
+	return &overlayPage{widget.Column(16, objects...), pane.EqualColumnsOrStack(12, 130, away, checkIn), narrowPageWidth}
 }

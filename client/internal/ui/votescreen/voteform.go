@@ -122,7 +122,7 @@ func (v *voteForm) rebuild() {
 			conduct = append(conduct, v.modeSection(), v.timeLimitSection())
 		}
 		conduct = slices.Concat(conduct, v.documentSection(), v.advancedSection())
-		return widget.EqualColumnsOrStack(24, 440, widget.Column(theme.Gap, objects...), widget.Column(theme.Gap, conduct...))
+		return pane.EqualColumnsOrStack(24, 440, widget.Column(theme.Gap, objects...), widget.Column(theme.Gap, conduct...))
 	})
 	if v.page != nil {
 		v.page.Refresh()

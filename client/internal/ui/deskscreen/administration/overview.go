@@ -97,7 +97,7 @@ func (o *overview) build() []fyne.CanvasObject {
 	if open < len(o.rows) {
 		main.Add(widget.Column(8, section.Heading(i18n.T("admin.working")), o.buildRows(o.rows[open:])))
 	}
-	return []fyne.CanvasObject{widget.WithSideColumn(main, o.buildJoinCard(), minChecklistWidth, joinWidth)}
+	return []fyne.CanvasObject{pane.WithSideColumn(main, o.buildJoinCard(), minChecklistWidth, joinWidth)}
 }
 
 func (o *overview) buildRows(rows []row) fyne.CanvasObject {

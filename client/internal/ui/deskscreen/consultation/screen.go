@@ -222,7 +222,7 @@ func (s *Screen) buildOpen(v consultations.View) []fyne.CanvasObject {
 			}
 			button = widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, func() { s.send(meeting.SetParticipant{Participant: p}) }).WithIcon(icons.Undo2)
 		}
-		out = append(out, widget.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.FullPosition()), widget.StyleBody), widget.NewWrappingRow(0, button)))
+		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.FullPosition()), widget.StyleBody), widget.NewWrappingRow(0, button)))
 	}
 	return out
 }

@@ -3,6 +3,7 @@ package deskui
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -22,16 +23,11 @@ func CardsInTwoColumns(objects ...fyne.CanvasObject) []fyne.CanvasObject {
 			out = append(out, objects[0])
 		case len(objects) > 1 && isCard(objects[1]):
 			n = 2
-			out = append(out, widget.EqualColumnsOrStack(theme.Gap, minCardWidth, objects[0], objects[1]))
+			out = append(out, pane.EqualColumnsOrStack(theme.Gap, minCardWidth, objects[0], objects[1]))
 		default: // the empty half keeps a single card as wide as the others
-			out = append(out, widget.EqualColumnsOrStack(theme.Gap, minCardWidth, objects[0], widget.Column(0)))
+			out = append(out, pane.EqualColumnsOrStack(theme.Gap, minCardWidth, objects[0], widget.Column(0)))
 		}
 		objects = objects[n:]
 	}
 	return out
-}
-
-// PanelsSideBySide puts two groups of objects into panels of equal width, which are stacked in a narrow window.
-func PanelsSideBySide(left, right []fyne.CanvasObject) fyne.CanvasObject {
-	return widget.EqualColumnsOrStack(theme.Gap, minCardWidth, widget.NewPanel(widget.Column(theme.Gap, left...)), widget.NewPanel(widget.Column(theme.Gap, right...)))
 }

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -113,8 +114,8 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	if x.restrictedParentItem != nil {
 		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
-	return []fyne.CanvasObject{x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
-		widget.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
+	return []fyne.CanvasObject{x.title.Field, pane.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
+		pane.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
 }
 
 func (x *itemFields) readFormValues() admin.ItemForm {

@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -72,12 +71,12 @@ func addScheduleInputs(mf *Forms, f *form.Form, m admin.MeetingForm) *meetingFie
 
 // objects returns the fields, with the extra objects placed after the times.
 func (x *meetingFields) objects(extra ...fyne.CanvasObject) []fyne.CanvasObject {
-	fields := append(x.organizerFields(), x.title.Field, widget.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object())
+	fields := append(x.organizerFields(), x.title.Field, pane.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object())
 	return append(append(fields, extra...), x.formOfAddress.Object(i18n.T("desk.address")))
 }
 
 func (x *meetingFields) timeFields() fyne.CanvasObject {
-	return widget.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field))
+	return pane.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field))
 }
 
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and

@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/org"
 )
 
@@ -64,5 +64,5 @@ func (x *meetingFields) organizerFields() []fyne.CanvasObject {
 	if len(fields) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.EqualColumnsOrStack(theme.Gap, 320, fields...)}
+	return []fyne.CanvasObject{pane.EqualColumnsOrStack(theme.Gap, 320, fields...)}
 }

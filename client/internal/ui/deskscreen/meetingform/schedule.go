@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -155,5 +156,5 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 		}
 	})
 	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading), widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary),
-		widget.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate))
+		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate))
 }

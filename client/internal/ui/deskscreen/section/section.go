@@ -139,7 +139,7 @@ func Footer(objects ...fyne.CanvasObject) fyne.CanvasObject {
 func NewColumn(model func() any, build func() []fyne.CanvasObject) *View {
 	part := pane.NewComponent()
 	// The single column takes the width of the window, even if a row would like to be wider.
-	scroll := widget.NewScroll(widget.EqualColumnsOrStack(0, 0, widget.WithPadding(16, 16, part.Object())))
+	scroll := widget.NewScroll(pane.EqualColumnsOrStack(0, 0, widget.WithPadding(16, 16, part.Object())))
 	part.ParentScroll = func() *widget.Scroll { return scroll }
 	return &View{Tab: body{scroll, part, model, func() fyne.CanvasObject { return widget.Column(theme.Gap, build()...) }}}
 }

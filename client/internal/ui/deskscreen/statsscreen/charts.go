@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -59,7 +60,7 @@ func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 		pages, pagesNote = noFigure, i18n.T("stats.no_roll_call")
 	}
 	row := func(tiles ...fyne.CanvasObject) fyne.CanvasObject {
-		return widget.EqualColumnsOrStack(theme.Gap, minTileWidth, tiles...)
+		return pane.EqualColumnsOrStack(theme.Gap, minTileWidth, tiles...)
 	}
 	all := []fyne.CanvasObject{tile(i18n.FormatNumber(t.Meetings), i18n.T("stats.meetings", i18n.T(scopeKey(f))), ""),
 		tile(attendance, i18n.T("stats.attended"), attendanceNote), tile(onTime, i18n.T("stats.tasks_on_time"), onTimeNote),
@@ -96,7 +97,7 @@ func exclusions(f *protocol.Statistics) string {
 
 func charts(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 	titleKey, columns := meetingColumns(f.Months)
-	return widget.EqualColumnsOrStack(theme.Gap, minChartWidth,
+	return pane.EqualColumnsOrStack(theme.Gap, minChartWidth,
 		panel(widget.NewText(i18n.T(titleKey), widget.StyleStrong), chart.NewColumns(columns...)), taskChart(f.Units, isWide))
 }
 

@@ -124,7 +124,7 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 		c.rebuild()
 		c.fetch()
 	}
-	return widget.EqualColumnsOrStack(theme.Gap, 220, role.Field, body.Field, phase.Field)
+	return pane.EqualColumnsOrStack(theme.Gap, 220, role.Field, body.Field, phase.Field)
 }
 
 func phaseKeysOf(meetings []admin.UnitMeeting) (keys []string) {

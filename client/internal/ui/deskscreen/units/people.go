@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -164,7 +165,7 @@ func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject,
 	}
 	from, readFrom := add("units.from", period.From)
 	until, readUntil := add("units.until", period.Until)
-	return widget.Column(4, widget.EqualColumnsOrStack(theme.Gap, 220, from.Field, until.Field), widget.NewText(i18n.T("units.period_help"), widget.StyleSecondary)),
+	return widget.Column(4, pane.EqualColumnsOrStack(theme.Gap, 220, from.Field, until.Field), widget.NewText(i18n.T("units.period_help"), widget.StyleSecondary)),
 		func() org.Period { return org.Period{From: readFrom(), Until: readUntil()} }
 }
 

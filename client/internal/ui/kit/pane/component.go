@@ -1,5 +1,5 @@
 // Package pane provides the structure of larger screens: components that are rebuilt only when their model changes
-// (Component), a navigation Stack of pages, responsive Columns, a screen's Lifecycle, values that are
+// (Component), a navigation Stack of pages, responsive layouts, a screen's Lifecycle, values that are
 // loaded from the server (Remote), and saved form drafts.
 package pane
 

@@ -18,7 +18,7 @@ type Part struct {
 }
 
 // Split places columns side by side at full height, with a line between them. The shares must add up to 1. The columns
-// scroll by themselves, unlike those of Columns.
+// scroll by themselves.
 func Split(parts ...Part) *fyne.Container {
 	var objects []fyne.CanvasObject
 	for _, p := range parts {

@@ -71,7 +71,7 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 	}
 	flow := &flowLayout{gap: theme.Gap}
 	p.trailingWidth = min(naturalFlowWidth(b.trailingObjects, gap), width-2*pad)
-	p.trailingHeight = flow.heightFor(b.trailingObjects, p.trailingWidth)
+	p.trailingHeight = flow.HeightFor(b.trailingObjects, p.trailingWidth)
 	p.titleWidth = width - p.titleX - pad
 	if p.trailingWidth > 0 {
 		p.titleWidth -= p.trailingWidth + gap

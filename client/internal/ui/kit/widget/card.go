@@ -206,7 +206,7 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 		if p.chipsAreBelowText {
 			p.chipsWidth = available
 		}
-		p.chipsHeight = flow.heightFor(objects, p.chipsWidth)
+		p.chipsHeight = flow.HeightFor(objects, p.chipsWidth)
 	}
 	p.textWidth = available
 	if p.chipsWidth > 0 && !p.chipsAreBelowText {

@@ -27,7 +27,7 @@ type naturalWidthProvider interface {
 const MinWrapWidth = 200
 
 type wrappingLayout interface {
-	heightFor(objects []fyne.CanvasObject, width float32) float32
+	HeightFor(objects []fyne.CanvasObject, width float32) float32
 }
 
 // HeightFor returns the height an object needs at a width.
@@ -37,7 +37,7 @@ func HeightFor(o fyne.CanvasObject, width float32) float32 {
 	}
 	if c, ok := o.(*fyne.Container); ok {
 		if l, ok := c.Layout.(wrappingLayout); ok {
-			return l.heightFor(c.Objects, width)
+			return l.HeightFor(c.Objects, width)
 		}
 	}
 	return o.MinSize().Height
@@ -81,7 +81,7 @@ func (l *columnLayout) sum(objects []fyne.CanvasObject, heightOf func(fyne.Canva
 	return total
 }
 
-func (l *columnLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *columnLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return l.sum(objects, func(o fyne.CanvasObject) float32 { return HeightFor(o, width) })
 }
 
@@ -177,7 +177,7 @@ func (l *flowLayout) placeLine(line []flowItem, y, width float32, place func(o f
 	return height
 }
 
-func (l *flowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *flowLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return l.arrange(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 }
 
@@ -192,7 +192,7 @@ func (l *flowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if width == 0 {
 		width = naturalFlowWidth(objects, theme.Scaled(l.gap))
 	}
-	return fyne.NewSize(widest, l.heightFor(objects, width))
+	return fyne.NewSize(widest, l.HeightFor(objects, width))
 }
 
 func naturalFlowWidth(objects []fyne.CanvasObject, gap float32) float32 {
@@ -217,7 +217,7 @@ func Indent(left float32, o fyne.CanvasObject) *fyne.Container {
 
 type indentLayout struct{ leftMargin float32 }
 
-func (l *indentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *indentLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return HeightFor(objects[0], width-theme.Scaled(l.leftMargin))
 }
 
@@ -237,7 +237,7 @@ func WithPadding(x, y float32, o fyne.CanvasObject) *fyne.Container {
 
 type insetLayout struct{ x, y float32 }
 
-func (l *insetLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *insetLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
 		height = max(height, HeightFor(o, width-2*theme.Scaled(l.x)))
@@ -267,7 +267,7 @@ func MaxWidth(maxWidth float32, o fyne.CanvasObject) *fyne.Container {
 
 type maxWidthLayout struct{ maxWidth float32 }
 
-func (l *maxWidthLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *maxWidthLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
 		height = max(height, HeightFor(o, min(width, theme.Scaled(l.maxWidth))))

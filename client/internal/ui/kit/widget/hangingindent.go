@@ -24,7 +24,7 @@ func (l *hangingIndentLayout) splitWidth(objects []fyne.CanvasObject, width floa
 	return markerWidth, indent, max(width-indent, 0)
 }
 
-func (l *hangingIndentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *hangingIndentLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	mark, _, rest := l.splitWidth(objects, width)
 	return max(HeightFor(objects[0], mark), HeightFor(objects[1], rest))
 }
@@ -33,7 +33,7 @@ func (l *hangingIndentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
 	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, MinWrapWidth), max(a.Height, b.Height))
 	if l.width > 0 {
-		m.Height = l.heightFor(objects, l.width)
+		m.Height = l.HeightFor(objects, l.width)
 	}
 	return m
 }

@@ -93,7 +93,7 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 // headerTitleLayout makes a title at least as high as a button, so that a header keeps its height when a button goes.
 type headerTitleLayout struct{}
 
-func (headerTitleLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (headerTitleLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return max(HeightFor(objects[0], width), theme.ControlSize())
 }
 

@@ -99,7 +99,7 @@ func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, p
 	return y - gap
 }
 
-func (l *rowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *rowLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	if l.mustWrap(objects, width) {
 		return l.arrangeWrapped(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 	}
@@ -125,7 +125,7 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		width, height, n = width+w, max(height, o.MinSize().Height), n+1
 	}
 	if l.width > 0 {
-		height = l.heightFor(objects, l.width)
+		height = l.HeightFor(objects, l.width)
 	}
 	return fyne.NewSize(width+theme.Scaled(l.gap)*float32(max(n-1, 0)), height)
 }

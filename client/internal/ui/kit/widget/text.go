@@ -172,7 +172,7 @@ func (t *Text) longestWordWidth() float32 {
 	widest := float32(0)
 	font := t.style.font()
 	for word := range strings.FieldsSeq(t.text) {
-		widest = max(widest, font.wordWidth(word))
+		widest = max(widest, font.Measure(word).Width)
 	}
 	return widest
 }
@@ -233,9 +233,9 @@ const maxLineWidthEstimateError = 4
 // fits reports whether text fits on one line.
 func (s Style) fits(text string, width float32) bool {
 	font := s.font()
-	space, wide := font.wordWidth(" "), float32(0)
+	space, wide := font.Measure(" ").Width, float32(0)
 	for word := range strings.FieldsSeq(text) {
-		if wide += font.wordWidth(word); wide > width+maxLineWidthEstimateError {
+		if wide += font.Measure(word).Width; wide > width+maxLineWidthEstimateError {
 			return false
 		}
 		wide += space
@@ -246,9 +246,9 @@ func (s Style) fits(text string, width float32) bool {
 func wrapParagraph(paragraph string, s Style, width float32) []string {
 	var lines []string
 	font := s.font()
-	line, wide, space := "", float32(0), font.wordWidth(" ")
+	line, wide, space := "", float32(0), font.Measure(" ").Width
 	for word := range strings.FieldsSeq(paragraph) {
-		alone := font.wordWidth(word)
+		alone := font.Measure(word).Width
 		candidate, length := word, alone
 		if line != "" {
 			candidate, length = line+" "+word, wide+space+length
@@ -283,7 +283,7 @@ func BreakWord(word string, s Style, width float32) []string {
 	for rest := []rune(word); len(rest) > 0; {
 		n, wide := 0, float32(0)
 		for n < len(rest) && wide <= width {
-			wide += font.wordWidth(string(rest[n]))
+			wide += font.Measure(string(rest[n])).Width
 			n++
 		}
 		// Because of kerning, the sum of single-character widths is only an estimate.
@@ -315,3 +315,9 @@ func (t *Text) Style() Style { return t.style }
 func (t *Text) IsClamped(width float32) bool {
 	return t.style.MaxLines > 0 && len(wrap(t.text, t.style, width)) > t.style.MaxLines
 }
+
+// font resolves the style once, because asking the theme for each word would cost as much as measuring it.
+func (s Style) font() render.Font { return render.Font{Size: s.fontSize(), Bold: s.Bold} }
+
+// Measure returns the size of text on one line.
+func (s Style) Measure(text string) fyne.Size { return s.font().Measure(text) }

@@ -1,4 +1,4 @@
-package widget
+package pane
 
 import (
 	"fyne.io/fyne/v2"
@@ -6,10 +6,11 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // WithSideColumn puts side to the right of main, aligned at the top, or below it if main would be narrower than minMainWidth.
-// Lengths are at 100 % scale. Unlike pane.WithSidebar, it is as high as its content.
+// Lengths are at 100 % scale. Unlike WithSidebar, it is as high as its content.
 func WithSideColumn(main, side fyne.CanvasObject, minMainWidth, sideWidth float32) *fyne.Container {
 	return container.New(sideColumnLayout{minMainWidth, sideWidth}, main, side)
 }
@@ -20,15 +21,15 @@ func (l sideColumnLayout) arrange(objects []fyne.CanvasObject, width float32, pl
 	sideWidth := theme.Scaled(l.sideWidth)
 	mainWidth, sideY := width-sideWidth-theme.Scaled(20), float32(0)
 	if mainWidth < theme.Scaled(l.minMainWidth) {
-		mainWidth, sideWidth, sideY = width, width, HeightFor(objects[0], width)+theme.Scaled(theme.Gap)
+		mainWidth, sideWidth, sideY = width, width, widget.HeightFor(objects[0], width)+theme.Scaled(theme.Gap)
 	}
-	mainHeight, sideHeight := HeightFor(objects[0], mainWidth), HeightFor(objects[1], sideWidth)
+	mainHeight, sideHeight := widget.HeightFor(objects[0], mainWidth), widget.HeightFor(objects[1], sideWidth)
 	place(objects[0], 0, 0, mainWidth, mainHeight)
 	place(objects[1], width-sideWidth, sideY, sideWidth, sideHeight)
 	return max(mainHeight, sideY+sideHeight)
 }
 
-func (l sideColumnLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l sideColumnLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	return l.arrange(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 }
 

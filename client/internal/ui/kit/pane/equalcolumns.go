@@ -1,4 +1,4 @@
-package widget
+package pane
 
 import (
 	"fyne.io/fyne/v2"
@@ -6,6 +6,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // EqualColumnsOrStack lays out objects side by side with equal width and height if each gets the minimum width (at 100
@@ -28,11 +29,11 @@ func (l *equalColumnsOrStackLayout) itemWidth(n int, width float32) (each float3
 	return width, false
 }
 
-func (l *equalColumnsOrStackLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *equalColumnsOrStackLayout) HeightFor(objects []fyne.CanvasObject, width float32) float32 {
 	each, sideBySide := l.itemWidth(len(objects), width)
 	total, highest := theme.Scaled(l.gap)*float32(max(len(objects)-1, 0)), float32(0)
 	for _, o := range objects {
-		h := HeightFor(o, each)
+		h := widget.HeightFor(o, each)
 		total, highest = total+h, max(highest, h)
 	}
 	if sideBySide {
@@ -44,9 +45,9 @@ func (l *equalColumnsOrStackLayout) heightFor(objects []fyne.CanvasObject, width
 func (l *equalColumnsOrStackLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	width := l.width
 	if width == 0 {
-		width = MinWrapWidth
+		width = widget.MinWrapWidth
 	}
-	return fyne.NewSize(theme.Scaled(120), l.heightFor(objects, width))
+	return fyne.NewSize(theme.Scaled(120), l.HeightFor(objects, width))
 }
 
 func (l *equalColumnsOrStackLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
@@ -54,9 +55,9 @@ func (l *equalColumnsOrStackLayout) Layout(objects []fyne.CanvasObject, size fyn
 	each, sideBySide := l.itemWidth(len(objects), size.Width)
 	x, y := float32(0), float32(0)
 	for _, o := range objects {
-		h := HeightFor(o, each)
+		h := widget.HeightFor(o, each)
 		if sideBySide {
-			h = l.heightFor(objects, size.Width)
+			h = l.HeightFor(objects, size.Width)
 		}
 		render.Place(o, x, y, each, h)
 		if sideBySide {
