@@ -165,8 +165,6 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 		return newRefusal(NotAllowed, c.Kind())
 	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions
 		return newRefusal(BadState, "cancelled")
-	case d.state.IsUnitDraft:
-		return newRefusal(BadState, "unit_draft")
 	}
 	switch c.(type) {
 	case SubmitOfficial, ConfigureOfficial, RemoveOfficial:

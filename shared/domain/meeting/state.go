@@ -129,7 +129,7 @@ type State struct {
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
 	// IsUnitDraft is true from the creation by a unit's administrator until a room secretary takes the meeting over.
-	// Until then it cannot be published, has no official documents, and its roles give no rights outside it.
+	// Until then it cannot be published, and its roles give no rights outside it.
 	IsUnitDraft bool `json:"is_unit_draft,omitempty"`
 	// Announcements holds the announcements for all participants.
 	Announcements secretariat.Announcements `json:"announcements,omitempty"`

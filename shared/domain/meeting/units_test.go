@@ -8,7 +8,6 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
@@ -138,7 +137,6 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "finance"}}, "ok1")
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "health"}}, "not_allowed")
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", Body: "board"}}, "not_allowed")
-	expect("head", meeting.SubmitOfficial{OfficialRef: meeting.OfficialRef{Type: official.Invitation}, Version: 1}, "bad_state")
 	expect("head", meeting.TakeOver{}, "not_allowed")
 	expect("head", meeting.Publish{}, "bad_state")
 	expect(secretary, meeting.Publish{}, "bad_state")
