@@ -71,12 +71,12 @@ func fakeWithManyAttendees() *screentest.Fake {
 	return f
 }
 
-func TestAttendanceShowsTwelveRowsOnLaptop(t *testing.T) {
+func TestAttendanceShowsSixteenRowsOnLaptop(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s := screentest.New(t, fakeWithManyAttendees(), screentest.VietnameseOptions(1), laptopWindowSize)
+	s := screentest.New(t, fakeWithManyAttendees(), screentest.DeskOptions(), screentest.DeskSize)
 	areaUnderTest(s).Open("m")
-	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n < 12 {
-		t.Errorf("%d rows are visible, want at least 12", n)
+	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n < 16 {
+		t.Errorf("%d rows are visible, want at least 16", n)
 	}
 	screentest.FindAll[*input.TextField](s)[0].SetText("tien dung")
 	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 1 || !s.ShowsText("Hoàng Tiến Dũng") {

@@ -198,7 +198,7 @@ func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 	f.View, f.Units.Me.Person = desktest.ReadyToPublishView(), "hanh"
 	f.View.IsUnitDraft = true
 	clerk := roster.Person{ID: "clerk", Name: "Phạm Thị Thư", Kind: roster.KindPerson, Roles: roster.RoleList(roster.Secretary)}
-	f.Units.Room.People[clerk.ID] = clerk
+	f.Units.Room.People[clerk.ID], f.Units.Room.People["lan"] = clerk, f.Units.Room.People["lan"].WithRoles()
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		if b.PressButton(i18n.T("desk.step_hand_over")); !b.ShowsText(clerk.Name) || b.ShowsText("Vũ Thị Chi") {
 			t.Error("the room's secretaries, and only they, must be offered")
