@@ -14,14 +14,7 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
 	c.run(
 		step{"the chair opens the meeting", func() (err error) {
-			who, err := c.PersonFor(harness.WindowSpec{Role: "chair"})
-			if err != nil {
-				return err
-			}
-			if err := c.API.SignIn(c.ctx, who); err != nil {
-				return err
-			}
-			id, err := c.API.PublishedMeeting(c.ctx)
+			id, err := c.signInChair()
 			if err != nil {
 				return err
 			}

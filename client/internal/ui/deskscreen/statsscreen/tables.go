@@ -36,7 +36,7 @@ var tabs = []tab{
 func (t tab) fill(to *table.Table, f *protocol.Statistics) {
 	var columns []table.Column
 	for i, key := range t.nameKeys {
-		columns = append(columns, table.Column{Title: i18n.T(key), Width: 200, Stretch: float32(20 + 10*i), Wraps: key == "stats.member"})
+		columns = append(columns, table.Column{Title: i18n.T(key), Width: 180, Stretch: float32(3 + i), Wraps: key == "stats.member"})
 	}
 	for _, key := range t.figureKeys {
 		columns = append(columns, table.Column{Title: i18n.T(key), Width: 140, Stretch: 1, IsFigure: true})
