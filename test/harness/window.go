@@ -264,12 +264,12 @@ func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (pr
 	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, substring), w.ErrorWithVisibleText(ctx))
 }
 
-// focusedElement returns the smallest focused element with text, or the zero value.
+// focusedElement returns the smallest focused element with a text or a name, or the zero value.
 func (w *Window) focusedElement(ctx context.Context) (VisibleElement, error) {
 	elements, err := w.Elements(ctx)
 	var at VisibleElement
 	for _, t := range elements {
-		if t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
+		if t.Text = cmp.Or(t.Text, t.Name); t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
 			at = t
 		}
 	}

@@ -30,7 +30,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 		return step{key, func() error {
 			err := runAll(func() error { return s.Tap(c.ctx, c.label(key), kind) }, c.waitForText(s, c.label(wantKey)))
 			if dir := os.Getenv("SCREENSHOT_DIR"); dir != "" {
-				c.saveScreenshots(dir, key)
+				c.saveScreenshots(dir, wantKey)
 			}
 			return err
 		}}

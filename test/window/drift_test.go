@@ -32,12 +32,10 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			c.secretary = w
 			place := c.label("desk.place")
 			c.run(
-				step{"a drag on a button scrolls", func() error {
-					return runAll(c.openNextMeeting(w), c.tap(w, c.label("common.more_actions")),
-						c.dragUp(w, c.label("schedule.move"), "widget.Card"))
-				}},
+				step{"a drag on a button scrolls", c.dragUp(w, c.label("home.open_documents"), "widget.Button")},
 				step{"a drag on a text field scrolls", func() error {
-					return runAll(c.tap(w, c.label("schedule.move")), c.dragUp(w, place, "input.TextField"))
+					return runAll(c.openNextMeeting(w), c.chooseFromMenu(w, "common.more_actions", "schedule.move"),
+						c.dragUp(w, place, "input.TextField"))
 				}},
 				step{"a tap focuses the field", func() error {
 					return runAll(func() error { return w.Tap(c.ctx, place, "input.TextField") }, c.waitForFocus(w, place))

@@ -164,7 +164,7 @@ func (m *firstMeeting) addFiles() error {
 
 // requestDocument accepts the proposed person and deadline.
 func (m *firstMeeting) requestDocument() error {
-	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("desk.documents"), m.click(m.label("approving.ask")), m.see(m.label("approving.due")), m.key("Return"))
+	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("approving.ask"), m.see(m.label("approving.due")), m.key("Return"))
 }
 
 func (m *firstMeeting) prepareVote() error {
@@ -230,7 +230,7 @@ func (m *firstMeeting) handIn() error {
 
 func (m *firstMeeting) acceptDocument() error {
 	waiting := m.label("approving.waits")
-	return runAll(m.handIn, m.click(m.label("agenda.title"), "widget.Tab"), m.click(waiting), m.button("approving.accept"), m.waitUntilTextGone(m.secretary, waiting))
+	return runAll(m.handIn, m.see(waiting), m.button("chair.read"), m.button("approving.accept"), m.waitUntilTextGone(m.secretary, waiting))
 }
 
 func (m *firstMeeting) checkServer() error {

@@ -101,7 +101,8 @@ func (d *Section) TotalProgressRow() fyne.CanvasObject {
 
 // ItemModel returns everything that BuildItemNotices depends on.
 func (d *Section) ItemModel(item meeting.ItemID) any {
-	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item)}
+	i, _ := d.meeting.FindItem(item)
+	return []any{d.uploads.model(item), d.submissionsOf(item), d.nameProposals(item), d.MissingCell(i).Text}
 }
 
 // BuildItemNotices returns what needs attention among an item's documents: submissions, uploads and proposed names.

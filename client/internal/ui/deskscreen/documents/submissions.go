@@ -43,10 +43,14 @@ func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	return widget.NewWrappingRow(theme.Gap, objects...)
 }
 
-// buildDocumentPreparerLines shows who prepares an item's documents. It returns nil if nobody was asked.
+// buildDocumentPreparerLines shows who prepares an item's documents. If nobody was asked and a document is missing,
+// it offers to ask somebody.
 func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasObject {
 	r := d.submissionsOf(item)
-	if r.Submitter == "" {
+	if i, _ := d.meeting.FindItem(item); r.Submitter == "" && d.MissingCell(i).IsChip {
+		ask := widget.NewButton(i18n.T("approving.ask"), widget.ButtonTinted, func() { d.openDocumentRequestForm(i) })
+		return []fyne.CanvasObject{ask.WithIcon(icons.UserCheck)}
+	} else if r.Submitter == "" {
 		return nil
 	}
 	icon, key := icons.UserCheck, "approving.from"

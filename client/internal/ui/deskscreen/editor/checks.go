@@ -30,6 +30,13 @@ func (ed *Editor) NextStep() pane.Step {
 	case v.IsUnitDraft && v.CanEdit:
 		return ed.participants.HandoverStep()
 	}
+	for _, r := range v.Submissions {
+		isShown := ed.shownTab == ed.agendaTab && ed.Meeting.SelectedItemID == r.Item
+		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown {
+			return pane.Step{Label: i18n.T("chair.read"), Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
+				Run: func() { ed.showItem(r.Item) }}
+		}
+	}
 	step := ed.invitations.NextStep()
 	if step.Run != nil && ed.shownTab != ed.invitationTab { // the secretary first sees who gets what
 		step.Label, step.Run = i18n.T("desk.step_send"), func() { ed.show(ed.invitationTab) }
