@@ -62,13 +62,13 @@ func presenterScore(item Item, p meeting.Participant) int {
 	named, name, position, isOfUnit := words(item.Presenter), words(p.Name), words(p.Position), belongsTo(p, words(item.Unit))
 	bare := leadingHonorific().ReplaceAllString(named, " ")
 	if unit := anybodyOf().ReplaceAllString(bare, " "); strings.TrimSpace(unit) == "" {
-		return score(isOfUnit, 1)
+		return oneIf(isOfUnit)
 	} else if unit != bare && belongsTo(p, unit) {
 		return 1
 	}
 	// The job title and the unit decide between people who fit equally well.
-	hasTitle := p.Position != "" && strings.Contains(named, position)
-	details := score(hasTitle, 1) + score(isOfUnit || p.Unit != "" && strings.Contains(named, words(p.Unit)), 1)
+	mentions := func(detail string) bool { return detail != "" && strings.Contains(named, words(detail)) }
+	details := oneIf(mentions(p.Position)) + oneIf(isOfUnit || mentions(p.Unit))
 	beforeTitle := leadingHonorific().ReplaceAllString(words(strings.FieldsFunc(item.Presenter+" ", isNameSeparator)[0]), " ")
 	switch {
 	case hasFullName(named, p): // the longer of two names that both match is the right one
@@ -80,11 +80,11 @@ func presenterScore(item Item, p meeting.Participant) int {
 	case item.Unit != "" && !isOfUnit && headOfAnyUnit().MatchString(bare):
 		return 0
 	case strings.HasPrefix(position, bare) || headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p):
-		return 20 + score(isOfUnit, 1)
+		return 20 + oneIf(isOfUnit)
 	case p.Position != "" && bare == words(p.Position+" "+p.Unit):
 		return 20
 	}
-	return score(p.HasRole(meeting.Chair) && (strings.HasPrefix(bare, " chủ trì ") || strings.HasPrefix(bare, words("chủ tọa"))), 1)
+	return oneIf(p.HasRole(meeting.Chair) && (strings.HasPrefix(bare, " chủ trì ") || strings.HasPrefix(bare, words("chủ tọa"))))
 }
 
 // namesTitleAndUnit matches a text in which the title and the unit share a word, as in "Trưởng phòng Kinh tế".
@@ -94,9 +94,9 @@ func namesTitleAndUnit(named string, p meeting.Participant) bool {
 
 func isNameSeparator(r rune) bool { return strings.ContainsRune(",;(-–—", r) }
 
-func score(matches bool, points int) int {
+func oneIf(matches bool) int {
 	if matches {
-		return points
+		return 1
 	}
 	return 0
 }

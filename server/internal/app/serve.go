@@ -119,13 +119,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if err := s.loadTLSIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
-	reg := prometheus.NewRegistry()
-	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
-	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
-		Name: "phonghop_events_total", Help: "Number of events committed to the log.",
-	}, func() float64 { return float64(dataDir.Stats.CommittedEvents.Load()) }))
+	reg := s.newMetrics()
 	dataDir.setUpMaintenance(reg, options.Backups)
-	s.registerCertificateMetrics(reg)
 	roomName := func() string { return dataDir.Registry.Roster().State().Name }
 	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName, Now: time.Now, Log: options.Log})
 	if err := s.mail.LoadSettings(ctx); err != nil {
@@ -174,6 +169,16 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	return s, nil
+}
+
+func (s *Server) newMetrics() *prometheus.Registry {
+	reg := prometheus.NewRegistry()
+	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
+		Name: "phonghop_events_total", Help: "Number of events committed to the log.",
+	}, func() float64 { return float64(s.dataDir.Stats.CommittedEvents.Load()) }))
+	s.registerCertificateMetrics(reg)
+	return reg
 }
 
 // openListeners opens the HTTPS and plain HTTP listeners, and creates the parts that need their addresses.
