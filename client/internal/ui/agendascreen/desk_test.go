@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/participants"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -92,5 +93,17 @@ func TestFormerSecretaryLosesTheDesk(t *testing.T) {
 	s.Fake.MeetingView.IsSecretary = false
 	if s.Update(); s.TopView().(*Page).Tab() != TabAgenda || s.ShowsText(i18n.T("desk.tab_dossier")) {
 		t.Error("the secretary's tabs are still shown")
+	}
+}
+
+func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
+	c, _ := deskCase("", desktest.ReadyToPublishView, TabAgenda)
+	s := screentest.New(t, c.Fake(), c.Options, c.Size)
+	c.Setup(s)
+	canvas := s.Window.Canvas()
+	canvas.Focus(screentest.FindAll[*input.TextField](s)[0].Focusable())
+	screentest.FindAll[*widget.Tab](s)[2].OnPress()
+	if s.TopView().(*Page).Tab() != TabInvitation || canvas.Focused() != nil {
+		t.Errorf("the focus is on %T", canvas.Focused())
 	}
 }

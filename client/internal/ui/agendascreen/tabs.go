@@ -86,7 +86,7 @@ func (v *Page) addTabs(h *widget.PageHeader) {
 		}
 	}
 	if !v.Shell.IsCompact() {
-		h.Subtitle, h.Tabs, h.OnTab = scheduleText(v.view), labels, func(i int) { v.ShowTab(tabs[i].id) }
+		h.Subtitle, h.Tabs, h.OnTab = scheduleText(v.view), labels, func(i int) { v.onTabPressed(tabs[i].id) }
 		v.addDeskTitle(h)
 	} else if v.tab != TabAgenda {
 		h.Title = labels[h.SelectedTab]
@@ -145,4 +145,13 @@ func (v *Page) documentsTab() display.Section {
 func (v *Page) linkCard(icon icons.Name, titleKey, subtitle string, open func(meetingID string)) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(titleKey), Subtitle: subtitle, ShowChevron: true}
 	return widget.NewCard(data, func() { open(v.MeetingID) })
+}
+
+// onTabPressed drops the focus of a control in the old tab, which would otherwise pass to an unrelated one in the new tab.
+func (v *Page) onTabPressed(id Tab) {
+	c := v.Shell.Window.Canvas()
+	if _, isByKeyboard := c.Focused().(*widget.Tab); !isByKeyboard && id != v.tab {
+		c.Unfocus()
+	}
+	v.ShowTab(id)
 }
