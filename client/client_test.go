@@ -170,6 +170,9 @@ func TestAndroidAppStoresDataInItsPrivateFolder(t *testing.T) {
 
 func TestWindowSizeIsRemembered(t *testing.T) {
 	a := test.NewTempApp(t)
+	if fyne.CurrentDevice().IsMobile() {
+		t.Skip("a mobile app has no window size")
+	}
 	reopen := func(closedAt fyne.Size, args ...string) fyne.Size {
 		s, err := parseArgs(append(args, "--data", "-"))
 		if err != nil {

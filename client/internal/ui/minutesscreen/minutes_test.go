@@ -46,9 +46,11 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	page := openTab(s)
-	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
-		t.Fatal("the text field is not focused")
+	field := page.newNoteField.Focusable()
+	if isFocused := s.Window.Canvas().Focused() == field; isFocused == fyne.CurrentDevice().IsMobile() {
+		t.Fatalf("the text field is focused: %t; it must be, unless that opens an on-screen keyboard", isFocused)
 	}
+	s.Window.Canvas().Focus(field)
 	f.RecordedCommands = nil
 	for _, r := range "Đồng ý" {
 		s.Window.Canvas().Focused().TypedRune(r)

@@ -111,6 +111,7 @@ func TestContextMenuActsOnTheSelectionOnlyFromInsideIt(t *testing.T) {
 }
 
 func TestOnlyClampedTextHasATooltip(t *testing.T) {
+	uitest.RequireDesktop(t)
 	synctest.Test(t, func(t *testing.T) {
 		r, _, tooltips := showRegister(t, 5)
 		for x, want := range map[float32]int{80: 0, 400: 1} {
