@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	"golang.org/x/text/encoding/unicode"
 
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -114,10 +115,14 @@ func TestOnlyClampedTextHasATooltip(t *testing.T) {
 	uitest.RequireDesktop(t)
 	synctest.Test(t, func(t *testing.T) {
 		r, _, tooltips := showRegister(t, 5)
+		queued := make(chan func(), 1) // Fyne's test driver would run this work on the timer's goroutine
+		defer mainthread.ReplaceRunner(func(f func()) { queued <- f })()
 		for x, want := range map[float32]int{80: 0, 400: 1} {
 			r.Table.views["1"].MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(x, 10)}})
 			time.Sleep(2 * widget.TooltipDelay)
-			synctest.Wait()
+			if synctest.Wait(); len(queued) > 0 {
+				(<-queued)()
+			}
 			if len(tooltips.Objects) != want {
 				t.Errorf("%d tooltips at x = %v", len(tooltips.Objects), x)
 			}
