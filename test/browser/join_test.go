@@ -94,6 +94,9 @@ func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 			if !ok {
 				continue
 			}
+			if c != checkIn && b.hasControl(checkIn) { // the page appeared, with both buttons, after the first was looked for
+				break
+			}
 			if b.tap(at.x+at.w/2, at.y+at.h/2); c == checkIn {
 				b.waitUntilCheckedIn()
 				ways = ways[1:]
