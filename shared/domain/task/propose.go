@@ -1,6 +1,7 @@
 package task
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -21,14 +22,14 @@ type Proposal struct {
 // ProposeFromConclusion extracts tasks from the sentences of a conclusion that assign work to the room's people and
 // units, such as "Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày
 // 15/12/2026". A task for a unit goes to the unit's highest-ranking person. today has the format 2006-01-02. A date
-// without a year means its next occurrence.
+// without a year means its next occurrence. A sentence that starts with "Giao" and an unknown name has no assignee.
 func ProposeFromConclusion(conclusion string, people []roster.Person, today string) []Proposal {
 	names := indexNamesByFirstWord(people)
 	var out []Proposal
 	for _, s := range splitSentences(conclusion) {
 		words := tokenize(s)
 		lead, after := names.findAssignee(words)
-		if lead == "" {
+		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
 		}
 		if long := []rune(s); len(long) > MaxText {
@@ -44,6 +45,10 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	}
 	return out
 }
+
+// assignmentToAName matches a sentence that gives work to somebody, who may not be on the roster. The capital letter
+// excludes words such as "giao thông" (traffic).
+var assignmentToAName = regexp.MustCompile(`^(\S{1,3}[.)] )?([Gg]iao|[Pp]hân công) (cho )?(\p{Lu}|đồng chí |đ/c |ông |bà |các )`)
 
 // tokenize splits a text into normalized words and expands abbreviations.
 func tokenize(s string) []string {

@@ -39,8 +39,10 @@ func TestPropose(t *testing.T) {
 		"Giao Sở Tài chính báo cáo trước ngày 01/11/2026":                           "tc []", // in the past
 		"Hội nghị đánh giá cao Sở Tài chính":                                        "",
 		"Ủy ban nhân dân thống nhất nội dung tờ trình":                              "",
-		"Giao Màn hình chung":                                                       "",
-		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng": "tc []; xd []",
+		"Giao Màn hình chung":                                                       "[]",
+		"b) Giao Phòng Kinh tế hoàn thiện trước ngày 10/01/2027":                    "[] 2027-01-10",
+		"Giao thông nông thôn còn khó khăn":                                         "",
+		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng": "tc []; xd []; []",
 		"": "",
 	} {
 		if got := formatProposals(conclusion); got != want {
@@ -60,6 +62,9 @@ func FuzzPropose(f *testing.F) {
 	f.Add("Sở Nội vụ. trong quý IV năm 2026; tháng 13, 99/99")
 	f.Fuzz(func(t *testing.T, conclusion string) {
 		for _, p := range task.ProposeFromConclusion(conclusion, testPeople, "2026-11-24") {
+			if p.Assignee == "" { // the user chooses one
+				p.Assignee, p.Helpers = "tc", nil
+			}
 			give := task.Assign{Ref: taskRef, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
 			for _, who := range p.Helpers {
 				give.Helpers = append(give.Helpers, task.Party{Person: who})

@@ -126,7 +126,7 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"}, "ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2}}}
 	a := New(devicetest.New(t, v, agendatest.CommandTime), nil)
 	all := a.SuggestConclusionTasks("m", "1")
-	if len(all) != 1 || all[0].Assignee != "ngan" {
+	if len(all) != 2 || all[0].Assignee != "" || all[1].Assignee != "ngan" {
 		t.Fatalf("%+v", all)
 	}
 	if lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source); lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
