@@ -146,6 +146,13 @@ func TestFindPresenter(t *testing.T) {
 	}
 }
 
+func TestPresenterIsFoundByOneOfSeveralTitles(t *testing.T) {
+	people := []meeting.Participant{{Person: "hung", Position: "Phó Bí thư, Chủ tịch UBND"}, {Person: "mai", Position: "Phó Chủ tịch UBND"}}
+	if got := FindPresenter(Item{Presenter: "Chủ tịch UBND xã"}, people); got != "hung" {
+		t.Errorf("found %q", got)
+	}
+}
+
 func TestColumnWithUnitAndPresenter(t *testing.T) {
 	people := []meeting.Participant{
 		{Person: "trach", Name: "Nguyễn Hữu Trạch", Position: "Giám đốc Sở Tài chính"},

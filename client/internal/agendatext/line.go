@@ -112,7 +112,7 @@ func namesPresenter(s string) bool {
 // setPresenter stores the parts of s that name a department as the unit, and the others as the presenter.
 func (e *entry) setPresenter(s string) { e.setPresenterOrUnit(s, false) }
 
-// setPresenterOrUnit is like setPresenter. isUnit says what s is if it starts like neither a person nor a department.
+// setPresenterOrUnit is like setPresenter. isUnit classifies s if it starts like neither a person nor a department.
 func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 	label := roleLabel().FindString(s)
 	s = strings.TrimSpace(s[len(label):])

@@ -12,6 +12,7 @@ import (
 var (
 	leadingHonorific = pattern(`^ (đ c|đc|đồng chí|ông|bà|mr|mrs|ms) `)
 	anybodyOf        = pattern(`^ (đại diện lãnh đạo|đại diện|lãnh đạo) `)
+	officeLevel      = pattern(` (xã|phường|đặc khu|tỉnh|thành phố) $`)
 	// headOfAnyUnit matches a title that says nothing without its unit.
 	headOfAnyUnit = pattern(`^ (phó )?(giám đốc|trưởng)( sở| phòng| ban)? $`)
 )
@@ -79,12 +80,20 @@ func presenterScore(item Item, p meeting.Participant) int {
 		return 30 + details
 	case item.Unit != "" && !isOfUnit && headOfAnyUnit().MatchString(bare):
 		return 0
-	case strings.HasPrefix(position, bare) || headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p):
+	case holdsTitle(p, bare) || headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p):
 		return 20 + oneIf(isOfUnit)
 	case p.Position != "" && bare == words(p.Position+" "+p.Unit):
 		return 20
 	}
 	return oneIf(p.HasRole(meeting.Chair) && (strings.HasPrefix(bare, " chủ trì ") || strings.HasPrefix(bare, words("chủ tọa"))))
+}
+
+// holdsTitle matches the start of a position, or one of several titles, as in "Phó Bí thư, Chủ tịch UBND", with or
+// without the office's level.
+func holdsTitle(p meeting.Participant, named string) bool {
+	return strings.HasPrefix(words(p.Position), named) || slices.ContainsFunc(strings.FieldsFunc(p.Position, isNameSeparator), func(title string) bool {
+		return officeLevel().ReplaceAllString(words(title), " ") == officeLevel().ReplaceAllString(named, " ")
+	})
 }
 
 // namesTitleAndUnit matches a text in which the title and the unit share a word, as in "Trưởng phòng Kinh tế".
