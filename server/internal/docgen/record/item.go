@@ -272,7 +272,8 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 	case meeting.Withdrawn:
 		return Withdrawn
 	case meeting.Done:
-		if !b.item(id).wasEndedAutomatically || b.wasTreated(id) || b.conclusion(id).Text != "" {
+		isFormality := item.Kind == meeting.ItemOther // such as the opening words, which may take less than a minute
+		if !b.item(id).wasEndedAutomatically || isFormality || b.wasTreated(id) || b.conclusion(id).Text != "" {
 			return Finished
 		} // otherwise it was opened by mistake
 	case meeting.Running:

@@ -114,6 +114,10 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 		}, []string{"fee! Trình bày", "fee! Kết luận", "fee: chưa được đưa ra xem xét", "notice! đỗ xe", "road: Trình bày"}},
 		"opened by mistake and ended by closing the meeting": {func(s *meetingScript) { s.open(sevenMembers...).mustExecute(chairman, meeting.Close{}) },
 			[]string{"fee! Trình bày", "fee: chưa được đưa ra xem xét"}},
+		"a formality that took seconds": {func(s *meetingScript) {
+			s.mustExecute(secretary, meeting.ChangeItem{ID: "fee", Type: meeting.ItemOther, Details: s.state.ItemDetails("fee")})
+			s.open(sevenMembers...).mustExecute(chairman, setItem("road", meeting.Running))
+		}, []string{"fee! chưa được đưa ra xem xét"}},
 		"opened only to be postponed": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(chairman, setItem("fee", meeting.Postponed))
 		},
