@@ -114,7 +114,8 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	if items := guestItemLines(inv.State, recipient.Participant); len(items) > 0 {
 		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
-	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
+	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.",
+		"Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.")
 	if !inv.Revision.Starts.IsZero() {
 		lines = append(lines, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
 	}

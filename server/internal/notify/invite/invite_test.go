@@ -254,6 +254,7 @@ Nội dung 2: Quy hoạch ven sông
 Nội dung 3
 
 Giấy mời và chương trình ở tệp PDF kèm theo.
+Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.
 Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.
 
 Ủy ban nhân dân thành phố Hải Lam`
