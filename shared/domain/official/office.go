@@ -47,14 +47,16 @@ type Office struct {
 
 // Propose returns the change that gives s a People's Committee and a People's Council, in this order: their units and
 // offices with letterheads, the two bodies, and a default for each of AllKinds. A person must read and confirm it.
-// Units and bodies that have a proposed ID or name already are reused, and keep their parent and members.
+// Units and bodies that have a proposed ID or name already, or a short form of the name, are reused, and keep their parent and members.
 func (o Office) Propose(s org.State) org.Change {
 	var c org.Change
 	noun, area := o.Level.Noun(), o.Level.Noun()+" "+o.Place
 	addUnit := func(id, parent org.UnitID, name string, superior []string, lines ...string) org.UnitID {
 		u := s.Units[id]
-		if found := s.UnitsNamed(name); u.ID == "" && len(found) == 1 {
-			u = s.Units[found[0]]
+		for _, known := range append([]string{name}, o.shortNames(id)...) {
+			if found := s.UnitsNamed(known); u.ID == "" && len(found) == 1 && (known == name || s.Units[found[0]].Parent == "") {
+				u = s.Units[found[0]]
+			}
 		}
 		if u.ID == "" {
 			u = org.Unit{ID: id, Parent: parent}
@@ -83,6 +85,16 @@ func (o Office) Propose(s org.State) org.Change {
 	}
 	c.Bodies = []org.Body{committeeBody, councilBody}
 	return c
+}
+
+// shortNames returns the names under which a staff list may have brought in a proposed unit.
+func (o Office) shortNames(id org.UnitID) (out []string) {
+	names := map[org.UnitID][]string{CommitteeUnit: {"UBND", "Ủy ban nhân dân"}, CouncilUnit: {"HĐND", "Hội đồng nhân dân"},
+		OfficeUnit: {"Văn phòng HĐND và UBND", "Văn phòng HĐND-UBND", "Văn phòng UBND", "Văn phòng"}}
+	for _, name := range names[id] {
+		out = append(out, name+" "+o.Level.Noun()+" "+o.Place, name+" "+o.Level.Noun(), name)
+	}
+	return out
 }
 
 // proposeBody returns the body without its defaults. A body that has members keeps them unchanged.

@@ -64,3 +64,12 @@ func TestProposalReusesExistingUnitsAndBodies(t *testing.T) {
 		t.Errorf("got %+v", s)
 	}
 }
+
+func TestProposalReusesTheUnitsOfAPastedStaffList(t *testing.T) {
+	s := org.State{Units: map[org.UnitID]org.Unit{"u": {ID: "u", Name: "UBND xã"}, "v": {ID: "v", Name: "Văn phòng"},
+		"school": {ID: "school", Name: "Trường Tiểu học"}, "w": {ID: "w", Parent: "school", Name: "Văn phòng UBND"}}}
+	s = confirm(t, s, Office{Commune, "Tân Minh", "a", "b", "c"})
+	if len(s.Units) != 5 || s.Units["u"].Name != "UBND xã Tân Minh" || !s.Units["v"].IsIssuer() || s.Units["w"].IsIssuer() {
+		t.Errorf("got %+v", s.Units)
+	}
+}
