@@ -40,7 +40,7 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 			t.Errorf("the log must have the hash of the secret file, and the names of the others only: %s", body)
 		}
 	}
-	for words, want := range map[string]int{"xyzzy": 0, hash: 2} {
+	for words, want := range map[string]int{"xyzzy": 0, hash: 3} {
 		var page protocol.AuditLog
 		if auditor.callJSON("GET", "/v1/audit?category=document&text="+words, nil, &page); len(page.Records) != want {
 			t.Errorf("a search for %s finds %+v", words, page.Records)

@@ -40,6 +40,10 @@ func (d Document) LatestVersion() Version {
 	return d.Versions[len(d.Versions)-1]
 }
 
+func (d Document) removal() DocumentRemoved {
+	return DocumentRemoved{Document: d.ID, Hash: d.LatestVersion().Hash, Name: d.LatestVersion().Name}
+}
+
 // Version returns the version with the given number; 0 means the latest.
 func (d Document) Version(number int) (Version, bool) {
 	if number == 0 && len(d.Versions) > 0 {
@@ -148,9 +152,11 @@ type (
 		Document DocumentID `json:"document"`
 		Before   DocumentID `json:"before,omitempty"`
 	}
-	// DocumentRemoved removes a document from the item.
+	// DocumentRemoved removes a document from the item. Hash and Name are those of its latest file, for the audit log.
 	DocumentRemoved struct {
 		Document DocumentID `json:"document"`
+		Hash     string     `json:"hash,omitempty"`
+		Name     string     `json:"name,omitempty"`
 	}
 )
 
@@ -325,7 +331,8 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 		return err
 	}
 	content := d.state.Contents[c.Item]
-	if _, ok := content.Document(c.Document); !ok {
+	doc, ok := content.Document(c.Document)
+	if !ok {
 		return nil
 	}
 	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.isSittingInProgress() {
@@ -334,7 +341,7 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 	if err := content.checkNoVoteNeeds(c.Document); err != nil {
 		return err
 	}
-	d.emit(c.Item, DocumentRemoved{c.Document})
+	d.emit(c.Item, doc.removal())
 	return nil
 }
 

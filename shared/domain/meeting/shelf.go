@@ -242,7 +242,7 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 			d.emit(c.To, DocumentReplaced{doc.ID, v.Hash, v.Name, v.Pages, v.Bytes})
 		}
 	}
-	d.emit(c.Item, DocumentRemoved{doc.ID})
+	d.emit(c.Item, doc.removal())
 	return nil
 }
 

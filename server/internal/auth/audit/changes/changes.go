@@ -163,7 +163,7 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 	case meeting.DocumentReplaced:
 		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
 	case meeting.DocumentRemoved:
-		return audit.Entry{Action: protocol.AuditDetached, Object: string(e.Document), Detail: s.Title}, true
+		return audit.Entry{Action: protocol.AuditDetached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
 	}
 	entry = r.officialEntry(s, event)
 	entry.Category = protocol.AuditOfficial
