@@ -58,12 +58,15 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				CurrentUser: func() roster.Person { return ctrl.Device.SessionView().Me },
 				Save:        files.Save, OpenOfficeExport: nav.OpenOfficeExport})
 		},
+		AdministrationSections: administration.Sections,
 		Administration: func(section string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			room := ctrl.RoomAdmin
 			services := administration.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
-				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room}
+				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room, Templates: room}
 			return administration.New(nav.Stack, services, administration.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
 				PickWorkbook:   filepicker.FileDialogs{Window: on, Extensions: []string{".xlsx"}, OneFile: true}.Pick,
+				OpenRegister:   func() { nav.OpenPlace(shell.PlaceDocuments) },
+				PickTemplate:   filepicker.FileDialogs{Window: on, Extensions: []string{".docx", ".doc"}, OneFile: true}.Pick,
 				PickEmblem:     filepicker.FileDialogs{Window: on, Extensions: admin.EmblemExtensions, OneFile: true}.Pick,
 				PickTrustFiles: filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick}, section)
 		},

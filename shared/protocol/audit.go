@@ -70,10 +70,24 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		}
 		detail = strings.Join(roles, ", ")
 	}
-	if object == "" {
+	switch key := "audit.setting." + r.settingName(); {
+	case r.What == AuditSettingChanged && translate("audit.did."+r.Object) != "audit.did."+r.Object:
+		action = translate("audit.did." + r.Object)
+	case r.What == AuditSettingChanged && translate(key) != key:
+		object = strings.TrimSuffix(translate(key)+" · "+r.Title, " · ")
+	case object == "" && r.Category != AuditLogAccess:
 		object = r.Object
 	}
 	return action, object, detail
+}
+
+// settingName returns the first word of the event's kind or of the request's path, such as "hall" or "mail".
+func (r AuditRecord) settingName() string {
+	name := r.Object
+	if _, path, isRequest := strings.Cut(name, "/v1/"); isRequest {
+		name = path
+	}
+	return name[:strings.IndexAny(name+".", "./")]
 }
 
 // DescribeOrigin says from which network a request came, and whether it was unencrypted. It returns "" if that is unknown.

@@ -32,6 +32,8 @@ type (
 		Received []MeetingSummary `json:"received,omitempty"`
 		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`
+		// ExportRequests counts the requests to export the office that wait for the caller's approval.
+		ExportRequests int `json:"export_requests,omitempty"`
 		// Bookings is sent only to people who prepare meetings.
 		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
@@ -107,6 +109,8 @@ type (
 		// Body is the standing body that meets, and HostUnit the unit that hosts the meeting. Both may be empty.
 		Body     org.BodyID `json:"body,omitempty"`
 		HostUnit org.UnitID `json:"host_unit,omitempty"`
+		// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
+		IsUnitDraft bool `json:"is_unit_draft,omitempty"`
 		// Discarded is the reason why the draft was deleted, or empty.
 		Discarded string `json:"discarded,omitempty"`
 		// Cancelled is the reason why the meeting was called off, or empty. Phase is then "closed".

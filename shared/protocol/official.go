@@ -144,7 +144,8 @@ type NumberRegister struct {
 	Entries []RegisterEntry `json:"entries"`
 }
 
-// RegisterEntry is one number of the register.
+// RegisterEntry is one number of the register. With AllYears, it may be a document whose Serial is 0; its Date is then the day
+// of issue, if any.
 type RegisterEntry struct {
 	Issuer     org.UnitID    `json:"issuer"`
 	IssuerName string        `json:"issuer_name"`

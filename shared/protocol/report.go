@@ -7,7 +7,7 @@ import "time"
 const (
 	GetAttendanceList Endpoint[None, File]                = "GET /v1/meetings/{meeting}/attendance{?sitting,format}"
 	GetSeatCards      Endpoint[None, File]                = "GET /v1/meetings/{meeting}/seat-cards{?address}"
-	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/meetings/{meeting}/templates"
+	ListTemplates     Endpoint[None, ReportTemplates]     = "GET /v1/templates"
 	GetReport         Endpoint[None, File]                = "GET /v1/meetings/{meeting}/reports/{kind}{?item,key,custom_template}"
 	GetReportText     Endpoint[None, ReportText]          = "GET /v1/meetings/{meeting}/reports/{kind}/text{?item,key}"
 	EditReportText    Endpoint[PassageChange, ReportText] = "PUT /v1/meetings/{meeting}/reports/{kind}/text{?item,key}"

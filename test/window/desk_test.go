@@ -55,7 +55,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 		visit("admin.title", place, "admin.connect"),
 		visit("admin.people", "line", "units.staff"),
 		visit("admin.log", "line", "audit.column.action"),
-		visit("place.documents", place, "register.title"),
+		visit("place.documents", place, "register.number"),
 		visit("meetings.title", place, "desk.new_meeting"),
 	)
 }

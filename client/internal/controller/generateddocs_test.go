@@ -62,7 +62,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	awaitResult(t, func(done func(bool, error)) {
 		secretary.RoomAdmin.SaveTemplate(paper, admin.File{Name: "Mẫu.docx", Open: open}, func(err error) { done(true, err) })
 	})
-	if forms := mustFetch(secretary, protocol.ListTemplates.At(id)).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
+	if forms := mustFetch(secretary, protocol.ListTemplates.At()).Templates; len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
 	file := mustFetch(secretary, protocol.GetReport.At(id, paper+".docx").Flag("custom_template", true))

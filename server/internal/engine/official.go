@@ -20,7 +20,7 @@ import (
 // The register of document numbers has no table of its own. It consists of the numbers in the meetings' summaries,
 // which are written in the same transaction as the events.
 
-// officialSummary is a numbered or issued version in a meeting's summary.
+// officialSummary is a numbered, an issued or the newest version in a meeting's summary.
 type officialSummary struct {
 	meeting.OfficialRef
 	Version int             `json:"version"`
@@ -45,7 +45,10 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 			if v.Mail {
 				entry.MailedAt = v.Issued.At
 			}
-			if v.Number.Serial > 0 || v.WasIssued() {
+			if v.Number.Serial == 0 && v.WasIssued() {
+				entry.Number.Date = v.Issued.At.In(workday.VietnamTimeZone).Format(time.DateOnly)
+			}
+			if v.Number.Serial > 0 || v.WasIssued() || v.Version == s.OfficialDocument(ref).Latest().Version {
 				out = append(out, entry)
 			}
 		}
@@ -184,14 +187,15 @@ func (reg *Registry) NextSerial(issuer org.UnitID, kind official.Kind, year int)
 	return highest + 1
 }
 
-// NumberRegister lists the numbers of a year, or of all years for 0, by issuer, series and number. It checks no permissions.
+// NumberRegister lists the numbers of a year by issuer, series and number. For 0 it lists all years, and also the documents
+// without a number, except those about restricted items. It checks no permissions.
 func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	out := []protocol.RegisterEntry{}
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
-			if v.Number.Serial > 0 && (year == 0 || v.Number.Day().Year() == year) {
+			if isNumbered := v.Number.Serial > 0; year == 0 && (isNumbered || v.Item == "") || isNumbered && v.Number.Day().Year() == year {
 				out = append(out, protocol.RegisterEntry{Issuer: v.Issuer, Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
 					Meeting: id, Title: s.body.Title, Subject: v.Subject, Item: string(v.Item), Key: v.Key, Version: v.Version})
 			}

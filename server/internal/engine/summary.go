@@ -19,8 +19,6 @@ import (
 type meetingSummaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"roles_by_person"` // roles by person
-	// IsUnitDraft is meeting.State.IsUnitDraft. The creator chose the roles of such a meeting, so they grant nothing.
-	IsUnitDraft bool `json:"is_unit_draft,omitempty"`
 	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
 	RSVPByPerson map[string]string `json:"rsvp_by_person,omitempty"`
 	// OfficialNotices has the participants' next steps for each official document that has been submitted.
@@ -49,11 +47,10 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		MeetingSummary: protocol.MeetingSummary{
 			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
 			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Body: s.Body, HostUnit: s.HostUnit, Purpose: string(s.Purpose),
-			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
+			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At}, IsUnitDraft: s.IsUnitDraft,
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
-		IsUnitDraft:    s.IsUnitDraft,
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),

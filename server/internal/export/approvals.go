@@ -57,6 +57,15 @@ func (a *Approvals) List(ctx context.Context) (protocol.ExportApprovals, error) 
 	return out, err
 }
 
+// CountWaiting counts the requests that a person could approve now.
+func (a *Approvals) CountWaiting(ctx context.Context, p roster.Person) (int, error) {
+	if !MayReview(p) || !a.Registry.Roster().State().Profile.Policy().SecondPersonForExporting {
+		return 0, nil
+	}
+	all, err := a.List(ctx)
+	return len(slices.DeleteFunc(all.Requests, func(r protocol.ExportApproval) bool { return r.ApprovedBy != "" || r.RequestedBy == string(p.ID) })), err
+}
+
 // Request asks for approval on behalf of a room secretary. It replaces that person's earlier request.
 func (a *Approvals) Request(ctx context.Context, by string) error {
 	a.mu.Lock()

@@ -90,11 +90,21 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 		secretary.expectError("POST", "/v1/exports", officeRequest, http.StatusUnprocessableEntity, protocol.CodeSecondPerson)
 		secretary.expectError("GET", createdEarlier+"/file", nil, http.StatusUnprocessableEntity, protocol.CodeSecondPerson)
 	}
+	waitingFor := func(d *testDevice) int {
+		var list protocol.Meetings
+		d.callJSON("GET", "/v1/meetings", nil, &list)
+		return list.ExportRequests
+	}
 	approve := func() {
 		t.Helper()
 		secretary.expectStatus("POST", requests, nil, http.StatusOK)
 		expectRefusal()
-		leader.expectStatus("PUT", request, nil, http.StatusOK)
+		if own, others := waitingFor(secretary), waitingFor(leader); own != 0 || others != 1 {
+			t.Errorf("the request waits for its author: %d, for the leader: %d", own, others)
+		}
+		if leader.expectStatus("PUT", request, nil, http.StatusOK); waitingFor(leader) != 0 {
+			t.Error("an approved request still waits")
+		}
 		data, _ := secretary.export(officeRequest)
 		wantTexts(t, unzip(t, data).text(), "%PDF-test 20 report")
 	}

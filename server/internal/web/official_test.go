@@ -17,6 +17,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -388,5 +389,18 @@ func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
 	var refusal *meeting.Refusal
 	if !errors.As(err, &refusal) || refusal.Code != meeting.ChangedSinceRead {
 		t.Errorf("error %v", err)
+	}
+}
+
+func TestDocumentsWithoutANumberAreListedOnlyToThoseWhoMayReadThem(t *testing.T) { // [O6]
+	r := servertest.New(t)
+	f := newOfficialFixture(t, r)
+	f.approve(minutesRef, 1)
+	f.approve(restrictedMinutesRef, 1)
+	if all, year := f.register("?year=all"), f.register(""); all != "minutes 0 approved" || year != "" {
+		t.Errorf("all years: %q; this year: %q", all, year)
+	}
+	if f.secretary = addPersonWithRole(t, r, roster.Secretary); f.register("?year=all") != "" {
+		t.Errorf("a secretary of other meetings gets %q", f.register("?year=all"))
 	}
 }

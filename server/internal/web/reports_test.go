@@ -112,7 +112,7 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
 	var all protocol.ReportTemplates
-	if d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
+	if d.callJSON("GET", "/v1/templates", nil, &all); len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
 		t.Errorf("the templates: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)

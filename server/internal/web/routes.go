@@ -34,7 +34,8 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	}).Register(router)
 	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
 	c.Mail.OnQueued(trail.RecordMailing)
-	(&api.MeetingHandler{AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
+	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
+	(&api.MeetingHandler{Approvals: approvals, AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	documents := &api.DocumentHandler{
 		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
 	}
@@ -53,7 +54,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	(&api.StatisticsHandler{Reports: reports}).Register(router)
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
 	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
-		Approvals: &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}}).Register(router)
+		Approvals: approvals}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Identity:  c.Identity,

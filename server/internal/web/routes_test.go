@@ -212,7 +212,7 @@ var routeCases = []routeCase{
 	route(protocol.GetAttendanceList, "H29", allowChairOrSecretary),
 	route(protocol.GetSeatCards, "H30", allowChairOrSecretary),
 	route(protocol.GetReport, "H31", allowChairOrSecretary),
-	route(protocol.ListTemplates, "H32", allowChairOrSecretary),
+	route(protocol.ListTemplates, "H32", allowAdminsOnly),
 	route(protocol.GetReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)),
 	route(protocol.EditReportText, "H36", allowIfBoth(allowChairOrSecretary, denyAsNotFound)).withBody("{}"),
 	route(protocol.GetOfficialStatus, "O4", allowParticipants),

@@ -102,6 +102,7 @@ func (f *officialFixture) wantSigned(action, code, wantCode, wantRoles string) {
 
 func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
 	f := newApprovedMinutes(t, servertest.New(t))
+	log := watchAuditLog(t, f.room)
 	byChair := chairKey.SignWithPdfsig(t, f.latestFile())
 	f.wantSigned("the secretary uploads the chair's file", f.uploadSigned(f.secretary, byChair), "", "chair")
 	f.wantSigned("the same upload again", f.uploadSigned(f.secretary, byChair), "", "chair")
@@ -115,6 +116,15 @@ func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
 	f.wantSigned("seal", f.signWithKey(f.secretary, official.Seal, officeKey), "", "chair secretary seal")
 	v := f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
 	signtest.CheckWithPdfsig(t, f.read(f.delegate, minutesRef, v.LatestFile().Hash), 4)
+	var signed string
+	for _, record := range log.newRecords() {
+		if record.What == protocol.AuditSigned {
+			signed += record.Detail + ";"
+		}
+	}
+	if signed != "signs_chair;signs_secretary;signs_seal;" {
+		t.Errorf("the audit log has the signatures %q", signed)
+	}
 }
 
 func TestRefusedSignaturesLeaveTheDocumentUnchanged(t *testing.T) { // [O11] [O12]

@@ -54,7 +54,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
 		s.bookings, s.nonMeetings, s.received = list.Bookings, list.NonMeetings, list.Received
-		s.unitInvitations = list.UnitInvitations
+		s.unitInvitations, s.exportRequests = list.UnitInvitations, list.ExportRequests
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.

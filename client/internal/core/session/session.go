@@ -80,6 +80,7 @@ type Session struct {
 	nonMeetings, received  []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
 	unitInvitations        int
+	exportRequests         int
 	takeoverCandidates     []protocol.TakeoverCandidate
 	bookings               []protocol.Booking
 	otherRoomMeetings      []protocol.OtherRoomMeeting

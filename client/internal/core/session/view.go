@@ -74,6 +74,8 @@ type View struct {
 	SubmissionsDue []protocol.SubmissionRequest
 	// UnitInvitations counts the invitations for which the user's units have named nobody.
 	UnitInvitations int
+	// ExportRequests counts the requests to export the office that wait for the user's approval.
+	ExportRequests int
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
 	TakeoverCandidates []protocol.TakeoverCandidate
 	// Bookings lists the times, venues and chairs of the room's coming meetings, if the user prepares meetings.

@@ -96,9 +96,9 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	if len(v.Items) == 0 {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_items", BlocksPublishing: true})
 	}
-	busy, failed := checkUploads(v.Uploads)
+	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
-	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
+	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v),
 		checkInvitedUnits(v.UnitRows), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
 		if k.Count > 0 {
 			out = append(out, k)
@@ -122,13 +122,17 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	return out
 }
 
-// checkUploads counts the running and the failed uploads.
-func checkUploads(uploads []Upload) (running, failed PublishProblem) {
+// checkUploads counts the running and the failed uploads, and those with a warning.
+func checkUploads(uploads []Upload) (running, failed, doubtful PublishProblem) {
 	running = PublishProblem{MessageKey: "desk.lacking_uploads", BlocksPublishing: true}
-	failed = PublishProblem{MessageKey: "desk.failed_files"}
+	failed, doubtful = PublishProblem{MessageKey: "desk.failed_files"}, PublishProblem{MessageKey: "desk.doubtful_files"}
 	for _, u := range uploads {
 		switch u.Stage {
 		case UploadDone:
+			if u.HasWarnings() {
+				doubtful.Count++
+				doubtful.Items = append(doubtful.Items, u.Item)
+			}
 		case UploadFailed:
 			failed.Count++
 			failed.Items = append(failed.Items, u.Item)
@@ -137,7 +141,7 @@ func checkUploads(uploads []Upload) (running, failed PublishProblem) {
 			running.Items = append(running.Items, u.Item)
 		}
 	}
-	return running, failed
+	return running, failed, doubtful
 }
 
 // checkItemDocumentsAndAudiences counts the items without documents and the restricted items with fewer than two
@@ -146,7 +150,7 @@ func checkItemDocumentsAndAudiences(items []agenda.ItemRow) (noDocuments, tinyAu
 	noDocuments = PublishProblem{MessageKey: "desk.lacking"}
 	tinyAudience = PublishProblem{MessageKey: "desk.lacking_audience"}
 	for _, i := range items {
-		if i.CanReadDocuments && len(i.Documents) == 0 {
+		if i.CanReadDocuments && len(i.Documents)+i.SubItemCount == 0 && i.Kind != meeting.ItemOther {
 			noDocuments.Count++
 			noDocuments.Items = append(noDocuments.Items, i.ID)
 		}

@@ -19,6 +19,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	year, month, day := now.Local().Date()
 	out.CanAdminister, out.Today = v.Me.Admin, time.Date(year, month, day, 0, 0, 0, 0, time.Local)
 	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
+	out.ExportRequests, out.NeedsSetup = v.ExportRequests, v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {
 		case row.PhaseKey == discardedMessageKey:
@@ -93,7 +94,7 @@ func meetingIDToAutoOpen(v MeetingsView) string {
 func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
 		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
-		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now)}
+		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft}
 	if m.Discarded != "" {
 		row.PhaseKey = discardedMessageKey
 	}

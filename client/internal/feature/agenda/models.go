@@ -54,6 +54,7 @@ type MeetingRow struct {
 	Starts, Ends time.Time // zero if not scheduled
 	ItemCount    int
 	Roles        []meeting.Role
+	IsUnitDraft  bool // see meeting.State
 	// PendingOpinions lists the written opinions that the user has yet to give. It is known only for subscribed
 	// meetings.
 	PendingOpinions []ItemVote
@@ -110,6 +111,10 @@ type MeetingsView struct {
 	// AdministersUnit is true for a unit's administrator. UnitInvitations counts the invitations that they must answer.
 	AdministersUnit bool
 	UnitInvitations int
+	// ExportRequests counts the requests to export the office that wait for the user's approval.
+	ExportRequests int
+	// NeedsSetup is true for an administrator whose office has no names and signers for its documents yet.
+	NeedsSetup bool
 }
 
 // ItemRow is one row of the agenda.

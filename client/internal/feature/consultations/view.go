@@ -187,3 +187,11 @@ func hasUnsentCommand(c agenda.MeetingContext) bool {
 		return false
 	})
 }
+
+var stageKeys = map[meeting.ConsultationStage]string{
+	meeting.StageDraft: "consultation.stage_draft", meeting.StageReturned: "consultation.stage_returned", meeting.StageSubmitted: "consultation.stage_submitted",
+	meeting.StageOpen: "consultation.stage_open", meeting.StageClosed: "consultation.stage_closed", meeting.StageCancelled: "consultation.stage_cancelled",
+}
+
+// StageTranslationKey returns the key of a stage's name, or "" for an unknown stage.
+func StageTranslationKey(stage meeting.ConsultationStage) string { return stageKeys[stage] }

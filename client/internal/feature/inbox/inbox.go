@@ -49,6 +49,9 @@ const (
 	ScanOfficial
 	IssueOfficial
 	ReadAuditAlert
+	AcceptUnitDraft
+	ApproveExport
+	SetUpOffice
 	// KindCount is the number of kinds.
 	KindCount
 )
@@ -95,6 +98,12 @@ func (s Sources) roleRows() (out []Row) {
 	if s.Meetings.UnitInvitations > 0 {
 		out = append(out, Row{Kind: NameAttendees})
 	}
+	if s.Meetings.NeedsSetup {
+		out = append(out, Row{Kind: SetUpOffice})
+	}
+	if s.Meetings.ExportRequests > 0 {
+		out = append(out, Row{Kind: ApproveExport})
+	}
 	return out
 }
 
@@ -134,6 +143,9 @@ func (s Sources) meetingRows() (out []Row) {
 				row.Due = m.Starts
 			}
 			out = append(out, row)
+		}
+		if m.IsUnitDraft && s.Meetings.CanCreate && m.IsInCurrentRoom() {
+			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Meeting: m.ID})
 		}
 		for _, v := range m.PendingOpinions {
 			out = append(out, Row{Kind: GiveOpinion, Title: v.Question, Source: m.Title, Due: v.Deadline,

@@ -42,7 +42,7 @@ var mainActionsByStep = map[official.Step][]Action{
 	official.StepNumber:  {ActionNumber},
 	official.StepSeal:    {ActionSign, ActionDownload, ActionUploadSigned},
 	official.StepScan:    {ActionAttachScan, ActionDownload},
-	official.StepIssue:   {ActionIssue},
+	official.StepIssue:   {ActionIssue, ActionAttachScan},
 	official.StepRead:    {ActionDownload},
 }
 

@@ -77,6 +77,8 @@ type View struct {
 	MissingSignatures           []official.SignerRole
 	Signers                     official.Signers
 	HasScan                     bool
+	// ScanPages and ApprovedPages count the pages of the scan, if any, and of the file that it must show.
+	ScanPages, ApprovedPages int
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
@@ -189,6 +191,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.Submitted = milestone(v.Submitted)
 	}
 	out.MissingSignatures, out.Signers, out.HasScan = v.MissingSignatures(ref.Type), v.Signers, v.Scan.Hash != ""
+	out.ScanPages, out.ApprovedPages = v.Scan.Pages, v.File.Pages
 	for _, r := range v.Revisions {
 		out.Signatures = append(out.Signatures, r.Signatures...)
 	}
@@ -224,7 +227,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {
 	for _, id := range c.State.ItemsConcludedIn(ref) {
 		row := c.BuildItemRow(id)
-		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done) {
+		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || row.State == meeting.Done && row.Kind != meeting.ItemOther) {
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -84,6 +85,9 @@ func (v *Page) deskModel() any {
 	model := []any{m.Title, m.Phase, m.PhaseTranslationKey, m.BodyName, m.ParticipantCount, scheduleText(m), m.BreakEndsAt, m.CurrentItemHidden,
 		m.Status.ConnState, m.Status.CacheFailing, len(v.Shell.StatusBanners(m.Status)), nextStep(m), v.tab, step.Label, step.Missing, step.Run == nil,
 		v.serviceCalls.Model, v.floorControls.Model(), v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+	if m.Status.ConnState == session.ConnOffline { // the banner counts them
+		model = append(model, m.Status.PendingCommands)
+	}
 	for _, item := range v.menu() {
 		model = append(model, item.Label)
 	}
@@ -119,7 +123,12 @@ func (v *Page) deskStep() pane.Step {
 
 // proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.
 func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
-	if own := nextStep(v.view); v.tab == TabProceedings || own == stepCheckIn || own == stepChair {
+	switch own := nextStep(v.view); {
+	case own == stepCheckIn || own == stepChair:
+		return pane.Step{}
+	case v.tab == TabProceedings && own == stepNone && !agenda.IsSittingInProgress(v.view.Phase) && v.view.CancellationReason == "":
+		return pane.Step{Missing: i18n.T("desk.awaits_opening")}
+	case v.tab == TabProceedings:
 		return pane.Step{}
 	}
 	return pane.Step{Label: i18n.T(labelKey), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}

@@ -17,10 +17,12 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -105,5 +107,26 @@ func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
 	screentest.FindAll[*widget.Tab](s)[2].OnPress()
 	if s.TopView().(*Page).Tab() != TabInvitation || canvas.Focused() != nil {
 		t.Errorf("the focus is on %T", canvas.Focused())
+	}
+}
+
+func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
+	for role, want := range map[roster.Role]bool{roster.Auditor: true, roster.Secretary: false} {
+		c, d := deskCase("", desktest.PublishedMeetingView, TabAgenda)
+		d.MeetingList.Me.IsAdmin, d.MeetingList.Me.Roles = false, roster.RoleList(role)
+		d.View.Items[0].Documents[0].Hash = "5e1f"
+		s := screentest.New(t, c.Fake(), c.Options, c.Size)
+		c.Setup(s)
+		doc := d.View.Items[0].Documents[0]
+		menu := screentest.FindAll[*table.Table](s)[0].Menu([]string{string(d.View.Items[0].ID) + "/" + string(doc.ID)})
+		at := slices.IndexFunc(menu, func(item widget.MenuItem) bool { return item.Label == i18n.T("audit.who_opened") })
+		if at >= 0 != want {
+			t.Fatalf("%s is offered the log: %t", role, at >= 0)
+		} else if !want {
+			continue
+		}
+		if menu[at].Run(); d.RequestsTo(protocol.ReadAuditLog)[0].Query("text") != doc.Hash {
+			t.Errorf("the log is not limited to the file %q", doc.Hash)
+		}
 	}
 }

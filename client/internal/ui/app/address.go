@@ -22,6 +22,7 @@ import (
 //
 //	/PLACE
 //	/admin/SECTION
+//	/statistics/export
 //	/tasks/TASK
 //	/opinions/POLL
 //	/meeting/MEETING[/tab/TAB]

@@ -55,9 +55,9 @@ type App struct {
 	Notes             notescreen.Area
 	Consultations     consultationscreen.Area
 
-	openStatistics     func()               // nil if the program lacks it
+	openStatistics     func(section string) // nil if the program lacks it
 	openAdministration func(section string) // likewise
-	requestedSection   string               // of the administration, while an address is being opened
+	requestedSection   string               // of the administration or the statistics, while an address is being opened
 
 	openPollEditor func(id string) // nil if the program neither has it nor can load it
 
@@ -119,7 +119,8 @@ func (a *App) connectScreenCallbacks(services Services) {
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
-		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab}
+		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab,
+		LacksTasks: a.Tasks.LacksTasks}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
 		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
 		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Reports.OpenOfficial, OpenHelp: a.OpenHelp,

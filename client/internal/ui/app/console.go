@@ -18,7 +18,7 @@ import (
 func (a *App) connectConsoleCallbacks() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
 	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
-		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update,
+		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update, OpenPlace: a.Shell.OpenPlace,
 		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Reports.OpenOfficial(id, ref, 0) },
 		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
 	a.connectDesk(links)
@@ -26,8 +26,11 @@ func (a *App) connectConsoleCallbacks() {
 		if links.Header, links.IsCompact = a.Shell.Header, a.Shell.IsCompact; a.Shell.Options.SaveStream != nil {
 			links.OpenOfficeExport = func() { a.Exports.OpenOffice() }
 		}
-		a.openStatistics = func() {
+		a.openStatistics = func(section string) {
 			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
+			if c, ok := a.Shell.TopView().(*shell.ConsoleView).Console.(interface{ OpenOfficeExport() }); ok && section == "export" {
+				c.OpenOfficeExport()
+			}
 		}
 	}
 	if consoles.Administration != nil {
@@ -37,6 +40,9 @@ func (a *App) connectConsoleCallbacks() {
 	}
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
+	}
+	if a.openStatistics != nil {
+		a.Home.OpenExportRequests = func() { a.openAddress("/statistics/export") }
 	}
 	if a.openAdministration != nil {
 		a.Home.OpenAdministration = func(section string) { a.openAddress("/admin/" + section) }
@@ -74,7 +80,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 	a.Agenda.LoadDesk = func(id string) { open("/meeting/" + id) }
 	a.openPollEditor = func(id string) { open("/console/poll/meeting/" + consultations.ConsolePrefix + id) }
 	a.openAdministration = func(section string) { open(strings.TrimSuffix("/admin/"+section, "/")) }
-	a.openStatistics = func() { open("/statistics") }
+	a.openStatistics = func(section string) { open(strings.TrimSuffix("/statistics/"+section, "/")) }
 	a.Reports.LoadDesk = func(id string) {
 		if a.Consultations.IsConsultation(id) { // its page lists its documents
 			open("/meeting/" + consultations.ConsolePrefix + id)

@@ -17,7 +17,7 @@ func (a *App) Places() []shell.Place {
 		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
 		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
 		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
-		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Reports.OpenIssued},
+		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Reports.OpenRegister},
 		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
 		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Notes.OpenAll},
@@ -27,15 +27,13 @@ func (a *App) Places() []shell.Place {
 
 // placesOfRoles returns the places that the user's roles add.
 func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
-	add := func(isAllowed bool, id shell.PlaceID, icon icons.Name, labelKey string, open func()) {
-		if isAllowed && open != nil {
-			out = append(out, shell.Place{ID: id, Icon: icon, LabelKey: labelKey, Open: open})
-		}
-	}
 	hasFigures := v.Me.Has(roster.Leader) || v.Me.Has(roster.Secretary) || slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
-	add(hasFigures, shell.PlaceStatistics, icons.ChartColumn, "stats.title", a.openStatistics)
+	if a.openStatistics != nil && hasFigures {
+		out = append(out, shell.Place{ID: shell.PlaceStatistics, Icon: icons.ChartColumn, LabelKey: "stats.title",
+			Open: func() { a.openStatistics(a.requestedSection) }})
+	}
 	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
 		out = append(out, shell.Place{ID: shell.PlaceAdministration, Icon: icons.Settings, LabelKey: "admin.title", Count: v.Maintenance.Count(),
 			Open: func() { a.openAdministration(a.requestedSection) }})

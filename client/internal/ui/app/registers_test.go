@@ -3,6 +3,8 @@ package app
 import (
 	"bytes"
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,19 +13,22 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/consultations/consultationtest"
 	"phonghop/client/internal/feature/library/librarytest"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
-// Every place with records is a table at the desk: it has at least 16 rows, opens a row, and exports what is selected.
-func TestPlacesAreTablesWithAMouse(t *testing.T) {
-	const n = 40
+var placesWithRecords = []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions, shell.PlaceDocuments, shell.PlaceTasks, shell.PlaceLibrary}
+
+func fakeWithRecords(n int) *screentest.Fake {
 	f := fakeWithoutAutoOpen()
 	f.Library, f.TaskBoard = librarytest.Sample(), tasks.Board{Loaded: true}
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
@@ -36,16 +41,42 @@ func TestPlacesAreTablesWithAMouse(t *testing.T) {
 		f.Consultation.List = append(f.Consultation.List, protocol.MeetingSummary{ID: id, Title: title, Purpose: string(meeting.ForOpinions), Starts: at, Ends: at,
 			Consultation: protocol.ConsultationStatus{Stage: string(meeting.StageClosed), Asked: 19, Answered: 17, Questions: 2, Passed: 2}})
 		shelf.Documents = append(shelf.Documents, agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, PageCount: i + 1, UploadedAt: at})
+		f.Official.Entries = append(f.Official.Entries, officialdocs.InboxEntry{MeetingTitle: title, IsExternal: true, Row: officialdocs.Row{State: official.Issued,
+			Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: official.Notice}}, Number: fmt.Sprint(n-i, "/TB-UBND"), Date: at}})
 	}
-	o, saved := screentest.VietnameseOptions(1), 0
+	return f
+}
+
+func TestEveryPlaceScrollsToTheLastOf5000Rows(t *testing.T) {
+	f := fakeWithRecords(5000)
+	for _, place := range placesWithRecords {
+		s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+		s.OpenPlace(place)
+		s.RunQueuedWork()
+		list := screentest.FindAll[*table.Table](s)[0]
+		list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+		cells := list.Rows()[len(list.Rows())-1].Cells
+		last := slices.MaxFunc(cells, func(a, b table.Cell) int {
+			return strings.Count(a.Text, "Về việc") - strings.Count(b.Text, "Về việc")
+		}).Text
+		if shown := uitest.CountWholeTableRows(s.Window.Canvas()); len(list.Rows()) < 5000 || shown < 16 || !s.ShowsText(last) {
+			t.Errorf("%s shows %d of %d rows at its end; has %q: %t", place, shown, len(list.Rows()), last, s.ShowsText(last))
+		}
+	}
+}
+
+// Every place with records is a table at the desk: it has at least 16 rows, opens a row, and exports what is selected.
+func TestPlacesAreTablesWithAMouse(t *testing.T) {
+	f, o, saved := fakeWithRecords(40), screentest.VietnameseOptions(1), 0
 	o.Preferences.Mouse = true
 	o.SaveFile = func(_ fyne.Window, _ string, data []byte, _ func(error)) {
 		saved = bytes.Count(data, []byte("\r\x00\n\x00"))
 	}
-	for _, place := range []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions, shell.PlaceTasks, shell.PlaceLibrary} {
+	for _, place := range placesWithRecords {
 		t.Run(string(place), func(t *testing.T) {
 			s := screentest.New(t, f, o, fyne.NewSize(1366, 768))
 			s.OpenPlace(place)
+			s.RunQueuedWork()
 			s.AssertScreenshot("table-" + string(place))
 			if rows := uitest.CountWholeTableRows(s.Window.Canvas()); rows < 16 {
 				t.Errorf("%d rows are shown", rows)

@@ -105,7 +105,7 @@ func ServicesFromController(c *controller.Controller) Services {
 		SpeakingScreens: speakscreen.Services{Commands: c.Device, Agenda: c.Agenda, Speakers: c.Speakers},
 		Requests:        requestscreen.Services{Commands: c.Device, Agenda: c.Agenda, Requests: c.Requests},
 		Minutes:         minutesscreen.Services{Commands: c.Device, Minutes: c.Minutes, Conclusions: c.Conclusions},
-		Reports:         reportscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Templates: c.RoomAdmin, Corrections: c.Minutes, Official: c.Official},
+		Reports:         reportscreen.Services{Device: c.Device, Commands: c.Device, Agenda: c.Agenda, Corrections: c.Minutes, Official: c.Official},
 		Reader: readerscreen.Services{Commands: c.Device, Agenda: c.Agenda, Search: c.Reader, Changes: c.Reader, Reader: c.Reader, Chair: c.Chair,
 			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument, LoadTaskDocument: loadTaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader},

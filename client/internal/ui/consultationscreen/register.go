@@ -24,16 +24,11 @@ import (
 // maxRegisterRows is how many consultations the register shows at a time. The user searches for the others.
 const maxRegisterRows = 50
 
-var stageKeys = map[meeting.ConsultationStage]string{
-	meeting.StageDraft: "consultation.stage_draft", meeting.StageReturned: "consultation.stage_returned", meeting.StageSubmitted: "consultation.stage_submitted",
-	meeting.StageOpen: "consultation.stage_open", meeting.StageClosed: "consultation.stage_closed", meeting.StageCancelled: "consultation.stage_cancelled",
-}
-
 func stageChip(stage meeting.ConsultationStage, waitsForUser bool) *widget.Chip {
 	if waitsForUser {
-		return widget.NewChip(i18n.T(stageKeys[stage]), widget.ChipWaiting)
+		return widget.NewChip(i18n.T(consultations.StageTranslationKey(stage)), widget.ChipWaiting)
 	}
-	return widget.NewChip(i18n.T(stageKeys[stage]), widget.ChipNeutral)
+	return widget.NewChip(i18n.T(consultations.StageTranslationKey(stage)), widget.ChipNeutral)
 }
 
 func heading(text string) fyne.CanvasObject {
@@ -159,7 +154,7 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 	rows := make([]table.Row, len(polls))
 	for i, r := range polls {
 		stage, answers, passed := meeting.ConsultationStage(r.Stage), "", ""
-		state := table.ChipCell(i18n.T(stageKeys[stage]), widget.ChipNeutral)
+		state := table.ChipCell(i18n.T(consultations.StageTranslationKey(stage)), widget.ChipNeutral)
 		if r.NeedsAction {
 			state.Chip = widget.ChipWaiting
 		}

@@ -12,12 +12,14 @@
 package deskscreen
 
 import (
+	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/editor"
 	"phonghop/client/internal/ui/deskscreen/meetingform"
 	"phonghop/client/internal/ui/deskscreen/roomadmin"
 	"phonghop/client/internal/ui/deskscreen/rules"
 	"phonghop/client/internal/ui/deskscreen/units"
 	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 )
@@ -59,9 +61,12 @@ func New(services Services, meetingID string, o Options) *Desk {
 	if o.Votes != nil {
 		o.Votes.Attach(o.Stack)
 	}
+	openLog := func(title, hash string) {
+		auditscreen.New(host, services.Editor.RoomAdmin, true, auditscreen.Filter{File: hash}).Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
+	}
 	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
 		MeetingForms: meetingform.New(host, services.MeetingForms, o.OpenNewMeeting), FilePicker: filepicker.New(host, o.Files),
-		Votes: o.Votes, ShowTab: o.ShowTab, OnOpenDocument: o.OpenDocument, OnOpenFile: o.OpenFile, OnOpenOfficial: o.OpenOfficial,
+		OnOpenLog: openLog, Votes: o.Votes, ShowTab: o.ShowTab, OnOpenDocument: o.OpenDocument, OnOpenFile: o.OpenFile, OnOpenOfficial: o.OpenOfficial,
 		OnOpenRules: rules.New(host, services.Rules).Open, OnOpenIssuing: units.New(host, services.Units, units.Links{}).OpenIssuing,
 		OnImportPeople: roomadmin.New(host, services.Room).OpenPeopleImportPage})}
 }

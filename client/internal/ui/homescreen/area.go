@@ -35,6 +35,7 @@ type Area struct {
 	OpenConsultation    func(id string)
 	OpenTask            func(id task.ID)
 	OpenNewMeeting      func(isCopy bool)    // nil if the program neither has the form nor can load it
+	OpenExportRequests  func()               // nil in a program without the statistics
 	OpenAdministration  func(section string) // nil if that place is not available
 	NewCover            func(meetingID string, d agenda.DocumentRow, size fyne.Size, onTap func()) fyne.CanvasObject
 	TaskCard            func(r tasks.TaskRow) fyne.CanvasObject
@@ -57,6 +58,7 @@ type Services struct {
 	Polls    interface{ Register() consultations.Register }
 	Official interface {
 		Inbox() []officialdocs.InboxEntry
+		Issued() []officialdocs.InboxEntry
 	}
 }
 

@@ -47,6 +47,9 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.ScanOfficial:      {icons.FilePenLine, "inbox.scan_official", openOfficial},
 	inbox.IssueOfficial:     {icons.FilePenLine, "inbox.issue_official", openOfficial},
 	inbox.ReadAuditAlert:    {icons.Eye, "inbox.read_audit_alert", openAuditLog},
+	inbox.AcceptUnitDraft:   {icons.Calendar, "inbox.accept_unit_draft", func(a *Area, r inbox.Row) { a.OpenAgenda(r.Meeting) }},
+	inbox.ApproveExport:     {icons.Download, "inbox.approve_export", func(a *Area, _ inbox.Row) { a.OpenExportRequests() }},
+	inbox.SetUpOffice:       {icons.Settings, "inbox.set_up_office", func(a *Area, _ inbox.Row) { a.OpenAdministration("overview") }},
 }
 
 func openUnits(a *Area, _ inbox.Row)         { a.OpenAdministration("invitation") }
@@ -78,7 +81,8 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	rows := inbox.Build(inbox.Sources{Meetings: meetings, Updates: a.Agenda.Updates(), Polls: a.Polls.Register().Rows,
 		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox()})
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert) && a.OpenAdministration == nil
+		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) && a.OpenAdministration == nil ||
+			r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil
 	})
 }
 

@@ -82,6 +82,15 @@ var inboxCases = []inboxCase{
 	{"Xem cảnh báo", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.Me.Roles, f.MeetingsView.Maintenance.AuditAlert = roster.RoleList(roster.Auditor), waits
 	}},
+	{"Thiết lập lần đầu", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
+		f.MeetingsView.CanAdminister, f.MeetingsView.NeedsSetup = true, waits
+	}},
+	{"Duyệt đề nghị xuất", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
+		f.MeetingsView.Me.Roles, f.MeetingsView.ExportRequests = roster.RoleList(roster.Leader), either(waits, 1, 0)
+	}},
+	{"Tiếp nhận dự thảo", "*agendascreen.Page", func(f *screentest.Fake, waits bool) {
+		f.MeetingsView.CanCreate, f.MeetingsView.Upcoming[0].IsUnitDraft = waits, true // its author does not get the row
+	}},
 	pollCase("Cho ý kiến: X", meeting.StageOpen, ""),
 	pollCase("Duyệt phiếu lấy ý kiến: X", meeting.StageSubmitted, meeting.Chair),
 	pollCase("Sửa phiếu lấy ý kiến: X", meeting.StageReturned, meeting.Secretary),
@@ -105,6 +114,7 @@ func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 		t.Run(c.title, func(t *testing.T) {
 			f, o, ballot := screentest.SignedInFake(), screentest.VietnameseOptions(1), &screentest.FakeBallotOverlay{}
 			o.Consoles.Ballot, o.Consoles.Administration = ballot.Factory, func(string, fyne.Window, shell.NavigationCallbacks) shell.Console { return nil }
+			o.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 			c.set(f, true)
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			count := func() int { return screentest.ScreensOf[shell.Router](s).Places()[0].Count }

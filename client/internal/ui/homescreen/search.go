@@ -60,7 +60,7 @@ type searchPage struct {
 	resultsView   reader.MeetingSearchView
 	tasks         []tasks.TaskRow
 	showsAllTasks bool
-	places        []shell.Place // those whose names match the text in the field
+	destinations  []destination
 	scroll        *widget.Scroll
 }
 
@@ -82,10 +82,10 @@ func (f *searchPage) Model() any {
 	if f.tasks = nil; f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
 		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
 	}
-	f.places = f.Shell.FindPlaces(f.queryField.Text())
+	f.destinations = f.findDestinations(f.queryField.Text())
 	model := []any{f.resultsView, f.tasks}
-	for _, p := range f.places {
-		model = append(model, p.ID)
+	for _, d := range f.destinations {
+		model = append(model, d.title)
 	}
 	return model
 }
@@ -98,8 +98,8 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 	if len(f.Search.OrganizationUnits()) > 1 {
 		objects = append(objects, f.buildUnitFilterButton())
 	}
-	if len(f.places) > 0 {
-		objects = slices.Insert(objects, 1, f.buildPlaces())
+	if len(f.destinations) > 0 {
+		objects = slices.Insert(objects, 1, f.buildDestinations())
 	}
 	if f.resultsView.IsActive() {
 		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
@@ -109,19 +109,10 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 	return f.Shell.ListPage(widget.PageHeader{Title: f.Title(), OnBack: f.Shell.GoBack}, agenda.Status{}, f.scroll, objects...)
 }
 
-func (f *searchPage) buildPlaces() fyne.CanvasObject {
-	rows := widget.Column(0)
-	for _, p := range f.places {
-		data := widget.CardData{Badge: widget.Badge{Icon: p.Icon}, Title: i18n.T("search_meetings.go_to", i18n.T(p.LabelKey)), ShowChevron: true}
-		rows.Add(widget.NewCard(data, func() { f.Shell.OpenPlace(p.ID) }))
-	}
-	return rows
-}
-
-// submit searches. With a mouse, where the search needs no Enter key, it goes to the place that alone matches the text.
+// submit searches. With a mouse, where the search needs no Enter key, it goes to the only destination, if there is one.
 func (f *searchPage) submit(text string) {
-	if places := f.Shell.FindPlaces(text); len(places) == 1 && theme.HasMouseDensity() {
-		f.Shell.OpenPlace(places[0].ID)
+	if found := f.findDestinations(text); len(found) == 1 && theme.HasMouseDensity() {
+		found[0].open()
 		return
 	}
 	f.search()
@@ -303,7 +294,7 @@ func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleBody))
-	case len(v.Meetings)+len(f.tasks)+len(f.places) == 0:
+	case len(v.Meetings)+len(f.tasks)+len(f.destinations) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	}
 	if v.SearchedCacheOnly {

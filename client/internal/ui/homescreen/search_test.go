@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"fyne.io/fyne/v2"
-
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/excerpt"
@@ -141,5 +141,23 @@ func TestCtrlKGoesAnywhere(t *testing.T) {
 	s.Fake.MeetingsView.Me.IsProjector = true
 	if s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier); s.CurrentPlace() == shell.PlaceSearch {
 		t.Error("a projector can search")
+	}
+}
+
+func TestIssuedDocumentIsFoundByItsNumber(t *testing.T) {
+	for phrase, want := range map[string]bool{"7": true, "07/tb": true, "Số 7/TB-UBND": true, "số: 07 / tb": true, "70": false, "7/BB": false, "0": false, "": false} {
+		if got := hasNumber("07/TB-UBND", phrase); got != want || hasNumber("", phrase) {
+			t.Errorf("%q: %t, want %t", phrase, got, want)
+		}
+	}
+	f := screentest.FakeWithManyMeetings()
+	notice := officialdocs.Target{Meeting: "other", Ref: meeting.OfficialRef{Type: official.Notice}}
+	f.Official.Entries = []officialdocs.InboxEntry{{Row: officialdocs.Row{Target: notice, Number: "07/TB-UBND"}, IsExternal: true}}
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	s.OpenPlace(shell.PlaceSearch)
+	s.TypeText("7/tb")
+	s.Update()
+	if s.Tap("07/TB-UBND · Thông báo kết luận"); s.TopViewTypeName() != "*reportscreen.officialPage" {
+		t.Errorf("the number leads to %s", s.TopViewTypeName())
 	}
 }

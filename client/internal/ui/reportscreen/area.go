@@ -7,7 +7,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/feature/officialdocs"
@@ -29,6 +28,8 @@ type Area struct {
 	OpenReader     func(display.ReaderOptions)
 	EmbedReader    func(display.ReaderOptions) display.Reader
 	AddToLibrary   func(t officialdocs.Target)
+	// LacksTasks reports whether the tasks in an item's conclusion still have to be assigned.
+	LacksTasks func(meetingID string, item meeting.ItemID) bool
 	// OpenTab shows the tab for documents of a meeting's page. HasTab reports whether that is the user's result of NewTab.
 	OpenTab func(meetingID string)
 	HasTab  func(meetingID string) bool
@@ -84,7 +85,6 @@ type Services struct {
 	Commands    device.Submitter
 	Device      DeviceService
 	Agenda      AgendaService
-	Templates   TemplateService
 	Official    OfficialService
 	Corrections CorrectionService
 }
@@ -104,6 +104,7 @@ type AgendaService interface {
 // OfficialService is the part of officialdocs.Service that this package uses.
 type OfficialService interface {
 	Issued() []officialdocs.InboxEntry
+	Inbox() []officialdocs.InboxEntry
 	Rows(meetingID string) []officialdocs.Row
 	Document(meetingID string, ref meeting.OfficialRef) officialdocs.View
 	Reload()
@@ -120,11 +121,6 @@ type OfficialService interface {
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
 	Vacancies(meetingID string) []officialdocs.Vacancy
-}
-
-// TemplateService is the part of admin.RoomService that this package uses.
-type TemplateService interface {
-	SaveTemplate(kind string, file admin.File, done func(error))
 }
 
 // CorrectionService is the part of minutes.Service that corrects attendance and speakers.

@@ -78,7 +78,7 @@ func (v *document) load() any {
 // isUrgent reports whether the document waits for the user.
 func (v *document) isUrgent() bool { return v.view.Step.NeedsAction() || v.view.Outdated }
 
-// buildStepTexts says what the next step is, and how to take it.
+// buildStepTexts returns the name and the instructions of the next step.
 func (v *document) buildStepTexts() (out []fyne.CanvasObject) {
 	if step := stepText(v.view.Row); step != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(step, widget.StyleCardTitle))
@@ -168,6 +168,9 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
 	}
+	if warning := scanWarning(v.view); warning != "" {
+		add(widget.BannerNotice, warning)
+	}
 	for _, vacancy := range v.vacancies {
 		if vacancy.Ref.Item == v.ref.Item {
 			out = append(out, v.buildVacancyBanner(v.meetingID, vacancy))
@@ -231,10 +234,10 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 	}
 	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), milestoneText(m.Submitted))
 	stage("issuing.stage_approve", !m.Approved.At.IsZero(), milestoneText(m.Approved))
+	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signaturesText(m))
 	if m.Ref.Type.IsNumbered() {
 		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
 	}
-	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signaturesText(m))
 	stage("issuing.stage_issue", !m.Issued.At.IsZero(), milestoneText(m.Issued))
 	return titled("issuing.progress", out)
 }

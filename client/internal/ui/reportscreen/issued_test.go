@@ -16,7 +16,7 @@ func TestIssuedDocumentIsOneStepFromItsList(t *testing.T) {
 	s.ExpectCommands("open m")
 	s.GoBack()
 	s.ExpectCommands("leave m")
-	if _, ok := s.TopView().(*issuedPage); !ok {
+	if _, ok := s.TopView().(*registerPage); !ok {
 		t.Errorf("Back leads to %T", s.TopView())
 	}
 }

@@ -117,7 +117,7 @@ func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out := append(v.buildNotices(), widget.NewText(v.view.MeetingTitle, widget.StyleSecondary), v.buildNextStep(withReadButton))
 	out = slices.Concat(out, v.buildRemarks(), v.buildOpenConclusions(), v.buildHistory())
 	buttons := v.buildButtons(v.view.OtherActions, false)
-	for _, item := range v.fileActions(false) {
+	for _, item := range v.fileActions() {
 		buttons = append(buttons, widget.NewButton(item.Label, widget.ButtonTinted, item.Run).WithIcon(item.Icon))
 	}
 	if len(buttons) > 0 {

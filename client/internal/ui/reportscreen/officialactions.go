@@ -71,7 +71,7 @@ func (v *document) isEnabled(a officialdocs.Action) bool {
 }
 
 // fileActions returns the downloads of a draft, including all edits, or the action that files an issued document.
-func (v *document) fileActions(hasTemplate bool) (out []widget.MenuItem) {
+func (v *document) fileActions() (out []widget.MenuItem) {
 	m := v.view
 	if m.State == official.Issued && !m.IsExternal {
 		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
@@ -86,7 +86,7 @@ func (v *document) fileActions(hasTemplate bool) (out []widget.MenuItem) {
 		}})
 	}
 	add("reports.draft_pdf", "pdf", false)
-	if add("reports.draft_word", "docx", false); hasTemplate {
+	if add("reports.draft_word", "docx", false); m.HasTemplate && m.Ref.Key == "" {
 		add("reports.word_own", "docx", true)
 	}
 	return out
@@ -205,6 +205,9 @@ func (v *document) confirmIssue(mail bool) {
 		label = i18n.T("issuing.issue_and_mail")
 	}
 	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
+	if v.view.HasScan {
+		help = i18n.Join("\n\n", help, i18n.Join(" ", scanWarning(v.view), i18n.T("issuing.issue_check_scan")))
+	}
 	if v.view.Number != "" { // the server cannot read what a clerk or another program has written
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_check_number"))
 	}

@@ -199,11 +199,13 @@ func (v *document) openNumberForm() {
 	if m.Number != "" {
 		f.title, f.help, f.submitLabel = i18n.T("issuing.change_number"), i18n.T("issuing.change_number_help"), i18n.T("common.save")
 		serialHint, dateHint = m.Number, datefmt.Date(m.Date)
+	} else if m.Step != official.StepNumber {
+		f.title, f.help = i18n.T("issuing.sign_on_paper"), i18n.T("issuing.sign_on_paper_help")+" "+f.help
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}
 	if v.Agenda.Meetings().CanCreate {
-		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenIssued)
+		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenRegister)
 		f.otherButtons = []fyne.CanvasObject{register}
 	}
 	f.send = func(done func(error)) bool {

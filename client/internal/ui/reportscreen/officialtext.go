@@ -148,3 +148,11 @@ func signaturesText(v officialdocs.View) string {
 	}
 	return i18n.Join("\n", lines...)
 }
+
+// scanWarning returns "" unless a scan has fewer pages than the approved file. More pages are usual: scanners add blank backs.
+func scanWarning(v officialdocs.View) string {
+	if !v.HasScan || v.State != official.Approved || v.ScanPages >= v.ApprovedPages {
+		return ""
+	}
+	return i18n.T("issuing.scan_too_short", v.ScanPages, v.ApprovedPages)
+}

@@ -1,9 +1,11 @@
 package reportscreen
 
 import (
+	"strings"
 	"testing"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
 
@@ -35,5 +37,19 @@ func TestOnlyTheNamedPersonIsOfferedSigning(t *testing.T) {
 	s.Fake.Official.User = chairID
 	if s.Update(); !isEnabled(s, "issuing.sign") {
 		t.Error("the named chair cannot sign")
+	}
+}
+
+func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
+	for pages, want := range map[int]bool{1: true, 3: false, 6: false} {
+		s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered))
+		scan := official.File{Hash: strings.Repeat("5c", 32), Pages: pages, Bytes: 1}
+		must(s.Fake.Official.Execute(secretaryID, meeting.AttachOfficialScan{OfficialRef: meeting.OfficialRef{Type: official.Minutes}, Version: 1, File: scan}))
+		s.Update()
+		warning := i18n.T("issuing.scan_too_short", pages, 3)
+		isShown := s.ShowsText(warning)
+		if press(s, "issuing.issue"); isShown != want || s.DialogShowsText(warning) != want {
+			t.Errorf("%d pages: warned on the page: %t, want %t there and in the question", pages, isShown, want)
+		}
 	}
 }

@@ -1,14 +1,18 @@
 package reportscreen
 
 import (
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
@@ -59,7 +63,27 @@ func TestOnlyThoseWhoPrepareMeetingsHaveTheRegister(t *testing.T) {
 	f := fakeWithRegister()
 	f.MeetingsView.CanCreate = false
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-	if openRegister(s); s.ShowsText(i18n.T("register.title")) || s.ShowsText("06/BB-UBND") {
+	if openRegister(s); s.ShowsText("06/BB-UBND") {
 		t.Error("a member is offered the register")
+	}
+}
+
+func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
+	f := fakeWithRegister()
+	f.Official.Numbers = append(f.Official.Numbers, protocol.RegisterEntry{Kind: official.Resolution, State: official.Submitted, Meeting: "m", Title: "Chờ duyệt"})
+	row := func(id string, kind official.Kind) officialdocs.Row {
+		return officialdocs.Row{Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: kind}}}
+	}
+	received, due := row("other", official.Minutes), row("m", official.Notice)
+	received.Number, received.Date, received.State, due.Step = "04/BB-UBND", f.Official.Numbers[1].Day(), official.Issued, official.StepSubmit
+	f.Official.Entries = []officialdocs.InboxEntry{{Row: received, MeetingTitle: "Gửi tới tôi", IsExternal: true}, {Row: due, MeetingTitle: "Chưa trình"}}
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	openRegister(s)
+	var got []string
+	for _, r := range screentest.FindAll[*table.Table](s)[0].Rows() {
+		got = append(got, strings.TrimSpace(r.Cells[0].Text+" "+r.Cells[3].Text))
+	}
+	if len(got) != 7 || got[0] != "Chờ duyệt" || got[1] != "Chưa trình" || got[5] != "04/BB-UBND Gửi tới tôi" {
+		t.Errorf("rows: %q", got)
 	}
 }

@@ -5,16 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // screensUnderTest returns the Area that the harness runs.
@@ -32,7 +28,6 @@ func fakeClosedMeeting() *screentest.Fake {
 		People:   map[meeting.PersonID]meeting.Participant{secretaryID: {Roles: []meeting.Role{meeting.Secretary}}},
 		Items:    map[meeting.ItemID]meeting.AgendaItem{item.ID: {ID: item.ID, Number: item.Number, Restricted: true, Audience: []meeting.PersonID{secretaryID}}},
 		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}}}
-	f.TemplateRows = []protocol.ReportTemplate{{ReportKind: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", UploadedAt: screentest.SampleMeetingTime, UploaderName: "Trần Thu Vân"}}
 	return f
 }
 
@@ -60,10 +55,6 @@ func openReports(s *screentest.Harness) {
 	s.RunQueuedWork()
 }
 
-func hasAction(key string) bool {
-	return slices.ContainsFunc(lastTab.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T(key) })
-}
-
 // choose takes an action from the tab's menu.
 func choose(s *screentest.Harness, key string) {
 	s.T.Helper()
@@ -83,13 +74,9 @@ func pressNext(s *screentest.Harness, label string) {
 	s.RunQueuedWork()
 }
 
-func openTemplates(s *screentest.Harness) {
-	openReports(s)
-	choose(s, "reports.own")
-}
-
 func TestDownloadDrafts(t *testing.T) {
 	f := fakeClosedMeeting()
+	f.Official.HasTemplate = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openReports(s)
 	f.RecordedCommands = nil
@@ -114,32 +101,5 @@ func TestChairDownloadsTheUnsubmittedMinutesButAMemberDoesNot(t *testing.T) {
 			press(s, "reports.kind.minutes", "reports.draft_pdf")
 			s.ExpectCommands("GET /v1/meetings/m/reports/minutes.pdf")
 		}
-	}
-}
-
-// A secretary can upload, replace and delete a template.
-func TestManageCustomTemplates(t *testing.T) {
-	f := fakeClosedMeeting()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	openTemplates(s)
-	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("reports.own_replace"))
-	s.Tap(i18n.T("reports.own_choose"))
-	f.TemplateRows = nil
-	s.Tap(i18n.T("reports.own_drop"))
-	s.RunQueuedWork()
-	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "DELETE /v1/templates/minutes")
-	if s.ShowsText(i18n.T("reports.own_drop")) {
-		t.Error("the deleted template is still listed")
-	}
-	s.Pop()
-	if hasAction("reports.word_own") {
-		t.Error("a deleted template is offered for export")
-	}
-	f.MeetingsView.CanCreate = false
-	s.Update()
-	if hasAction("reports.own") {
-		t.Error("a user who cannot create meetings is offered the templates")
 	}
 }

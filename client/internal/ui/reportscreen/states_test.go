@@ -31,7 +31,6 @@ func screenCases() []screentest.Case {
 		{"corrections", fakeWithFactsToCorrect, vi, smallDesktop, openCorrections},
 		{"corrections-attendance-phone", fakeWithFactsToCorrect, vi, screentest.PhoneSize, openAttendanceForm},
 		{"corrections-speaker-phone", fakeWithFactsToCorrect, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openSpeakerForm},
-		{"papers-forms", fakeClosedMeeting, vi, portraitSize, openTemplates},
 	}...)
 }
 

@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/protocol"
 )
 
 // Window widths at 100 % scale.
@@ -40,7 +39,6 @@ type tab struct {
 
 	meeting    agenda.MeetingView
 	rows       []officialdocs.Row
-	templates  []protocol.ReportTemplate
 	*selection // nil until the meeting has loaded
 
 	root, list *pane.Component
@@ -137,9 +135,7 @@ func firstDue(rows []officialdocs.Row) int {
 }
 
 func (t *tab) selectDocument(ref meeting.OfficialRef) {
-	if t.requested = (documentKey{}); t.selection == nil {
-		t.loadTemplates()
-	} else if t.doc.ref == ref {
+	if t.requested = (documentKey{}); t.selection != nil && t.doc.ref == ref {
 		return
 	}
 	t.Close()
@@ -177,7 +173,7 @@ func (t *tab) rebuildChanged(model any) {
 	changed := slices.Contains([]bool{
 		t.switcher.RebuildIfChanged([]any{t.sides(), t.side, isEditing, len(m.Remarks), t.Shell.IsCramped()}, t.buildSwitcher),
 		t.head.RebuildIfChanged([]any{m.Row, m.Issuing, t.hasList()}, t.buildHead),
-		t.foot.RebuildIfChanged([]any{model, isEditing, t.meeting.Phase}, t.buildFoot),
+		t.foot.RebuildIfChanged([]any{model, isEditing, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildFoot),
 	}, true)
 	if isEditing {
 		t.body.RebuildIfChanged("editor", t.editor.root.Object)
@@ -251,7 +247,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 	return dropdown.New("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
 }
 
-// listState is like stateLabel, but says what an approved document waits for. A text that nobody has touched is grey.
+// listState is like stateLabel, but names the pending step of an approved document. A text that nobody has touched is grey.
 func listState(r officialdocs.Row) (string, widget.ChipKind) {
 	label, kind := stateLabel(r)
 	if r.State == official.Approved {

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
@@ -129,6 +130,22 @@ func TestNextStepSaysWhatIsMissing(t *testing.T) {
 	}
 	if press(s, "conclusion.write"); s.TopViewTypeName() != "*minutesscreen.conclusionEditor" {
 		t.Errorf("the banner leads to %s", s.TopViewTypeName())
+	}
+}
+
+func TestNoticePointsToTasksThatAreNotAssigned(t *testing.T) {
+	f := fakeDrafting()()
+	f.MeetingView.Items[0].Conclusion.Text = "Giao Sở Tài chính hoàn thiện hồ sơ."
+	f.MayAssign, f.SuggestedDrafts = true, []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ."}}
+	s, reminder := startOnTab(t, f), i18n.T("issuing.lacks_tasks", "1")
+	if s.ShowsText(reminder) {
+		t.Error("the minutes show the reminder")
+	}
+	press(s, "reports.kind.notice")
+	expectText(s, reminder)
+	f.SuggestedDrafts = nil
+	if s.Update(); s.ShowsText(reminder) {
+		t.Error("the reminder stays after the task was assigned")
 	}
 }
 

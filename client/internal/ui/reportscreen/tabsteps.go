@@ -91,7 +91,7 @@ func (t *tab) selectedStep() pane.Step {
 	return pane.Step{Label: i18n.T(doc.labelKey(actions[0])), Missing: t.missingText(), Run: func() { t.run(actions[0]) }}
 }
 
-// missingText says what the selected document lacks before it can be submitted, or returns "".
+// missingText returns the first unmet condition for submitting the selected document, or "".
 func (t *tab) missingText() string {
 	switch m := t.doc.view; {
 	case !m.Approved.At.IsZero():
@@ -115,6 +115,19 @@ func isSignedByChair(ref meeting.OfficialRef) bool {
 // unconcluded returns the discussed items whose conclusion the selected document prints, and which have none.
 func (t *tab) unconcluded() []agenda.ItemRow {
 	return slices.DeleteFunc(slices.Clone(t.doc.view.OpenConclusions), func(i agenda.ItemRow) bool { return i.Conclusion.Text != "" })
+}
+
+// firstWithoutTasks returns the first item of the selected notice whose tasks are not assigned, or the zero value.
+func (t *tab) firstWithoutTasks() agenda.ItemRow {
+	if ref := t.doc.ref; ref.Type == official.Notice && ref.Key == "" {
+		for _, i := range t.meeting.Items {
+			isInNotice := i.ID == ref.Item || ref.Item == "" && !i.Restricted
+			if isInNotice && i.Conclusion.Text != "" && t.LacksTasks(t.meetingID, i.ID) {
+				return i
+			}
+		}
+	}
+	return agenda.ItemRow{}
 }
 
 func (t *tab) unconcludedText() string {
@@ -201,18 +214,13 @@ func (t *tab) menu() (out []widget.MenuItem) {
 	for _, a := range t.offered(doc.view.OtherActions) {
 		out = append(out, widget.MenuItem{Icon: actionButtons[a].icon, Label: i18n.T(doc.labelKey(a)), Run: func() { t.run(a) }})
 	}
-	if _, hasTemplate := t.customTemplate(string(doc.ref.Type)); t.hasText() {
-		out = append(out, doc.fileActions(hasTemplate && doc.ref.Key == "")...)
+	if t.hasText() {
+		out = append(out, doc.fileActions()...)
 	}
 	if editor := t.editor; editor != nil && !t.isSingle && doc.ref.Type != official.Invitation {
 		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("correct.title"), Run: func() {
 			editor.closePassage()
 			t.openCorrections(t.meetingID, editor.saver.reload)
-		}})
-	}
-	if t.Agenda.Meetings().CanCreate && t.Shell.Options.PickFiles != nil {
-		out = append(out, widget.MenuItem{Icon: icons.FileText, Label: i18n.T("reports.own"), Run: func() {
-			t.Shell.Push(&templatesPage{Area: t.Area, tab: t, scroll: pane.NewScroll()})
 		}})
 	}
 	if !t.hasList() && !t.isSingle {
@@ -246,6 +254,9 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
+	} else if item := t.firstWithoutTasks(); item.ID != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("issuing.lacks_tasks", item.Number), i18n.T("task.give"),
+			func() { t.OpenConclusion(t.meetingID, item.ID) }))
 	}
 	help := stepHelp(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {

@@ -78,7 +78,6 @@ type Fake struct {
 	UpdateEntries         []agenda.ReadingListEntry
 	Submissions           []admin.SubmissionDueRow
 	MeetingsToTakeOver    []admin.MeetingToTakeOver
-	TemplateRows          []protocol.ReportTemplate
 	ReportText            protocol.ReportText
 	CorrectionsView       minutes.CorrectionsView
 	OrganizationUnitNames []string

@@ -3,7 +3,6 @@ package screentest
 import (
 	"fmt"
 
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/protocol"
 )
@@ -15,8 +14,6 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 	switch reply.(type) {
 	case *protocol.File:
 		request.Respond(protocol.File{Name: request.LastSegment(), Data: []byte(call.Path)}, f.recordCommand("%s", request))
-	case *protocol.ReportTemplates:
-		request.Respond(protocol.ReportTemplates{Templates: f.TemplateRows}, nil)
 	case *protocol.NumberRegister:
 		request.Respond(f.Official.register())
 	case *protocol.DraftPage:
@@ -61,9 +58,4 @@ func (*Fake) CalendarURL(feed protocol.TaskCalendar) string {
 // SeatCards returns the request without the room's address.
 func (*Fake) SeatCards(id string) protocol.Request[protocol.File] {
 	return protocol.GetSeatCards.At(id)
-}
-
-// SaveTemplate records the call.
-func (f *Fake) SaveTemplate(kind string, file admin.File, done func(error)) {
-	done(f.recordCommand("keep %s for %s", file.Name, kind))
 }

@@ -67,7 +67,7 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 	case script == "" && !canEdit:
 		return nil
 	case script == "":
-		return widget.NewButton(i18n.T("script.write"), widget.ButtonTinted, edit).WithIcon(icons.Pencil)
+		return widget.NewWrappingRow(0, widget.NewButton(i18n.T("script.write"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
 	var buttons []fyne.CanvasObject
 	if utf8.RuneCountInString(script) > maxPreviewRunes {
@@ -117,5 +117,6 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 	}
 	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { draft.Discard(); p.closePage() }),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
-	p.stack.Push(pane.Page{Object: pane.WideLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field), InitialFocus: field.Focusable()})
+	page := pane.FormLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field)
+	p.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable(), IsPanel: true})
 }

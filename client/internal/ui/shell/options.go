@@ -100,6 +100,8 @@ type NavigationCallbacks struct {
 	IsCompact func() bool
 	// OpenOfficeExport opens the download of the whole office's content. It is nil if the device cannot save it.
 	OpenOfficeExport func()
+	// OpenPlace is the method of Shell.
+	OpenPlace func(PlaceID) bool
 	// OpenMeeting opens a meeting's page.
 	OpenMeeting func(meetingID string)
 	// OpenFile opens a single file in the reader.
@@ -119,6 +121,8 @@ type ConsoleConstructors struct {
 	// Administration creates the place for all settings, with the given section open, or the first for "". The console has
 	// a method Section() string, which names the section that is open later.
 	Administration func(section string, window fyne.Window, nav NavigationCallbacks) Console
+	// AdministrationSections lists the sections that a user may open, the main ones first.
+	AdministrationSections func(agenda.MeetingsView) []Section
 	// Statistics creates the screen with the statistics of meetings.
 	Statistics func(nav NavigationCallbacks) Console
 	// LoadDesk is set instead of the constructors above in a program that lacks them. It replaces the

@@ -5,17 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/shared/text"
-
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/text"
 )
 
 // PlaceID names a place. Its address is "/" and the ID.
@@ -84,12 +84,30 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 	return true
 }
 
+// Section is a part of a place. Its address is that of the place, "/" and the ID.
+type Section struct{ ID, LabelKey string }
+
 // FindPlaces returns the user's places, except the search, in whose name a word starts with the phrase. Accents do not matter.
 func (s *Shell) FindPlaces(phrase string) []Place {
+	return slices.DeleteFunc(s.router.Places(), func(p Place) bool { return p.ID == PlaceSearch || !isNamed(p.LabelKey, phrase) })
+}
+
+// FindSections is like FindPlaces for the sections of the administration.
+func (s *Shell) FindSections(user agenda.MeetingsView, phrase string) (out []Section) {
+	if s.Options.Consoles.AdministrationSections == nil {
+		return nil
+	}
+	for _, found := range s.Options.Consoles.AdministrationSections(user) {
+		if isNamed(found.LabelKey, phrase) && !slices.ContainsFunc(out, func(other Section) bool { return other.ID == found.ID }) {
+			out = append(out, found)
+		}
+	}
+	return out
+}
+
+func isNamed(labelKey, phrase string) bool {
 	phrase = " " + text.LowerWithoutAccents(strings.TrimSpace(phrase))
-	return slices.DeleteFunc(s.router.Places(), func(p Place) bool {
-		return phrase == " " || p.ID == PlaceSearch || !strings.Contains(" "+text.LowerWithoutAccents(i18n.T(p.LabelKey)), phrase)
-	})
+	return phrase != " " && strings.Contains(" "+text.LowerWithoutAccents(i18n.T(labelKey)), phrase)
 }
 
 // CurrentPlace returns the place that the top view belongs to.
@@ -129,6 +147,9 @@ func (s *Shell) showsNavigation() bool {
 	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || s.isAtPlace() && s.Host.Stack.Depth() == 0)
 }
 
+// helpEntryID is that of the navigation's entry for the help, which is no place: it opens over the page that it explains.
+const helpEntryID = "help"
+
 func (s *Shell) navigationModel() *navigation.Model {
 	if !s.showsNavigation() {
 		return nil
@@ -138,6 +159,7 @@ func (s *Shell) navigationModel() *navigation.Model {
 		name = name[strings.LastIndexByte(name, ' ')+1:] // the given name, by which people are addressed
 	}
 	m.Account = navigation.Entry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
+	m.Help = navigation.Entry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
 	for _, p := range s.router.Places() {
 		e := navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count,
 			IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks}
@@ -168,9 +190,12 @@ func (s *Shell) refreshNavigation() {
 			return nil
 		}
 		return navigation.New(*m, s.Window.Canvas(), func(id string) {
-			if id == "" {
+			switch id {
+			case "":
 				s.router.OpenAccountMenu()
-			} else {
+			case helpEntryID:
+				s.router.OpenHelp()
+			default:
 				s.OpenPlace(PlaceID(id))
 			}
 		})

@@ -34,6 +34,12 @@ func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision
 	return display.Section{Model: set, Draw: func() []fyne.CanvasObject { return a.conclusionTaskCards(set) }}
 }
 
+// LacksTasks reports whether an item's conclusion gives tasks, none of which is assigned yet, and the user may assign them.
+func (a *Area) LacksTasks(meetingID string, item meeting.ItemID) bool {
+	set := a.loadConclusionTasks(meetingID, item, 1)
+	return len(set.SuggestedTasks) > 0 && len(set.AssignedTasks) == 0
+}
+
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
 type Services struct {
 	Commands device.Submitter

@@ -84,9 +84,6 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
-	if len(rows) == 0 {
-		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
-	}
 	for _, r := range rows {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ShowChevron: true},
 			func() { d.openVotePage(r) }))
@@ -101,16 +98,17 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			objects = append(objects, widget.NewWrappingRow(8, buttons...))
 		}
 	}
-	if len(rows) < len(d.view.Votes) {
-		objects = append(objects, d.chairPanel.allVotesButton())
-	}
+	links := widget.NewWrappingRow(4)
 	if d.view.CanPrepareVote {
-		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonTinted, func() {
+		links.Add(widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonPlain, func() {
 			const template = meeting.TemplateResolution
 			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))
 	}
-	if d.lastErr != nil {
+	if len(rows) < len(d.view.Votes) {
+		links.Add(widget.NewButton(i18n.T("vote.chair.all", len(d.view.Votes)), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List))
+	}
+	if objects = append(objects, links); d.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
 	}
 	return widget.Column(10, objects...)

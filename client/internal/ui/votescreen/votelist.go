@@ -20,14 +20,6 @@ import (
 // all.
 const maxListedDisconnectedVoters = 6
 
-// allVotesButton returns the button that opens all votes of the meeting, or nil if there are none.
-func (c *ChairPanel) allVotesButton() fyne.CanvasObject {
-	if len(c.view.Votes) == 0 {
-		return nil
-	}
-	return widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.ButtonTinted, c.OpenAllVotes).WithIcon(icons.List))
-}
-
 // OpenAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *ChairPanel) OpenAllVotes() {
 	part := pane.NewSpaceFillingComponent()

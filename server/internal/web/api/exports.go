@@ -75,6 +75,7 @@ func (h *ExportHandler) registerApprovals(r *httpx.Router) {
 			if err := change(r); err != nil {
 				return protocol.ExportApprovals{}, err
 			}
+			a.Registry.NotifyListChanged()
 			return a.List(r.Context())
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -24,6 +25,7 @@ type MeetingHandler struct {
 	Directory    Directory                          // nil on a single server
 	Alerts       func() *protocol.MaintenanceAlerts // may be nil
 	Confidential *confidential.Service
+	Approvals    *export.Approvals
 
 	ballotSemaphore chan struct{} // semaphore for secret ballots in progress
 }
@@ -61,6 +63,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
 	out.Received = h.Registry.Received(r.Caller.ID())
+	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 	if h.Directory != nil {

@@ -260,6 +260,9 @@ func (h *ReportHandler) serveNumberRegister(r httpx.Request) (out protocol.Numbe
 	}
 	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
 	for _, e := range h.Registry.NumberRegister(year) {
+		if e.Serial == 0 && !seesDrafts[e.Meeting] {
+			continue
+		}
 		if !takesPart[e.Meeting] {
 			e.Meeting, e.Title, e.Item, e.Key, e.Version = "", "", "", "", 0
 		}

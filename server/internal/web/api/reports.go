@@ -72,7 +72,7 @@ func (h *ReportHandler) Register(r *httpx.Router) {
 	h.registerReportHandouts(r)
 	h.registerReportVotes(r)
 	httpx.Handle(r, protocol.GetReport, h.serveMeetingReport, httpx.Route{Summary: "Generate a report", Produces: "pdf docx"})
-	httpx.Handle(r, protocol.ListTemplates, h.listTemplates, httpx.Route{Summary: "List the kinds of report and their templates"})
+	httpx.Handle(r, protocol.ListTemplates, h.listTemplates, httpx.Route{Summary: "List the office's templates", Role: roster.Secretary})
 	httpx.Handle(r, protocol.SaveTemplate, h.saveTemplate,
 		httpx.Route{Summary: "Save a template", Consumes: "docx application/msword"})
 	httpx.Handle(r, protocol.GetSampleTemplate, h.serveSampleTemplate,
@@ -246,9 +246,6 @@ const templateKeyPrefix = kvstore.TemplateKeyPrefix
 
 // listTemplates lists the document kinds that have a custom template.
 func (h *ReportHandler) listTemplates(r httpx.Request) (out protocol.ReportTemplates, err error) {
-	if _, err := h.loadMeetingForSecretaryOrChair(r); err != nil {
-		return out, err
-	}
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
 	if err != nil {
 		return out, err

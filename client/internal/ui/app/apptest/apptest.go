@@ -59,7 +59,7 @@ func servicesFromFake(f *screentest.Fake) app.Services {
 		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
 		Requests:          requestscreen.Services{Commands: f, Agenda: f, Requests: f},
 		Minutes:           minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f},
-		Reports:           reportscreen.Services{Device: f, Commands: f, Agenda: f, Templates: f, Corrections: f, Official: &f.Official},
+		Reports:           reportscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
 		Reader:            readerscreen.Services{Commands: f, Agenda: f, Search: f, Changes: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document, LoadTaskDocument: f.TaskDocument},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/deskscreen/securityprofile"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/client/internal/ui/deskscreen/templates"
 	"phonghop/client/internal/ui/deskscreen/units"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -39,22 +40,25 @@ type Services struct {
 	}
 	Drafts pane.DraftStore
 	// admin.RoomService implements the remaining fields.
-	Room     roomadmin.RoomAdmin
-	Units    units.Service
-	Rules    rules.Service
-	Emblem   emblem.Service
-	Server   serverstatus.Service
-	Security securityprofile.Service
+	Room      roomadmin.RoomAdmin
+	Units     units.Service
+	Rules     rules.Service
+	Emblem    emblem.Service
+	Server    serverstatus.Service
+	Security  securityprofile.Service
+	Templates templates.Service
 }
 
 // Links connects the screen to the device and to the rest of the app.
 type Links struct {
 	// OpenMeeting opens a meeting's page.
 	OpenMeeting func(meetingID string)
+	// OpenRegister opens the register of official documents.
+	OpenRegister func()
 	// Save and Print are those of pane.Host, and may be nil.
 	Save, Print func(name string, data []byte, done func(error))
 	// These functions let the user choose files.
-	PickWorkbook, PickEmblem, PickTrustFiles func(onChosen func([]admin.File))
+	PickWorkbook, PickEmblem, PickTemplate, PickTrustFiles func(onChosen func([]admin.File))
 }
 
 // Lengths at 100 % scale. In less than minWidthForList, a section is a page over the list.

@@ -82,7 +82,7 @@ func TestEachRightGivesOnlyItsTabs(t *testing.T) {
 		0:                 "",
 		auditor:           "log",
 		unitAdministrator: "units",
-		secretary:         "overview emblem days-off lists people rules halls erasures",
+		secretary:         "overview emblem days-off lists people rules halls templates erasures",
 		administrator: "overview office people units bodies documents mail backups security signatures lan erasures devices approvals log errors " +
 			"connections webhooks identity directory",
 	} {
@@ -193,6 +193,7 @@ func inShell(t *testing.T, f *desktest.Fake, a access) *screentest.Harness {
 	grant(&user.MeetingsView, a)
 	user.MeetingsView.Maintenance, user.MeetingsView.UnitInvitations = f.MeetingList.Maintenance, f.Units.UnitInvitations
 	o.Preferences.Mouse = true
+	o.Consoles.AdministrationSections = Sections
 	o.Consoles.Administration = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 		s := newScreen(nav.Stack, f, id)
 		s.host.Now = func() time.Time { return desktest.SampleMeetingStartTime }
@@ -226,12 +227,24 @@ func TestScreensOnALaptop(t *testing.T) {
 	s := inShell(t, fakeOffice(all), all)
 	s.OpenPlace(shell.PlaceAdministration)
 	screen := s.TopView().(*shell.ConsoleView).Console.(*Screen)
-	for _, id := range []string{"overview", "office", "people", "units", "bodies", "documents", "mail", "backups", "security", "log"} {
+	for _, id := range []string{"overview", "office", "people", "units", "bodies", "templates", "documents", "mail", "backups", "security", "log"} {
 		screen.Show(id)
 		s.RunQueuedWork()
 		uitest.AssertSnapshot(t, id, s.Window.Canvas(), nil)
-		if n := uitest.CountWholeTableRows(s.Window.Canvas()); (id == "people" || id == "log") && n < 16 {
+		if n := uitest.CountWholeTableRows(s.Window.Canvas()); (id == "people" || id == "documents" || id == "log") && n < 16 {
 			t.Errorf("%s shows %d rows, want at least 16", id, n)
+		}
+	}
+}
+
+func TestCtrlKOffersOnlyTheSectionsThatTheUserMayOpen(t *testing.T) {
+	for a, want := range map[access]string{administrator: "/admin/backups", secretary: "/search"} {
+		s := inShell(t, fakeOffice(a), a)
+		s.PressShortcut(fyne.KeyK, fyne.KeyModifierShortcutDefault)
+		s.TypeText("sao luu")
+		s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		if got := screentest.ScreensOf[shell.Router](s).Address(); got != want {
+			t.Errorf("rights %04b lead to %s, want %s", a, got, want)
 		}
 	}
 }

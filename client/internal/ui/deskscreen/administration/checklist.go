@@ -45,6 +45,7 @@ type cure string
 const (
 	pastePeople        cure = "paste people"
 	setUpOffice        cure = "set up office"
+	addMembers         cure = "add members"
 	printRecoverySheet cure = "print recovery sheet"
 	backUpNow          cure = "back up now"
 	printInstructions  cure = "print instructions"
@@ -126,7 +127,7 @@ func (f facts) bodies() row {
 		}
 	}
 	if len(names) == 0 {
-		return step("admin.add_members", "admin.add_members_help", "bodies.add_members", "bodies")
+		return step("admin.add_members", "admin.add_members_help", "bodies.add_members", addMembers)
 	}
 	return done("bodies.title", i18n.JoinWithDots(names...), "bodies")
 }

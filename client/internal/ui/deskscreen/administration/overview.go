@@ -152,6 +152,12 @@ func (o *overview) apply(r row) {
 		o.room.OpenPeopleImportPage()
 	case setUpOffice:
 		o.units.OpenSetup()
+	case addMembers:
+		if body := o.services.Units.Org().Room.Org.IssuingBody(""); body.ID != "" {
+			o.units.AddMembers(body.ID)
+		} else {
+			o.Show("bodies")
+		}
 	case printRecoverySheet:
 		o.backups().OpenRecoverySheet()
 	case backUpNow:

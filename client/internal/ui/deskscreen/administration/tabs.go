@@ -3,6 +3,7 @@ package administration
 import (
 	"slices"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/emblem"
@@ -13,6 +14,8 @@ import (
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/deskscreen/securityprofile"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/client/internal/ui/deskscreen/templates"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/roster"
 )
 
@@ -61,7 +64,10 @@ func allTabs() tabList {
 		{"bodies", "bodies.title", "bodies.title", administrator, func(s *Screen) view { return s.units.Bodies() }},
 		{"rules", "bodies.title", "rules.title", secretary, func(s *Screen) view { return s.rules.VotingRules() }},
 		{"halls", "admin.halls", "", secretary, func(s *Screen) view { return s.room.Halls() }},
-		{"documents", "admin.documents", "", administrator, func(s *Screen) view { return s.units.Issuing() }},
+		{"templates", "admin.documents", "reports.own", secretary, func(s *Screen) view {
+			return s.withRegister(templates.New(s.host, s.services.Templates, s.links.PickTemplate))
+		}},
+		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
 		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
 		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backups().View() }},
 		{"security", "security.title", "security.profile", administrator, func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) }},
@@ -77,6 +83,35 @@ func allTabs() tabList {
 		{"identity", "admin.connections", "identity.title", administrator, func(s *Screen) view { return identityscreen.New(s.host).Providers() }},
 		{"directory", "admin.connections", "identity.accounts", administrator, func(s *Screen) view { return identityscreen.New(s.host).Accounts() }},
 	}
+}
+
+// withRegister adds the button that leads to the register of documents.
+func (s *Screen) withRegister(view *section.View) *section.View {
+	own := view.Actions
+	view.Actions = func() (a section.Actions) {
+		if own != nil {
+			a = own()
+		}
+		if s.access()&secretary != 0 {
+			a.Buttons = append(a.Buttons, section.Action("register.title", icons.FileText, s.links.OpenRegister))
+		}
+		return a
+	}
+	return view
+}
+
+// Sections returns the sections and tabs that a user may open.
+func Sections(v agenda.MeetingsView) (out []shell.Section) {
+	allowed := allTabs().allowedFor(accessOf(v))
+	for _, t := range allowed.sections() {
+		out = append(out, shell.Section{ID: t.id, LabelKey: t.sectionKey})
+	}
+	for _, t := range allowed {
+		if t.labelKey != "" {
+			out = append(out, shell.Section{ID: t.id, LabelKey: t.labelKey})
+		}
+	}
+	return out
 }
 
 func (s *Screen) backups() *serverstatus.Backups {

@@ -35,6 +35,8 @@ type Filter struct {
 	// Person is the ID of a person or a service account. Name is shown if it is not on the roster.
 	Person, Name string
 	OnlyRefused  bool // refused sign-ins
+	// File limits the log to what people did with the file that has this SHA-256.
+	File string
 }
 
 type topic struct {
@@ -45,9 +47,10 @@ type topic struct {
 // signInTopics are all that the server gives an administrator who is no auditor.
 var signInTopics = []topic{{"audit.topic.sign_ins", "sign_in,guessing", false}, {"audit.topic.refused", "sign_in,guessing", true}}
 
-// auditorTopics begins with a choice that omits deliveries, which outnumber all other records.
+// auditorTopics begins with a choice that omits deliveries, which outnumber all other records, and the reading of the log, which
+// every search would find.
 var auditorTopics = slices.Concat([]topic{
-	{labelKey: "audit.topic.actions", categories: "sign_in,guessing,alert,document,official,rights,setting,log"},
+	{labelKey: "audit.topic.actions", categories: "sign_in,guessing,alert,document,official,rights,setting"},
 	alerts,
 	{labelKey: "audit.topic.documents", categories: "document"},
 	{labelKey: "audit.topic.official", categories: "official"},
@@ -72,6 +75,7 @@ type screen struct {
 
 	topic, period      int // indexes into topics and periods
 	person, name, text string
+	file               string // see Filter
 
 	log     pane.Remote[protocol.AuditLog] // the latest page
 	records []protocol.AuditRecord         // of all pages so far
@@ -86,7 +90,7 @@ type screen struct {
 
 // New creates the section and requests the newest records. Without isAuditor, it offers only the sign-ins.
 func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.View {
-	s := &screen{host: h, service: service, topics: signInTopics, person: first.Person, name: first.Name,
+	s := &screen{host: h, service: service, topics: signInTopics, person: first.Person, name: first.Name, file: first.File,
 		search: input.NewTextField("", ""), table: table.New(table.Column{}), controls: pane.NewComponent(), below: pane.NewComponent()}
 	if isAuditor {
 		s.topics = auditorTopics
@@ -126,7 +130,7 @@ func (s *screen) actions() (a section.Actions) {
 
 func (s *screen) query() protocol.Request[protocol.AuditLog] {
 	t := s.topics[s.topic]
-	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", t.categories).Query("text", s.text).Flag("refused", t.onlyRefused)
+	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", t.categories).Query("text", i18n.Join(" ", s.file, s.text)).Flag("refused", t.onlyRefused)
 	return q.Query("from", deskui.FirstOfLastDays(s.host.Now(), periods[s.period].days))
 }
 
@@ -141,7 +145,7 @@ func (s *screen) reload() {
 
 // showOnly replaces all filters.
 func (s *screen) showOnly(topic int, person, text string) {
-	s.topic, s.period, s.person = topic, 0, person
+	s.topic, s.period, s.person, s.file = topic, 0, person, ""
 	s.search.SetText(text)
 	s.reload()
 }

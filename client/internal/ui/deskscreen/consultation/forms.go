@@ -1,6 +1,7 @@
 package consultation
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,8 +43,12 @@ func (s *Screen) openContentForm() {
 	f.workdays = f.AddInput(i18n.T("consultation.workdays"), "", strconv.Itoa(f.draft.Workdays), true, 2)
 	f.TextArea = input.NewTextArea(i18n.T("consultation.questions_field"), i18n.T("consultation.questions_hint"), 4)
 	f.TextArea.SetText(strings.Join(f.draft.Questions, "\n"))
-	f.leader = deskui.NewPersonDropDown(i18n.T("consultation.leader"), i18n.T("consultation.nobody"), s.people(), f.draft.Leader)
-	f.chairman = deskui.NewPersonDropDown(i18n.T("consultation.chairman"), i18n.T("consultation.nobody"), s.people(), f.draft.Chairman)
+	nobody := i18n.T("consultation.nobody")
+	if s.id == "" && len(s.Desk.Bodies()) > 0 { // Save then takes the body's chairman
+		nobody = i18n.T("consultation.chairman_of_body")
+	}
+	f.leader = deskui.NewPersonDropDown(i18n.T("consultation.leader"), nobody, s.people(), f.draft.Leader)
+	f.chairman = deskui.NewPersonDropDown(i18n.T("consultation.chairman"), nobody, s.people(), f.draft.Chairman)
 	f.rule = dropdown.New(i18n.T("consultation.rule"), dropdown.Labels(""), 0, func(int) {})
 	f.loadRules()
 	f.NonTextControlValues = func() any {
@@ -95,10 +100,13 @@ func (f *contentForm) loadRules() {
 	f.rule.SetOptions(dropdown.Labels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool { return r.Set == f.draft.Rule.Set })))
 }
 
+// listMarker matches a number or a bullet before a question. The ballot numbers the questions itself.
+var listMarker = regexp.MustCompile(`^(\d{1,2}[.)]|[-–•+])\s+`)
+
 // questions returns the non-empty lines of the text area, or false if they are not a valid list.
 func (f *contentForm) questions() (out []string, ok bool) {
 	for line := range strings.Lines(f.TextArea.Text()) {
-		if line = strings.TrimSpace(line); utf8.RuneCountInString(line) > meeting.MaxConsultationText {
+		if line = listMarker.ReplaceAllString(strings.TrimSpace(line), ""); utf8.RuneCountInString(line) > meeting.MaxConsultationText {
 			return nil, false
 		} else if line != "" {
 			out = append(out, line)
@@ -159,8 +167,8 @@ func (s *Screen) openReasonForm(titleKey string, command func(reason string) mee
 	f.Open(i18n.T(titleKey), i18n.T(titleKey), reason.Object())
 }
 
-// buildRecusals lists the recused members of a draft, with buttons to withdraw and to add a recusal.
-func (s *Screen) buildRecusals(v consultations.View) (out []fyne.CanvasObject) {
+// buildRecusals lists the recused members of a draft, with buttons to withdraw a recusal. It adds the button for a new one to buttons.
+func (s *Screen) buildRecusals(v consultations.View, buttons *fyne.Container) (out []fyne.CanvasObject) {
 	var others []device.PersonRow
 	for _, m := range v.Members {
 		if m.RecusalReason == "" {
@@ -170,11 +178,10 @@ func (s *Screen) buildRecusals(v consultations.View) (out []fyne.CanvasObject) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(m.Name, i18n.T("recusal.title"), m.RecusalReason),
 			i18n.T("recusal.withdraw"), func() { s.send(meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: m.ID}) }))
 	}
-	if len(others) < 2 {
-		return out
+	if len(others) > 1 {
+		buttons.Add(widget.NewButton(i18n.T("recusal.title"), widget.ButtonPlain, func() { s.openRecusalForm(others) }))
 	}
-	add := widget.NewButton(i18n.T("recusal.title"), widget.ButtonTinted, func() { s.openRecusalForm(others) })
-	return append(out, widget.NewWrappingRow(0, add))
+	return out
 }
 
 func (s *Screen) openRecusalForm(members []device.PersonRow) {

@@ -3,6 +3,8 @@
 package consultation
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -17,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -67,6 +70,8 @@ type Screen struct {
 	host    *pane.Host
 	files   *filepicker.Picker
 	page    *pane.Component
+	scroll  *widget.Scroll
+	members *table.Table
 	id      string // empty until a new draft is saved
 	leave   func()
 	problem string // message of the last refused action
@@ -75,7 +80,9 @@ type Screen struct {
 // New creates the screen for a consultation or, if id is "", for a new one. leave is called when the user leaves it.
 // The caller must call Close.
 func New(stack *pane.Stack, services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
-	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent()}
+	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(),
+		members: table.New(table.Column{})}
+	s.members.SetParentScroll(s.scroll)
 	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
 	s.host.Stack, s.files = stack, filepicker.New(s.host, files)
 	stack.SetBase(s.page.Object)
@@ -111,31 +118,64 @@ func (s *Screen) showResult(err error) {
 
 func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Commands.Submit(s.id, cmd)) }
 
+// Lengths at 100 % scale.
+const minMainWidth, membersWidth = 520, 520
+
 func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []admin.Upload) fyne.CanvasObject {
-	title, notices := i18n.T("consultation.manage"), deskui.ConnectionBanners(v.Status)
-	if !v.Loaded {
-		return pane.FormLayout(title, s.leave, pane.FooterWithNotices(nil, notices...), widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
-	}
+	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
+	main, notices := widget.Column(theme.Gap), deskui.ConnectionBanners(v.Status)
 	if s.problem != "" {
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
-	objects := []fyne.CanvasObject{widget.NewText(v.Title, widget.StyleHeading)}
-	var buttons []fyne.CanvasObject
+	var body fyne.CanvasObject = main
+	if v.Loaded {
+		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
+		main.Objects, body = s.buildStage(&h, v, draft, uploads), pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
+	} else if s.id != "" {
+		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
+	}
+	pane.SetScrollContent(s.scroll, widget.WithPadding(20, 16, body))
+	content := widget.WithNotices(s.scroll, pane.BannerStack(notices))
+	return pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
+		h.IsCompact = !isWide
+		return widget.NewTopMiddleBottomLayout(h.Build(nil), content, nil)
+	})
+}
+
+// buildStage adds the actions of the consultation's stage to h, and returns the main column.
+func (s *Screen) buildStage(h *widget.PageHeader, v consultations.View, draft consultations.Draft, uploads []admin.Upload) []fyne.CanvasObject {
+	end := func(key string, command func(reason string) meeting.Command) {
+		h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T(key), Run: func() { s.openReasonForm(key, command) }})
+	}
+	help := i18n.T("consultation.finished_help")
 	switch v.Stage {
 	case meeting.StageDraft, meeting.StageReturned:
-		objects, buttons = append(objects, s.buildDraft(v, draft, uploads)...), s.draftButtons(uploads)
+		submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
+		// The submission freezes the documents.
+		submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }))
+		h.Actions = append(h.Actions, submit.WithIcon(icons.Send))
+		end("consultation.discard", func(reason string) meeting.Command { return meeting.Discard{Reason: reason} })
+		return s.buildDraft(v, draft, uploads)
 	case meeting.StageSubmitted:
-		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("consultation.submitted_help"), "", nil))
-		buttons = append(buttons, widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() { s.send(meeting.ReturnConsultation{Submission: v.Submissions}) }).WithIcon(icons.Undo2))
+		withdraw := func() { s.send(meeting.ReturnConsultation{Submission: v.Submissions}) }
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, withdraw).WithIcon(icons.Undo2).IgnoringSecondTap())
+		help = i18n.T("consultation.submitted_help")
 	case meeting.StageOpen:
-		objects = append(objects, s.buildOpen(v)...)
-		buttons = append(buttons, widget.NewButton(i18n.T("consultation.cancel"), widget.ButtonDestructive, func() {
-			s.openReasonForm("consultation.cancel", func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
-		}))
-	default:
-		objects = append(objects, widget.NewText(i18n.T("consultation.finished_help"), widget.StyleBody))
+		end("consultation.cancel", func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
+		help = i18n.T("consultation.leave_help")
 	}
-	return pane.FormLayout(title, s.leave, pane.FooterWithNotices(widget.NewWrappingRow(theme.Gap, buttons...), notices...), objects...)
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, help, "", nil), widget.NewCard(s.contentCard(draft), nil)}
+}
+
+func (s *Screen) contentCard(draft consultations.Draft) widget.CardData {
+	lines := []string{i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)}
+	for n, question := range draft.Questions {
+		lines = append(lines, fmt.Sprintf("%d. %s", n+1, question))
+	}
+	if leader, ok := s.People.People().Person(draft.Leader); ok {
+		lines = append(lines, i18n.Join(": ", i18n.T("consultation.leader"), leader.Name))
+	}
+	return widget.CardData{Title: i18n.T("consultation.content"), Subtitle: strings.Join(lines, "\n")}
 }
 
 func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []admin.Upload) (out []fyne.CanvasObject) {
@@ -148,19 +188,9 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	if v.DiffersFromBody {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.differs_from_body"), i18n.T("consultation.use_body"), func() { s.showResult(s.Desk.UseBodyMembers(s.id)) }))
 	}
-	var names []string
-	for _, m := range v.Members {
-		names = append(names, m.Name)
-	}
-	const maxNames = 6
-	if len(names) > maxNames {
-		names = append(names[:maxNames], "…")
-	}
-	content := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("consultation.content"), ShowChevron: true,
-		Subtitle: i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)}
-	members := widget.CardData{Badge: widget.Badge{Icon: icons.Users, IsCurrent: len(names) == 0}, Title: i18n.T("consultation.members_count", len(v.Members)), Subtitle: strings.Join(names, ", "), ShowChevron: true}
-	out = append(out, widget.NewCard(content, s.openContentForm), widget.NewCard(members, func() { s.openMemberPicker(v) }))
-	out = append(append(out, s.buildRecusals(v)...), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
+	content := s.contentCard(draft)
+	content.Badge.Icon, content.ShowChevron = icons.Pencil, true
+	out = append(out, widget.NewCard(content, s.openContentForm), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
 	for _, d := range v.Documents {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), Compact: true}, func() {
 			if s.OpenDocument != nil {
@@ -195,34 +225,46 @@ func (s *Screen) buildUpload(u admin.Upload) fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerOffline, i18n.T("consultation.uploading", u.Name), i18n.T("common.cancel"), dismiss)
 }
 
-func (s *Screen) draftButtons(uploads []admin.Upload) []fyne.CanvasObject {
-	submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) }).WithIcon(icons.Send)
-	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone })) // the submission freezes the documents
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.discard"), widget.ButtonDestructive, func() {
-		s.openReasonForm("consultation.discard", func(reason string) meeting.Command { return meeting.Discard{Reason: reason} })
-	}), submit}
-}
-
-// buildOpen lists the members of a consultation that has been sent, each with a button to remove them or to add them
-// again.
-func (s *Screen) buildOpen(v consultations.View) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("consultation.leave_help"), widget.StyleBody)}
+// buildMembers lists those who are asked. A draft has buttons to change them, and an open consultation lets each leave or return.
+func (s *Screen) buildMembers(v consultations.View) fyne.CanvasObject {
+	columns := []table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
+		{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}}
+	if v.Stage == meeting.StageOpen {
+		columns = append(columns, table.Column{Width: 150, Wraps: true})
+	}
+	var rows []table.Row
 	for _, m := range v.Members {
-		button := widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, func() {
-			s.host.Confirm(widget.Confirmation{Title: i18n.T("consultation.leave_ask", m.Name), HelpText: i18n.T("consultation.leave_help"),
-				YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { s.send(meeting.RemoveParticipant{Person: m.ID}) })
-		})
-		if m.HasLeft {
-			if !slices.ContainsFunc(s.people(), func(p device.PersonRow) bool { return p.ID == m.ID }) {
-				continue
-			}
-			p := meeting.Participant{Person: m.ID, Name: m.Name, Member: true}
-			if m.ID == v.Sent.By {
-				p = p.WithRole(meeting.Chair)
-			}
-			button = widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, func() { s.send(meeting.SetParticipant{Participant: p}) }).WithIcon(icons.Undo2)
-		}
-		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 240, widget.NewText(i18n.Join("\n", m.Name, m.FullPosition()), widget.StyleBody), widget.NewWrappingRow(0, button)))
+		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{{Text: m.Name}, {Text: m.FullPosition()}, s.leaveCell(v, m)}[:len(columns)]})
+	}
+	s.members.SetColumns(columns...)
+	s.members.SetRows(rows)
+	out := widget.Column(8, widget.NewText(i18n.T("consultation.members_count", len(v.Members)), widget.StyleStrong))
+	if v.Stage == meeting.StageDraft || v.Stage == meeting.StageReturned {
+		choose := widget.NewButton(i18n.T("consultation.choose_members"), widget.ButtonTinted, func() { s.openMemberPicker(v) })
+		buttons := widget.NewWrappingRow(8, choose.WithIcon(icons.Users))
+		out.Objects = append(append(out.Objects, buttons), s.buildRecusals(v, buttons)...)
+	}
+	if len(rows) > 0 {
+		out.Add(widget.NewTightPanel(s.members))
 	}
 	return out
+}
+
+// leaveCell removes a member from a consultation that has been sent, or adds them again.
+func (s *Screen) leaveCell(v consultations.View, m consultations.Member) table.Cell {
+	if !m.HasLeft {
+		ask := widget.Confirmation{Title: i18n.T("consultation.leave_ask", m.Name), HelpText: i18n.T("consultation.leave_help"),
+			YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+		return table.Cell{Text: ask.YesLabel, Color: theme.AccentColor, OnPress: func() {
+			s.host.Confirm(ask, func() { s.send(meeting.RemoveParticipant{Person: m.ID}) })
+		}}
+	}
+	if _, isOnRoster := s.People.People().Person(m.ID); !isOnRoster {
+		return table.Cell{Text: i18n.T("desk.not_in_roster"), Color: theme.SecondaryTextColor}
+	}
+	p := meeting.Participant{Person: m.ID, Name: m.Name, Member: true}
+	if m.ID == v.Sent.By {
+		p = p.WithRole(meeting.Chair)
+	}
+	return table.Cell{Text: i18n.T("consultation.rejoin"), Color: theme.AccentColor, OnPress: func() { s.send(meeting.SetParticipant{Participant: p}) }}
 }

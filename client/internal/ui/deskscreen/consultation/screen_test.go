@@ -60,7 +60,7 @@ func draftAndSubmit(t *testing.T) {
 	h := &consultationtest.Host{User: consultationtest.Secretary}
 	d := show(t, h, light, desktop)
 	d.TextFieldAt(0).SetText("Kế hoạch năm 2027")
-	d.TextFieldAt(1).SetText("Thông qua kế hoạch\n\nBố trí kinh phí\n")
+	d.TextFieldAt(1).SetText("1. Thông qua kế hoạch\n\n- Bố trí kinh phí\n")
 	d.OpenDropDown("Lãnh đạo duyệt gửi")
 	d.PickOption("Nguyễn Văn Hùng")
 	d.PressButton("Lưu")
@@ -68,7 +68,7 @@ func draftAndSubmit(t *testing.T) {
 	if !d.ShowsText(i18n.Refusal(string(meeting.ConsultationIncomplete))) {
 		t.Error("a request without members was not refused")
 	}
-	d.TapCard("Thành viên được lấy ý kiến: 0")
+	d.PressButton("Chọn thành viên")
 	d.TickRows("Nguyễn Văn Hùng", "Trần Thị Lan")
 	d.PressButton("Lưu")
 	d.PressButton("Xung đột lợi ích")
@@ -81,6 +81,9 @@ func draftAndSubmit(t *testing.T) {
 	if s.Contents[meeting.ConsultationItem].RecusalReason(consultationtest.Member) == "" {
 		t.Error("the recusal was not recorded")
 	}
+	if first := s.ConsultationQuestions()[0].Plan.Question; first != "Thông qua kế hoạch" {
+		t.Errorf("the ballot would number %q again", first)
+	}
 	if s.ConsultationStage() != meeting.StageSubmitted || len(s.ConsultationQuestions()) != 2 || !s.People[consultationtest.Leader].HasRole(meeting.Chair) ||
 		!slices.Equal(s.ConsultedMembers(), []meeting.PersonID{consultationtest.Leader, consultationtest.Member}) {
 		t.Errorf("%+v", s)
@@ -92,7 +95,7 @@ func TestRemovedLeaderCanBeAddedAgain(t *testing.T) {
 		h := consultationtest.Submitted(consultationtest.Secretary)
 		h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1})
 		h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
-		show(t, &h, light, desktop).PressButton("Tham gia lại")
+		show(t, &h, light, desktop).PressCell("Tham gia lại", 2)
 		if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
 			t.Errorf("%+v", p)
 		}

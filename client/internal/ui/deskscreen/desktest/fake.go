@@ -36,6 +36,7 @@ type Fake struct {
 	RoomRules        admin.RulesView
 	AuditLog         protocol.AuditLog
 	Backups          protocol.Backups
+	Templates        protocol.ReportTemplates
 	PersonDevices    []protocol.SignedInDevice
 	RoomDevices      protocol.AllDevices
 	ServerLogResult  protocol.ServerLog

@@ -54,7 +54,7 @@ func (r *Fake) read(request uitest.Request) (any, error) {
 // stateOf returns the part of the fake's state that has the type of the request's reply, or nil.
 func (r *Fake) stateOf(request uitest.Request) any {
 	for _, value := range []any{r.AuditLog, r.Backups, r.RoomDevices, r.ServerLogResult, r.Trust, r.Mail, r.MailTest, r.SecuritySettings,
-		r.IntegrationList, r.Identity, r.Health, r.InvitationEmails, r.Handling.LAN, r.Erasures, r.ErasableFiles, sampleInvitationText,
+		r.IntegrationList, r.Identity, r.Health, r.InvitationEmails, r.Handling.LAN, r.Erasures, r.ErasableFiles, r.Templates,
 		protocol.Deliveries{Devices: r.Handling.Devices}, protocol.SecretRegister{Entries: r.Handling.Register},
 		protocol.Directory{People: r.PeopleOfOtherRooms}, protocol.Devices{Devices: r.PersonDevices},
 		protocol.Contacts{Contacts: r.ContactsByPerson}, protocol.TaskStats{Stats: r.TaskStats}, protocol.SignInUnblockCode{Code: "480263917"},
@@ -114,15 +114,6 @@ func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 		}
 	}
 }
-
-var sampleInvitationText = protocol.ReportText{Passages: []protocol.Passage{
-	{Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {Style: "number", Text: "12/GM-UBND"},
-	{Style: "title", Text: "GIẤY MỜI"}, {Style: "title", Text: "Dự phiên họp thường kỳ tháng 11"},
-	{Style: "text", Text: "Địa điểm: Hội trường.", GeneratedText: "Địa điểm: Phòng họp A.", At: SampleMeetingStartTime},
-	{Style: "text", GeneratedText: "Chủ trì: Nguyễn Văn Minh.", At: SampleMeetingStartTime},
-	{Style: "heading", Text: "Chương trình:"}, {Style: "text", Text: "1. Báo cáo tình hình kinh tế - xã hội tháng 11"},
-	{Style: "signature", Text: "CHÁNH VĂN PHÒNG"}, {Style: "signature"}, {Style: "recipients", Text: "Như thành phần\nLưu: VT"},
-}}
 
 // AddSignatureTrust records the call. Its pending callback responds with the fake's Trust.
 func (r *Fake) AddSignatureTrust(file admin.File, done func(protocol.SignatureTrust, error)) {

@@ -15,10 +15,6 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxListRows is the maximum number of cards that a list shows at a time. The user must search to find those beyond this
-// limit.
-const MaxListRows = 150
-
 // PersonPicker is a page with a searchable table for selecting one or several people. Inside a form, use a
 // PersonDropDown instead.
 type PersonPicker struct {

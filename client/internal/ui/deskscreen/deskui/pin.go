@@ -54,3 +54,9 @@ func GeneratePIN() string {
 	}
 	return ""
 }
+
+// ConfirmNewPIN asks before one person's PIN is replaced, and then calls set with a random PIN.
+func ConfirmNewPIN(h *pane.Host, set func(pin string)) {
+	ask := widget.Confirmation{Title: i18n.N("pins.ask", 1), HelpText: i18n.T("desk.new_pin_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel")}
+	h.Confirm(ask, func() { set(GeneratePIN()) })
+}

@@ -31,6 +31,8 @@ type fileAssignment struct {
 	replacedDocument meeting.DocumentID
 	// hasNoMatchingItem is true if the file name matches neither the number nor the title of any agenda item.
 	hasNoMatchingItem bool
+	// contradictsNumber is true if the file seems to be numbered without the opening words of the agenda.
+	contradictsNumber bool
 	// isDuplicate is true if a file earlier in the list has the same name as this file.
 	isDuplicate bool
 	// isItemChosenByUser is set once the user has chosen the item.
@@ -42,7 +44,7 @@ const maxFilesWithoutReviewFilter = 5
 
 // needsReview reports whether the user should check the assignment before uploading.
 func (p fileAssignment) needsReview() bool {
-	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.isDuplicate)
+	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.contradictsNumber || p.isDuplicate)
 }
 
 // fileAssignmentPage lists files before upload, each with its item, which the user can change. Only visible rows are
@@ -82,9 +84,16 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 // only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
 	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
-	sizes := map[string][]int64{}
+	renumbered, sizes := find.withoutFormalities(files), map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}
+		isRestricted := slices.ContainsFunc(find.items, func(i agenda.ItemRow) bool { return i.ID == p.item && i.Restricted })
+		if renumbered != nil { // a file that is numbered for a restricted item is not moved to where more people read it
+			other := renumbered.itemForFile(f)
+			if p.contradictsNumber = other != p.item && other != ""; p.contradictsNumber && !isRestricted {
+				p.item = other
+			}
+		}
 		if p.item == "" {
 			p.item, p.hasNoMatchingItem = fallbackItem, true
 		}
@@ -196,6 +205,9 @@ func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
 	}
 	if i, ok := x.findItem(f.item); ok && documentWithFileName(i, f.file.Name) != "" {
 		notes = append(notes, i18n.T("desk.file_new_version"))
+	}
+	if f.contradictsNumber && !f.isItemChosenByUser {
+		notes = append(notes, i18n.T("desk.file_other_number"))
 	}
 	if f.isDuplicate {
 		notes = append(notes, i18n.T("desk.file_twice"))

@@ -57,7 +57,17 @@ func (d *Section) DocumentModel(item meeting.ItemID, id meeting.DocumentID) (mod
 	doc.Progress.CachedPages = 0
 	proposal, _ := d.proposeName(item, doc)
 	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
-	return []any{doc, d.signatures(item, doc), proposal, scan, d.meeting.View.CanEdit}, true
+	return []any{doc, d.signatures(item, doc), proposal, scan, d.uploadWarnings(id), d.meeting.View.CanEdit}, true
+}
+
+// uploadWarnings returns what the upload of a new document has found, until the user closes it.
+func (d *Section) uploadWarnings(id meeting.DocumentID) string {
+	for _, u := range d.uploads.uploads {
+		if u.ID == string(id) && u.Stage == admin.UploadDone {
+			return display.UploadWarnings(u)
+		}
+	}
+	return ""
 }
 
 // BuildDocument returns the details of a document, with buttons for the first two actions of its Menu.
@@ -66,6 +76,9 @@ func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fy
 	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
 	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
+	if warnings := d.uploadWarnings(id); warnings != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, warnings, i18n.T("common.close"), func() { d.uploads.cancel(string(id)) }))
+	}
 	if rules := handling.Summary(doc.Handling); rules != "" {
 		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 	}
@@ -102,6 +115,7 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
 	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
 	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
+	add(doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(), icons.Eye, i18n.T("audit.who_opened"), func() { d.options.OnOpenLog(doc.Title, doc.Hash) })
 	if exists && v.CanAttachDocuments {
 		out = append(out, d.handlingMenu(doc)...)
 	}

@@ -39,6 +39,11 @@ func (d *Section) Rows(i agenda.ItemRow) (rows []table.Row) {
 	}
 	uploads, _ := d.uploads.visibleUploads(i.ID)
 	for _, u := range uploads {
+		// A new document has the ID of its upload, which stays only for a warning.
+		if at := slices.IndexFunc(i.Documents, func(doc agenda.DocumentRow) bool { return string(doc.ID) == u.ID }); at >= 0 {
+			rows[at].Cells[1] = uploadCell(u)
+			continue
+		}
 		add("/upload/"+u.ID, icons.Upload, u.Name, uploadCell(u), 0)
 	}
 	for _, s := range d.submissionsOf(i.ID).AwaitingReview {
@@ -115,7 +120,7 @@ func (d *Section) MissingCell(i agenda.ItemRow) table.Cell {
 	case !d.meeting.View.CanEdit || !i.CanReadDocuments:
 	case request.Overdue:
 		return table.ChipCell(i18n.T("desk.overdue_short"), widget.ChipNegative)
-	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0:
+	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0 && i.Kind != meeting.ItemOther:
 		return table.ChipCell(i18n.T("desk.no_document"), widget.ChipWaiting)
 	}
 	return table.Cell{}

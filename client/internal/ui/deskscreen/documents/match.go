@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -109,6 +110,42 @@ func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 		}
 	}
 	return f.mostSimilarItem(rest)
+}
+
+// withoutFormalities returns a matcher for an office that does not count the opening words when it numbers its files, or nil
+// unless the words of the files' names fit that numbering better.
+func (f *fileToItemMatcher) withoutFormalities(files []admin.File) *fileToItemMatcher {
+	other, skipped, isOpening := *f, 0, true
+	other.items = slices.Clone(f.items)
+	for n, i := range other.items {
+		whole, sub, isSubItem := strings.Cut(i.Number, ".")
+		number, err := strconv.Atoi(whole)
+		if isOpening = isOpening && i.Kind == meeting.ItemOther && i.SubItemCount == 0; isOpening {
+			other.items[n].Number, skipped = "", skipped+1
+		} else if err == nil && isSubItem {
+			other.items[n].Number = strconv.Itoa(number-skipped) + "." + sub
+		} else if err == nil {
+			other.items[n].Number = strconv.Itoa(number - skipped)
+		}
+	}
+	if skipped == 0 || other.countSharedBigrams(files) <= f.countSharedBigrams(files) {
+		return nil
+	}
+	return &other
+}
+
+// countSharedBigrams returns how many bigrams the names of files share with the titles of the items that they go to.
+func (f *fileToItemMatcher) countSharedBigrams(files []admin.File) (count int) {
+	for _, file := range files {
+		item := f.itemForFile(file)
+		own, _ := countBigrams(baseName(file.Name))
+		for pair := range own {
+			if slices.ContainsFunc(f.occurrencesByBigram[pair], func(o bigramOccurrence) bool { return f.items[o.itemIndex].ID == item }) {
+				count++
+			}
+		}
+	}
+	return count
 }
 
 // itemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item

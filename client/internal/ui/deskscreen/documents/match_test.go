@@ -1,12 +1,16 @@
 package documents
 
 import (
+	"strconv"
+	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
 	"phonghop/assets/lists"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/shared/domain/meeting"
 )
@@ -96,6 +100,35 @@ func TestSplitLeadingItemNumber(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("%q: %q", name, got)
+		}
+	}
+}
+
+func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
+	var items []agenda.ItemRow
+	for n, title := range []string{"Tuyên bố lý do", "Báo cáo tình hình KT-XH tháng 12/2026", "Tờ trình dự toán ngân sách năm 2027", "Kết luận cuộc họp"} {
+		number := strconv.Itoa(n + 1)
+		items = append(items, agenda.ItemRow{ID: meeting.ItemID(number), Number: number, Title: title, Kind: meeting.ItemReport, CanReadDocuments: true})
+	}
+	items[0].Kind, items[3].Kind = meeting.ItemOther, meeting.ItemOther
+	for names, want := range map[string]string{
+		"1. Báo cáo KTXH tháng 12.docx|2. Tờ trình (scan).pdf|2. scan0001.pdf": "233",
+		"2. Báo cáo KTXH.docx|3. Tờ trình.pdf|3. Báo cáo thẩm tra.pdf":         "",
+		"1. scan0001.pdf|2. scan0002.pdf":                                      "",
+	} {
+		var files []admin.File
+		for name := range strings.SplitSeq(names, "|") {
+			files = append(files, admin.File{})
+			files[len(files)-1].Name = name
+		}
+		got := ""
+		if f := newFileToItemMatcher(items, nil).withoutFormalities(files); f != nil {
+			for _, file := range files {
+				got += string(f.itemForFile(file))
+			}
+		}
+		if got != want {
+			t.Errorf("%s: moved to %q, want %q", names, got, want)
 		}
 	}
 }

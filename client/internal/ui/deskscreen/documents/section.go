@@ -61,6 +61,9 @@ type Options struct {
 	OnSelectItem func(meeting.ItemID)
 	// OnOpenDocument opens a document in the reader. It may be nil.
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnOpenLog shows the audit records of a file. It may be nil, and is offered while MayReadLog is true.
+	OnOpenLog  func(title, hash string)
+	MayReadLog func() bool
 	// OnOpenFile opens a submission in the reader.
 	OnOpenFile func(title string, file session.DocumentRef)
 }

@@ -6,6 +6,8 @@ package editor
 import (
 	"time"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
@@ -20,8 +22,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
-
-	"fyne.io/fyne/v2"
+	"phonghop/shared/domain/roster"
 )
 
 // Options connects an Editor to the screen around it.
@@ -42,6 +43,8 @@ type Options struct {
 	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 	// OnOpenFile opens a submission in the reader.
 	OnOpenFile func(title string, file session.DocumentRef)
+	// OnOpenLog shows an auditor the records of a file. It may be nil.
+	OnOpenLog func(title, hash string)
 	// OnOpenOfficial shows one of the meeting's official documents with its next step.
 	OnOpenOfficial func(meetingID string, ref meeting.OfficialRef)
 }
@@ -71,7 +74,8 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
 		participants: participants.New(m, services.Participants)}
 	ed.documents = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, OnSelectItem: ed.showItem,
-		OnOpenDocument: options.OnOpenDocument, OnOpenFile: options.OnOpenFile})
+		OnOpenDocument: options.OnOpenDocument, OnOpenFile: options.OnOpenFile, OnOpenLog: options.OnOpenLog,
+		MayReadLog: func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) }})
 	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{Participants: ed.participants,
 		Checks: ed.checks, OnOpenOfficial: options.OnOpenOfficial})
 	ed.readiness.editor, ed.participants.OnImportPeople = ed, options.OnImportPeople

@@ -53,7 +53,7 @@ func (inv *Pages) NextStep() (step pane.Step) {
 
 func (inv *Pages) sendDueEmails() { inv.sendInvitationEmails(protocol.SendInvitations{}) }
 
-// confirmSending says what will be sent by which way, and offers to have the invitation signed and numbered first.
+// confirmSending lists the recipients by channel, and offers to have the invitation signed and numbered first.
 func (inv *Pages) confirmSending() {
 	v, c := inv.meeting.View, pane.CanvasOf(inv.host.Stack.Object())
 	if v.Phase == meeting.Draft && !v.CanPublish {

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
@@ -18,8 +20,6 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
-
-	"fyne.io/fyne/v2"
 )
 
 // sideWidth is the width of the column beside the recipients, at 100 % scale.
@@ -166,10 +166,10 @@ var chipsByDeliveryState = map[string]widget.ChipKind{protocol.EmailRefused: wid
 	"missing": widget.ChipWaiting, protocol.EmailSent: widget.ChipPositive}
 
 func (inv *Pages) deliveryCell(p protocol.Invitee) table.Cell {
-	if p.Person == "" {
+	state := inv.deliveryState(p)
+	if p.Person == "" || state == "due" && !inv.status.Value.Mail { // no e-mail is due without a mail server
 		return table.Cell{}
 	}
-	state := inv.deliveryState(p)
 	return table.ChipCell(inv.stateLabel(state), chipsByDeliveryState[state])
 }
 
@@ -203,10 +203,11 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 	case official.Submitted, official.Approved:
 		state = i18n.T("desk.invitation_in_progress")
 	}
-	buttons.Add(widget.NewButton(i18n.T("desk.invitation_view"), widget.ButtonTinted, t.openText))
+	openKey := "desk.invitation_view"
 	if t.isAvailable() && !t.isCancelled() && t.document().State != official.Issued {
-		buttons.Add(widget.NewButton(i18n.T("desk.invitation_open"), widget.ButtonTinted, t.openDocument))
+		openKey = "desk.invitation_open"
 	}
+	buttons.Add(widget.NewButton(i18n.T(openKey), widget.ButtonTinted, t.openDocument).WithIcon(icons.FileText))
 	if t.isAvailable() && t.status.IsLoaded {
 		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
@@ -223,6 +224,15 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 		}
 	}
 	status, mayMail := inv.status.Value, inv.isAvailable() && !inv.isCancelled()
+	for _, format := range [][2]string{{"reports.draft_pdf", ".pdf"}, {"reports.draft_word", ".docx"}} {
+		add(inv.host.Save != nil && inv.document().State != official.Issued, icons.Download, i18n.T(format[0]), func() {
+			inv.recordDocumentCopy()
+			inv.download(protocol.GetReport.At(inv.meeting.ID, protocol.ReportInvitation+format[1]), "")
+		})
+	}
+	add(inv.host.Save != nil && !inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {
+		inv.download(protocol.GetMeetingCalendar.At(inv.meeting.ID), i18n.T("invitation.file"))
+	})
 	add(inv.host.Save != nil, icons.Download, i18n.T("emails.phones"), inv.downloadPhoneList)
 	add(mayMail && status.Withdrawn && status.Due > 0, icons.Send, i18n.N("emails.send", status.Due), inv.confirmSending)
 	add(mayMail && !status.Withdrawn && slices.ContainsFunc(status.People, func(p protocol.Invitee) bool {

@@ -2,11 +2,13 @@ package invitations
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -83,4 +85,26 @@ func (inv *Pages) copyTextMessage(person meeting.PersonID) {
 // recordDocumentCopy records that the user took the full invitation.
 func (inv *Pages) recordDocumentCopy() {
 	inv.loadStatus(protocol.AddInvitationCopy.With(protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, inv.meeting.ID), nil)
+}
+
+// invitationFingerprint returns a string that changes whenever the status must be fetched again. The string
+// includes the connection status. The server lacks this device's edits until the server acknowledges them, so
+// the status must be fetched again at that point.
+func invitationFingerprint(v admin.MeetingEditorView) string {
+	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason}
+	for _, p := range v.People {
+		parts = append(parts, p.Participant)
+	}
+	for _, i := range v.Items {
+		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted, i.Audience)
+	}
+	return fmt.Sprintln(parts...)
+}
+
+// download saves a file on the device. An empty name means the server's.
+func (inv *Pages) download(request protocol.Request[protocol.File], name string) {
+	inv.host.Download(request, name, func(err error) {
+		inv.reloadStatus() // the server records some downloads
+		inv.meeting.ShowCommandResult(err)
+	})
 }

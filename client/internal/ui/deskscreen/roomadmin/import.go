@@ -4,15 +4,13 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -20,61 +18,97 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/protocol"
 )
+
+// pastePage turns a pasted table into people. The user can correct the preview before adding them.
+type pastePage struct {
+	*Pages
+	entry        *fynewidget.Entry
+	preview      *table.Table
+	list, footer *pane.Component // list only tracks the preview's model
+	object       fyne.CanvasObject
+	rows         []importRow
+	// The user's decisions: whom a row names, by importRow.key, and which rows they have ticked or unticked, by index.
+	choices map[string]roster.PersonID
+	ticks   map[int]bool
+}
 
 // OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
 func (rp *Pages) OpenPeopleImportPage() {
-	entry := fynewidget.NewMultiLineEntry()
-	entry.SetMinRowsVisible(6)
-	entry.Wrapping = fyne.TextWrapOff
-	list, footer := pane.NewComponent(), pane.NewComponent()
-	page := pane.Page{InitialFocus: entry}
-	choices := map[string]roster.PersonID{}
-	choose := func(row string, who roster.PersonID) {
-		choices[row] = who
-		page.Refresh()
-	}
-	refresh := func() bool {
-		rows := parseTable(entry.Text, rp.roster(), choices)
-		built := list.RebuildIfChanged(rows, func() fyne.CanvasObject { return buildImportPreview(rows, choose) })
-		built = footer.RebuildIfChanged(rows, func() fyne.CanvasObject {
-			fit := validRows(rows)
-			label := i18n.N("desk.paste_add", len(fit)-countUpdates(fit))
-			if n := countUpdates(fit); n > 0 && n == len(fit) {
-				label = i18n.N("desk.paste_reach", n)
-			}
-			add := widget.NewButton(label, widget.ButtonFilled, func() {
-				rp.host.Back()
-				rp.importPeople(fit)
-			}).WithIcon(icons.Plus)
-			add.SetEnabled(len(fit) > 0)
-			return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), add)
-		}) || built
-		if built && page.Object != nil {
-			page.Object.Refresh()
-		}
-		return true
-	}
-	entry.OnChanged = func(string) { refresh() }
-	refresh()
-	page.Refresh = refresh
-	page.Object = pane.WideLayout(i18n.T("desk.paste_people"), rp.host.Back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
-		widget.Column(4, form.NewControlLabel(i18n.T("desk.paste_label")), entry), list.Object())
-	rp.host.Stack.Push(page)
+	p := &pastePage{Pages: rp, entry: fynewidget.NewMultiLineEntry(), list: pane.NewComponent(), footer: pane.NewComponent(),
+		choices: map[string]roster.PersonID{}, ticks: map[int]bool{}}
+	p.entry.SetMinRowsVisible(4)
+	p.entry.Wrapping, p.entry.OnChanged = fyne.TextWrapOff, func(string) { clear(p.ticks); p.refresh() }
+	p.preview = table.New(section.Whole("desk.column_name", 180, 1), section.Column("desk.column_position", 180, 2),
+		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
+		section.Whole("desk.column_notes", 180, 2))
+	p.preview.OnSelectionChanged = p.readTicks
+	p.object = pane.WideLayout(i18n.T("desk.paste_people"), rp.host.Back, p.footer.Object(), section.Note(i18n.T("desk.paste_help")),
+		widget.Column(4, form.NewControlLabel(i18n.T("desk.paste_label")), p.entry), p.preview)
+	p.refresh()
+	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
-	if rows := splitCells(input.ClipboardText()); len(rows) > 1 {
-		if _, hasHeader := parseHeader(rows[0]); hasHeader {
-			entry.SetText(input.ClipboardText())
-		}
+	if copied := readSheet(input.ClipboardText()); copied.hasHeader && len(copied.rows) > 0 {
+		p.entry.SetText(input.ClipboardText())
 	}
 }
 
-// validRows returns the rows that can be imported.
-func validRows(rows []importRow) []importRow {
-	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorTranslationKey != "" })
+func (p *pastePage) isTicked(n int) bool {
+	isTicked, isDecided := p.ticks[n]
+	return p.rows[n].errorTranslationKey == "" && (isTicked || !isDecided && !p.rows[n].isDoubtful)
+}
+
+func (p *pastePage) readTicks() {
+	selected := map[string]bool{}
+	for _, id := range p.preview.Selection() {
+		selected[id] = true
+	}
+	for n, r := range p.rows {
+		if r.errorTranslationKey == "" {
+			p.ticks[n] = selected[strconv.Itoa(n)]
+		}
+	}
+	p.refresh()
+}
+
+func (p *pastePage) refresh() bool {
+	p.rows = parseTable(p.entry.Text, p.roster(), p.choices)
+	changed := p.list.RebuildIfChanged(p.rows, func() fyne.CanvasObject {
+		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) { p.choices[row] = who; p.refresh() }))
+		p.preview.Hidden = len(p.rows) == 0
+		return nil
+	})
+	var ticked []importRow
+	var ids []string
+	for n, r := range p.rows {
+		if p.isTicked(n) {
+			ticked, ids = append(ticked, r), append(ids, strconv.Itoa(n))
+		}
+	}
+	if !slices.Equal(ids, p.preview.Selection()) {
+		p.preview.SetSelection(ids...)
+	}
+	if p.footer.RebuildIfChanged([]any{ticked, len(p.rows)}, func() fyne.CanvasObject { return p.buildFooter(ticked) }) || changed {
+		p.object.Refresh()
+	}
+	return true
+}
+
+func (p *pastePage) buildFooter(ticked []importRow) fyne.CanvasObject {
+	label, skipped := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked)), ""
+	if n := countUpdates(ticked); n > 0 && n == len(ticked) {
+		label = i18n.N("desk.paste_reach", n)
+	}
+	if n := len(p.rows) - len(ticked); n > 0 {
+		skipped = i18n.T("desk.paste_skipped", i18n.FormatNumber(n))
+	}
+	add := widget.NewButton(label, widget.ButtonFilled, func() {
+		p.host.Back()
+		p.importPeople(ticked)
+	}).WithIcon(icons.Plus)
+	add.SetEnabled(len(ticked) > 0)
+	return widget.Column(4, section.Note(skipped), widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.host.Back), add))
 }
 
 // countUpdates returns the number of imported rows that describe people already on the roster.
@@ -87,33 +121,27 @@ func countUpdates(rows []importRow) (n int) {
 	return n
 }
 
-// buildImportPreview shows the rows parsed from a pasted table.
-func buildImportPreview(rows []importRow, choose func(row string, who roster.PersonID)) fyne.CanvasObject {
-	if len(rows) == 0 {
-		return nil
-	}
-	var cells []table.Row
+// previewRows shows the rows parsed from a pasted table, with what will happen to each.
+func previewRows(rows []importRow, choose func(row string, who roster.PersonID)) (out []table.Row) {
 	for n, r := range rows {
-		if n >= deskui.MaxListRows && r.errorTranslationKey != "desk.paste_choose" {
-			continue
-		}
 		note := table.Cell{}
 		switch {
 		case r.errorTranslationKey != "":
 			note = table.Cell{Text: i18n.T(r.errorTranslationKey), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
+		case r.unitOfGroup != "":
+			note = table.Cell{Text: i18n.T("desk.paste_unit"), Color: theme.SecondaryTextColor}
+		case r.isDoubtful:
+			note = table.Cell{Text: i18n.T("desk.paste_not_a_person"), Color: theme.SecondaryTextColor}
+		case r.unreadContact != "":
+			note = table.Cell{Text: i18n.T("desk.paste_contact", display.Truncate(r.unreadContact, 40)), Color: theme.NoticeColor}
 		case r.person.ID != "":
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
 		}
-		cells = append(cells, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
-			{Text: r.person.FullPosition()}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)}, withCandidates(note, r, choose)}})
+		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
+			{Text: r.person.FullPosition()}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
+			withCandidates(note, r, choose)}})
 	}
-	preview := table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 180, Stretch: 1}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
-		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, table.Column{Title: i18n.T("desk.column_contact"), Width: 200, Stretch: 1}, table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1})
-	preview.SetRows(cells)
-	if len(rows) > len(cells) {
-		return widget.Column(8, preview, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-len(cells))), widget.StyleSecondary))
-	}
-	return preview
+	return out
 }
 
 // withCandidates makes a row's note the choice between the people whom the row may name, and a new namesake.
@@ -127,186 +155,4 @@ func withCandidates(note table.Cell, r importRow, choose func(row string, who ro
 	}
 	note.Text, note.OnChoose = cmp.Or(note.Text, i18n.T("desk.paste_namesake")), func(i int) { choose(r.key, people[i].ID) }
 	return note
-}
-
-// importedPerson is a person being imported, with a generated PIN. The PIN is not used for people already on the
-// roster.
-type importedPerson struct {
-	importRow
-	pin             string
-	alreadyOnRoster bool
-	positions       []org.Position
-}
-
-// rosterImport adds people to the roster one at a time and lists their new PINs. The PINs cannot be retrieved after the
-// page is closed.
-type rosterImport struct {
-	pages         *Pages
-	people        []importedPerson
-	importedCount int
-	lastErr       error // error of importing people[importedCount]
-	pinsCopied    bool
-	slipsDone     bool  // the PIN slips were printed or saved
-	slipsErr      error // error of generating, printing or saving the PIN slips
-}
-
-// importPeople adds people with generated PINs and shows the PINs.
-func (rp *Pages) importPeople(rows []importRow) {
-	x := &rosterImport{pages: rp}
-	for _, r := range rows {
-		x.people = append(x.people, importedPerson{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
-	}
-	x.start()
-}
-
-// AddPeople adds people with their positions and generated PINs, and shows the PINs.
-func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
-	x := &rosterImport{pages: rp}
-	for _, p := range people {
-		x.people = append(x.people, importedPerson{importRow: importRow{person: p.Person, contact: p.Contact}, pin: deskui.GeneratePIN(), positions: p.Positions})
-	}
-	x.start()
-}
-
-func (x *rosterImport) start() {
-	part := pane.NewSpaceFillingComponent()
-	refresh := func() bool {
-		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)}, x.build)
-		return true
-	}
-	refresh()
-	x.pages.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
-	x.importNext()
-}
-
-func (x *rosterImport) importNext() {
-	rp := x.pages
-	if x.importedCount == len(x.people) {
-		if len(x.addedPeople()) == 0 { // there are no PINs to hand out
-			rp.host.Back()
-			rp.history.setNotice(i18n.N("desk.paste_reached", len(x.people)), nil)
-		}
-		rp.host.Refresh()
-		return
-	}
-	onResult := rp.host.Lifecycle.MainThreadCallback(func(err error) {
-		x.lastErr = err
-		if err == nil {
-			x.importedCount++
-			x.importNext()
-		}
-		rp.host.Refresh()
-	})
-	p := &x.people[x.importedCount]
-	switch {
-	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
-		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p.person, PIN: p.pin, Contact: p.contact, Positions: p.positions}, onResult)
-	case rp.contactsByPerson == nil:
-		rp.fetchContacts(func(err error) {
-			if x.lastErr = err; err == nil {
-				x.importNext()
-			}
-		})
-	default: // keep the details that the table leaves empty
-		had := rp.contactsByPerson[p.person.ID]
-		rp.saveProfile(profile{p.person, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}}, onResult)
-	}
-}
-
-// addedPeople returns the new people added so far.
-func (x *rosterImport) addedPeople() []importedPerson {
-	return slices.DeleteFunc(slices.Clone(x.people[:x.importedCount]), func(p importedPerson) bool { return p.alreadyOnRoster })
-}
-
-// isBusy reports whether the import is still running.
-func (x *rosterImport) isBusy() bool { return x.lastErr == nil && x.importedCount < len(x.people) }
-
-func (x *rosterImport) build() fyne.CanvasObject {
-	var objects []fyne.CanvasObject
-	switch {
-	case x.lastErr != nil:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.importedCount].person.Name, i18n.ErrorMessage(x.lastErr)), i18n.T("desk.paste_go_on"), func() {
-			x.lastErr = nil
-			x.importNext()
-			x.pages.host.Refresh()
-		}))
-	case x.isBusy():
-		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.importedCount, len(x.people)), widget.StyleSecondary))
-	case x.slipsErr != nil:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(x.slipsErr), "", nil))
-	case x.slipsDone:
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
-	case x.pinsCopied:
-		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("desk.copied"), "", nil))
-	}
-	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
-	for _, p := range x.addedPeople() {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinWithDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: p.person.FullPosition(), Compact: true}, nil))
-	}
-	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonTinted, func() {
-		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
-		x.pinsCopied = true
-		x.pages.host.Refresh()
-	}).WithIcon(icons.Copy)
-	list.SetEnabled(len(x.addedPeople()) > 0)
-	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
-	done.SetEnabled(!x.isBusy())
-	buttons := append(x.slipButton(), list, done)
-	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.NewWrappingRow(theme.Gap, buttons...), deskui.CardsInTwoColumns(objects...)...)
-}
-
-// slipButton returns the button that prints the PIN slips, or saves them on a device that cannot print. It returns
-// nothing if the device can do neither.
-func (x *rosterImport) slipButton() []fyne.CanvasObject {
-	label, icon, output := i18n.T("pins.print"), icons.FileText, x.pages.host.Print
-	if output == nil {
-		label, icon, output = i18n.T("pins.save"), icons.Download, x.pages.host.Save
-	}
-	if output == nil {
-		return nil
-	}
-	button := widget.NewButton(label, widget.ButtonTinted, func() { x.outputSlips(output) }).WithIcon(icon)
-	button.SetEnabled(!x.isBusy() && len(x.addedPeople()) > 0)
-	return []fyne.CanvasObject{button}
-}
-
-// outputSlips has the server generate the slips for the new PINs, and passes the file to output.
-func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done func(error))) {
-	host := x.pages.host
-	batch := admin.BulkPINChangeProgress{DoneCount: len(x.addedPeople())}
-	for _, p := range x.addedPeople() {
-		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.person.ID), PIN: p.pin})
-	}
-	done := host.Lifecycle.MainThreadCallback(func(err error) {
-		x.slipsDone, x.slipsErr = x.slipsDone || err == nil, err
-		host.Refresh()
-	})
-	x.pages.services.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {
-		if result.HandoutPDF == nil {
-			done(device.NewError(result.ErrorCode))
-			return
-		}
-		host.Lifecycle.RunOnMainThread(func() { output(i18n.T("pins.file"), result.HandoutPDF, done) })
-	})
-}
-
-// namesAndPINsAsText returns the imported names and their PINs as tab-separated text. Each PIN contains a space, so
-// that a spreadsheet does not treat the PIN as a number and drop its leading zeros.
-func (x *rosterImport) namesAndPINsAsText() string {
-	var b strings.Builder
-	for _, p := range x.addedPeople() {
-		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
-	}
-	return b.String()
-}
-
-// closePage closes the page, asking first if it shows PINs that were not copied, printed or saved.
-func (x *rosterImport) closePage() {
-	switch {
-	case x.isBusy():
-	case x.pinsCopied || x.slipsDone || len(x.addedPeople()) == 0:
-		x.pages.host.Back()
-	default:
-		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), HelpText: i18n.T("desk.pin_once"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.no")}, func() { x.pages.host.Back() })
-	}
 }

@@ -2,6 +2,7 @@ package roomadmin
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -26,6 +27,10 @@ const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị M
 const tableWithContacts = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
 	"Lê Thu Hà\tGiám đốc\tSở Tài chính\tha.le@hailam.gov.vn\t\nĐỗ Văn Hưng\tGiám đốc\tSở Xây dựng\nĐặng Văn Ước\tChuyên viên\t\tuoc@\n"
 
+func validRows(rows []importRow) []importRow {
+	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorTranslationKey != "" })
+}
+
 func pasteSampleTable(b harness) { findPasteField(b).SetText(sampleTable) }
 
 func findPasteField(b harness) *fynewidget.Entry {
@@ -41,7 +46,7 @@ func TestParseTable(t *testing.T) {
 	show := func(rows []importRow) string {
 		var out []string
 		for _, r := range rows {
-			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")))
+			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")+map[bool]string{true: "not_a_person"}[r.isDoubtful]))
 		}
 		return strings.Join(out, "; ")
 	}
@@ -59,25 +64,38 @@ func TestParseTable(t *testing.T) {
 		"\"Mai\tx\nAn":                               "\"Mai|x||30|; An|||40|",
 		"An\t\t\t-5\nBa\t\t\t9999999\nCa\t\t\tmười":  "An|||30|; Ba|||40|; Ca|||50|",
 		"\t\t\t\n \t": "",
+		"Tên\tChức vụ\tĐơn vị\nTRẦN VĂN MINH\tx\tVăn phòng\nH'LAN NIÊ\t-nt-\tnt": "Trần Văn Minh|x|Văn phòng|30|; H'Lan Niê|x|Văn phòng|40|",
+		// Title rows, numbered columns, groups whose numbers restart, and a total.
+		"ỦY BAN NHÂN DÂN\t\t\nDANH SÁCH CÁN BỘ\t\t\n\t\t\nSố TT\tHọ và tên cán bộ\tChức vụ hiện nay\n(1)\t(2)\t(3)\nI\tLãnh đạo\t\n1\tVũ An\tChủ tịch\n" +
+			"2\tVũ Ba\t\n3\tVũ Ca\tx\n\tII. Văn phòng\t\n1\tVũ Da\ty\n2\tVũ Ga\tz\n\tTổng cộng: 5 người\t\n": "Lãnh đạo|||30|not_a_person; Vũ An|Chủ tịch||40|; Vũ Ba|||50|; " +
+			"Vũ Ca|x||60|; II. Văn phòng|||70|not_a_person; Vũ Da|y|Văn phòng|80|; Vũ Ga|z|Văn phòng|90|; Tổng cộng: 5 người|||100|not_a_person",
+		"TT\tHọ đệm\tTên\tChức vụ Đảng\tChức vụ chính quyền\n1.\tVũ Thị\tMai\tBí thư\tChủ tịch": "Vũ Thị Mai|Chủ tịch||1|",
+		"Họ và tên\t\tPhòng/ban\nVũ Thị\tMai\tKinh tế\nVũ An\t\t":                               "Vũ Thị Mai||Kinh tế|30|; Vũ An|||40|",
 	} {
 		if got := show(parseTable(pasted, admin.PeopleView{People: known}, nil)); got != want {
 			t.Errorf("%q:\n%s, want\n%s", pasted, got, want)
 		}
 	}
 	for pasted, want := range map[string]roster.Contact{
-		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn": {Mail: "an@hailam.vn", Phone: "0912345678"},
-		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                      {Mail: "an@hailam.vn", Phone: "0912345678"},
-		"An\tx\ty\t5\tghi chú":                                         {},
+		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn":                          {Mail: "an@hailam.vn", Phone: "0912345678"},
+		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                                               {Mail: "an@hailam.vn", Phone: "0912345678"},
+		"Họ tên\tSĐT liên hệ\tEmail công vụ\nAn\t0912345678 / 0243825\tan@hailam.vn; an@nha.vn": {Mail: "an@hailam.vn", Phone: "0912345678"},
+		"Họ tên\tĐT\tEmail\nAn\t'0912345678\tchưa có":                                           {Phone: "0912345678"},
+		"An\tx\ty\t5\tghi chú": {},
 	} {
 		if rows := parseTable(pasted, admin.PeopleView{People: known}, nil); len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
-	if rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil); rows[0].errorTranslationKey != "desk.paste_contact" {
+	if rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil); rows[0].errorTranslationKey != "" || rows[0].unreadContact != "an@" {
 		t.Errorf("an invalid address gives %+v", rows)
 	}
-	if rows := parseTable(strings.Repeat("An\n", 1000), admin.PeopleView{}, nil); len(rows) != maxPastedRows {
-		t.Errorf("%d people", len(rows))
+	var long strings.Builder
+	for n := range maxPastedRows + 1 {
+		fmt.Fprintf(&long, "An %d\n", n)
+	}
+	if rows := parseTable(long.String(), admin.PeopleView{}, nil); len(validRows(rows)) != maxPastedRows || rows[maxPastedRows].errorTranslationKey != "desk.paste_later" {
+		t.Errorf("%d of %d people are added", len(validRows(rows)), len(rows))
 	}
 	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), admin.PeopleView{}, nil); len(rows) != 1 || rows[0].errorTranslationKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
@@ -202,4 +220,38 @@ func TestPastedNamesakeWaitsForAChoice(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestTicksDecideWhoIsAdded(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenPeopleImportPage()
+		findPasteField(b).SetText("TT\tHọ tên\n\tI. Lãnh đạo\n1\tVũ An\n2\tVũ Ba\n3\tVũ Ca\n4\tVũ Da\n\tVũ Ga")
+		if !b.ShowsText(i18n.N("desk.paste_add", 4)) || !b.ShowsText(i18n.T("desk.paste_skipped", 2)) {
+			t.Error("the rows without a number are ticked")
+		}
+		if b.TickRows("Vũ Ga"); !b.ShowsText(i18n.N("desk.paste_add", 5)) {
+			t.Error("a tick is ignored")
+		}
+		preview, id := b.FindRow("Vũ An")
+		preview.SetSelection(id)
+		if preview.OnSelectionChanged(); !b.ShowsText(i18n.N("desk.paste_add", 1)) {
+			t.Error("unticked rows are added")
+		}
+	})
+}
+
+func TestGroupHeadingsGiveTheUnit(t *testing.T) {
+	const pasted = "TT\tHọ và tên\tChức vụ\nI\tLÃNH ĐẠO UBND\n1\tVũ An\tChủ tịch\nII\tVĂN PHÒNG HĐND VÀ UBND\n1\tVũ Ba\tVăn thư\n" +
+		"III. PHÒNG VĂN HÓA - XÃ HỘI\t\t\n1\tVũ Ca\tTrưởng phòng\n2\tBan Văn Da\tChuyên viên\n4\tCông an xã\n1\tVũ Ga\tTrưởng Công an\n" +
+		"V\tKhối đoàn thể\n1\tVũ Ha\tBí thư Đoàn"
+	var got []string
+	for _, r := range parseTable(pasted, admin.PeopleView{}, nil) {
+		if !r.isDoubtful {
+			got = append(got, r.person.Name+"|"+r.person.Unit)
+		}
+	}
+	want := []string{"Vũ An|", "Vũ Ba|Văn phòng HĐND và UBND", "Vũ Ca|Phòng Văn hóa - Xã hội", "Ban Văn Da|Phòng Văn hóa - Xã hội", "Vũ Ga|Công an xã", "Vũ Ha|"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q", got)
+	}
 }

@@ -42,7 +42,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 func TestAdmissionCodeIsShown(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openPerson("ha")
-		b.PressButton(i18n.T("desk.admit"))
+		b.TapCard(i18n.T("desk.admit"))
 		b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](nil)
 		synctest.Wait()
 		if !b.ShowsText(deskui.FormatPIN("480263917")) {

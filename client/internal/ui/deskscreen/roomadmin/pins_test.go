@@ -78,12 +78,15 @@ func TestPINIsNotStoredInDraft(t *testing.T) {
 	})
 }
 
-// Resetting a forgotten PIN takes one tap.
+// A new PIN signs the person's devices out, so a stray click must not set one.
 func TestResetPIN(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showRoster(b)
 		b.TapCard("Lê Thu Hà")
-		b.PressButton(i18n.T("desk.new_pin"))
+		if b.TapCard(i18n.T("desk.new_pin")); len(b.Fake.RecordedCalls) > 0 {
+			t.Fatal("the PIN was replaced without a confirmation")
+		}
+		b.PressButton(i18n.T("pins.give"))
 		var pin string
 		if _, err := fmt.Sscanf(b.Fake.RecordedCalls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPINLength {
 			t.Fatalf("calls = %q", b.Fake.RecordedCalls)
@@ -93,7 +96,8 @@ func TestResetPIN(t *testing.T) {
 			t.Error("the PIN is not shown")
 		}
 		b.PressButton(i18n.T("common.done"))
-		b.PressButton(i18n.T("desk.new_pin"))
+		b.TapCard(i18n.T("desk.new_pin"))
+		b.PressButton(i18n.T("pins.give"))
 		b.Fake.PendingCallbacks[1](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")

@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,52 +22,61 @@ import (
 // openPerson shows the details and actions of a person on the roster.
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
+	onResult := func(then func()) func(error) {
+		return rp.host.Lifecycle.MainThreadCallback(func(err error) {
+			failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
+				if err == nil {
+					return nil
+				}
+				return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
+			})
+			if err == nil {
+				then()
+			}
+			rp.host.Stack.Object().Refresh()
+			rp.host.Refresh()
+		})
+	}
 	rp.fetchContacts(func(error) {})
 	rp.pushPanel(func() (any, bool) {
 		p, ok := rp.roster().Person(id)
 		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id]}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
-		onResult := func(then func()) func(error) {
-			return rp.host.Lifecycle.MainThreadCallback(func(err error) {
-				failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
-					if err == nil {
-						return nil
-					}
-					return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
-				})
-				if err == nil {
-					then()
-				}
-				rp.host.Stack.Object().Refresh()
-				rp.host.Refresh()
+		contact, locked := rp.contactsByPerson[id], rp.roster().Locked[id]
+		lock := deskui.LockButton(rp.host, p.Name, locked, func() {
+			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
+		})
+		remove := widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
+			ask := widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"),
+				YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+			rp.host.Confirm(ask, func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) })
+		}).WithIcon(icons.Trash2)
+		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
+		return pane.FormLayout(p.Name, rp.host.Back, widget.DialogButtons(edit), failure.Object(),
+			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", contact.Mail, "emails.phone", contact.Phone),
+			section.Heading(i18n.T("accounts.title")), rp.signInActions(p, onResult), section.Row(lock, remove))
+	})
+}
+
+// signInActions lists the remedies for a person who cannot sign in, or has lost a device.
+func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) func(error)) fyne.CanvasObject {
+	row := func(icon icons.Name, key, help string, run func()) fyne.CanvasObject {
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(key), Subtitle: help}, run)
+	}
+	return widget.Column(0,
+		row(icons.KeyRound, "desk.new_pin", i18n.T("desk.new_pin_help"), func() {
+			deskui.ConfirmNewPIN(rp.host, func(pin string) {
+				rp.services.RoomAdmin.SetPIN(p.ID, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 			})
-		}
-		remove := func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) }
-		locked := rp.roster().Locked[id]
-		reset := func() {
-			pin := deskui.GeneratePIN()
-			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
-		}
-		admit := func() {
-			pane.Fetch(rp.host, protocol.IssueAdmissionCode.At(string(id)), func(a protocol.SignInUnblockCode, err error) {
+		}),
+		row(icons.Pencil, "desk.choose_pin", "", func() { rp.openPINForm(p) }),
+		row(icons.UserCheck, "desk.admit", i18n.T("desk.admit_help"), func() {
+			pane.Fetch(rp.host, protocol.IssueAdmissionCode.At(string(p.ID)), func(a protocol.SignInUnblockCode, err error) {
 				onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err)
 			})
-		}
-		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", p.FullPosition(), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
-			failure.Object(),
-			widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.new_pin"), widget.ButtonTinted, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("desk.choose_pin"), widget.ButtonTinted, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(i18n.T("desk.admit"), widget.ButtonTinted, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("lost.title"), widget.ButtonTinted, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
-			deskui.LockButton(rp.host, p.Name, locked, func() {
-				rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
-			}),
-			widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
-				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, remove)
-			}).WithIcon(icons.Trash2))
-	})
+		}),
+		row(icons.Lock, "lost.title", "", func() { rp.openLostDevice(p.ID) }))
 }
 
 // personFields holds the form fields of a person on the roster.

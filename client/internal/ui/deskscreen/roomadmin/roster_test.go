@@ -153,7 +153,7 @@ func TestEditRosterPerson(t *testing.T) {
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.PressButton(i18n.T("desk.choose_pin"))
+		b.TapCard(i18n.T("desk.choose_pin"))
 		b.TextFieldAt(0).SetText("730 281")
 		b.PressButton(i18n.T("common.save"))
 		b.TextFieldAt(0).SetText("730281")

@@ -13,4 +13,4 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	return New(host, Services{Agenda: f, RoomAdmin: f}), host
 })
 
-func showRoster(b harness) { b.UI.Roster().Push(b.Host, i18n.T("desk.roster")) }
+func showRoster(b harness) { b.UI.Roster().Push(b.Host, i18n.T("units.staff")) }

@@ -214,15 +214,15 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 	h, title := s.host, deviceName(d)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
-		out = append(out, widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {
+		out = append(out, section.Row(widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("server_status.sign_out_ask", title), HelpText: i18n.T("server_status.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
-		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
+		}).WithIcon(icons.LogOut)), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
 	}
-	return append(out, widget.NewButton(i18n.T("server_status.lose"), widget.ButtonDestructive, func() {
+	return append(out, section.Row(widget.NewButton(i18n.T("server_status.lose"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() { h.Send(protocol.ReportDeviceLost.At(d.Person, d.ID).Call, s.onDeviceAction) })
-	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
+	}).WithIcon(icons.Trash2)), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
 // onDeviceAction reloads the device list after an action on a device. It treats a "not found" error as success, because

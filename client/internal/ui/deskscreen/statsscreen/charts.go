@@ -38,7 +38,7 @@ func panel(objects ...fyne.CanvasObject) fyne.CanvasObject {
 	return widget.NewTightPanel(widget.WithPadding(14, 10, widget.Column(2, objects...)))
 }
 
-// tiles returns the four main figures. A note says what a figure leaves out, or why there is none.
+// tiles returns the four main figures. A note gives a figure's exclusions, or the reason that it is unknown.
 func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 	tile := func(value, label, note string) fyne.CanvasObject {
 		return panel(widget.NewText(value, widget.StyleTitle), widget.NewText(i18n.Join("\n", label, note), widget.StyleSecondary))
@@ -89,7 +89,7 @@ func scopeKey(f *protocol.Statistics) string {
 	return "stats.own_meetings"
 }
 
-// exclusions says what the figures leave out, or returns "".
+// exclusions describes the data that the figures omit, or returns "".
 func exclusions(f *protocol.Statistics) string {
 	return i18n.Join(" ", countNote("stats.unfinished", f.Unfinished), countNote("stats.cancelled", f.Cancelled),
 		countNote("stats.restricted", f.RestrictedItems))

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openOfficeExport explains the export, and shows the requests for a second person's approval.
-func (s *Screen) openOfficeExport() {
+// OpenOfficeExport explains the export, and shows the requests for a second person's approval.
+func (s *Screen) OpenOfficeExport() {
 	s.approvals.Load(s.host, protocol.ListExportApprovals.At(), nil)
 	s.host.PushPanel(func() (any, bool) { return s.approvals.Revision, true }, s.buildApprovals)
 }

@@ -173,9 +173,9 @@ func (s *Screen) menu() []widget.MenuItem {
 		})
 	}}}
 	if me := s.callbacks.CurrentUser(); me.IsSecretary() && s.callbacks.OpenOfficeExport != nil {
-		items = append(items, widget.MenuItem{Icon: icons.Download, Label: i18n.T("export.whole_office"), Run: s.openOfficeExport})
+		items = append(items, widget.MenuItem{Icon: icons.Download, Label: i18n.T("export.whole_office"), Run: s.OpenOfficeExport})
 	} else if me.Has(roster.Leader) {
-		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.openOfficeExport})
+		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.OpenOfficeExport})
 	}
 	return items
 }

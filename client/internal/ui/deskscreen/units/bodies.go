@@ -41,7 +41,7 @@ func (up *Pages) listBodies() section.Listing {
 		count := CountMembers(v.Room, b.ID, v.Me.Today)
 		members := table.Cell{Text: i18n.N("bodies.members", count)}
 		if count < 2 && !b.Dissolved {
-			members = table.Cell{Text: i18n.T("bodies.add_members"), Icon: icons.Plus, Color: theme.AccentColor}
+			members = table.Cell{Text: i18n.T("bodies.add_members"), Icon: icons.Plus, Color: theme.AccentColor, OnPress: func() { up.AddMembers(b.ID) }}
 		}
 		var rules []string
 		for _, id := range b.Rules {
@@ -67,8 +67,8 @@ func (up *Pages) changeBody(id org.BodyID, edit func(*org.Body)) org.Change {
 }
 
 // openBody shows a body with its members by precedence. Memberships that have ended come last.
-func (up *Pages) openBody(id org.BodyID) {
-	up.push(func(s org.State) bool { return s.Bodies[id].ID != "" }, func(p *page, v admin.OrgView) fyne.CanvasObject {
+func (up *Pages) openBody(id org.BodyID) *page {
+	return up.push(func(s org.State) bool { return s.Bodies[id].ID != "" }, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		b := v.Room.Org.Bodies[id]
 		rank := func(m org.Membership) int {
 			if m.EndedBefore(v.Me.Today) {
@@ -88,6 +88,9 @@ func (up *Pages) openBody(id org.BodyID) {
 	})
 }
 
+// AddMembers opens the picker of new members over a body's page.
+func (up *Pages) AddMembers(id org.BodyID) { up.openBody(id).addMembers(up.service.Org(), id) }
+
 // addMembers adds the chosen people as ordinary members from today. It offers those whose memberships all have an end.
 func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
 	held := map[meeting.PersonID][]org.Membership{}
@@ -97,7 +100,7 @@ func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
 	offer := func(person meeting.PersonID) bool {
 		return !slices.ContainsFunc(held[person], func(m org.Membership) bool { return m.Until == "" })
 	}
-	deskui.PickPeople(p.host, i18n.T("bodies.add_members"), v.Room, offer, nil, func(people []meeting.PersonID) {
+	deskui.PickPeople(p.host, i18n.T("bodies.add_members_of", v.Room.Org.Bodies[id].Name), v.Room, offer, nil, func(people []meeting.PersonID) {
 		p.service.ChangeOrg(p.changeBody(id, func(b *org.Body) {
 			for _, person := range people {
 				next := org.Membership{Person: person, Period: org.Period{From: v.Me.Today}}

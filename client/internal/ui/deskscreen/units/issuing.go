@@ -2,12 +2,14 @@ package units
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/section"
@@ -18,9 +20,11 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
 )
 
 // OpenIssuing opens the defaults that serve the meetings of a body, or the first setup if it is still to be done.
@@ -91,6 +95,25 @@ func (up *Pages) listDefaults() section.Listing {
 	return l
 }
 
+// setupSigners are the people whom the setup asks for. title matches their position, in lower case without accents.
+var setupSigners = []struct {
+	labelKey string
+	title    *regexp.Regexp
+}{
+	{"setup.chairman", regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (ubnd|uy ban nhan dan)`)},
+	{"setup.council_chairman", regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (hdnd|hoi dong nhan dan)`)},
+	{"setup.head_of_office", regexp.MustCompile(`(^|[,;-] ?)chanh (van phong|vp)`)},
+}
+
+// onlyHolder returns the person with a title, or "" unless there is exactly one. It only fills in a form that a person confirms.
+func onlyHolder(people []device.PersonRow, title *regexp.Regexp) meeting.PersonID {
+	holders := slices.DeleteFunc(slices.Clone(people), func(p device.PersonRow) bool { return !title.MatchString(text.LowerWithoutAccents(p.FullPosition())) })
+	if len(holders) != 1 {
+		return ""
+	}
+	return holders[0].ID
+}
+
 // OpenSetup asks for the answers from which the office is proposed.
 func (up *Pages) OpenSetup() {
 	v, f := up.service.Org(), form.New(up.host, "office")
@@ -101,8 +124,8 @@ func (up *Pages) OpenSetup() {
 	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.help"), widget.StyleSecondary), level.Field, place.Field}
 	var signers []*deskui.PersonDropDown
-	for _, key := range []string{"setup.chairman", "setup.council_chairman", "setup.head_of_office"} {
-		d := deskui.NewPersonDropDown(i18n.T(key), i18n.T("units.not_chosen"), v.People(), "")
+	for _, signer := range setupSigners {
+		d := deskui.NewPersonDropDown(i18n.T(signer.labelKey), i18n.T("units.not_chosen"), v.People(), onlyHolder(v.People(), signer.title))
 		signers, objects = append(signers, d), append(objects, d.Field)
 	}
 	f.Save = func() error {
@@ -127,22 +150,20 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		change, room := office.Propose(v.Room.Org), v.Room
 		room.Org = org.Apply(room.Org, change)
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), form.NewControlLabel(i18n.T("letterhead.title"))}
-		warnIf := func(condition bool, key string) {
-			if condition {
-				objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, i18n.T(key), "", nil)))
-			}
-		}
-		warnIf(office.Chairman == "" || office.CouncilChairman == "" || office.HeadOfOffice == "", "setup.lacks_signers")
-		warnIf(len(v.Room.Org.IssuingBody("").Documents) > 0, "setup.replaces")
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), section.Heading(i18n.T("letterhead.title"))}
+		objects = append(proposalWarnings(office, v.Room.Org), objects...)
 		for _, u := range change.Units {
-			objects = append(objects, widget.NewText(u.Name, widget.StyleStrong), widget.NewText(letterheadText(u.Letterhead), widget.StyleSecondary))
+			details := letterheadText(u.Letterhead)
+			if old := v.Room.Org.Units[u.ID].Name; old != "" && old != u.Name {
+				details += "\n" + i18n.T("setup.renames", old)
+			}
+			objects = append(objects, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: details}, nil))
 		}
 		for _, b := range change.Bodies {
-			objects = append(objects, widget.NewText(b.Name, widget.StyleHeading))
+			objects = append(objects, section.Heading(b.Name))
 			for _, kind := range official.AllKinds() {
-				objects = append(objects, widget.NewText(kind.Title(), widget.StyleStrong),
-					widget.NewText(issuingform.Summary(room, b.Documents[org.DocumentKind(kind)]), widget.StyleSecondary))
+				summary := issuingform.Summary(room, b.Documents[org.DocumentKind(kind)])
+				objects = append(objects, widget.NewCard(widget.CardData{Title: kind.Title(), Subtitle: summary}, nil))
 			}
 		}
 		confirm := widget.NewButton(i18n.T("setup.confirm"), widget.ButtonFilled, func() {
@@ -153,8 +174,24 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 				}
 			}))
 		})
-		return p.layout(i18n.T("setup.title"), up.host.Back, widget.NewWrappingRow(theme.Gap, confirm), objects...)
+		return p.layout(i18n.T("setup.title"), up.host.Back, widget.DialogButtons(confirm), objects...)
 	})
+}
+
+func proposalWarnings(office official.Office, before org.State) (out []fyne.CanvasObject) {
+	if len(before.IssuingBody("").Documents) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("setup.replaces"), "", nil))
+	}
+	var missing []string
+	for i, person := range []org.PersonID{office.Chairman, office.CouncilChairman, office.HeadOfOffice} {
+		if person == "" {
+			missing = append(missing, i18n.T(setupSigners[i].labelKey))
+		}
+	}
+	if len(missing) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("setup.lacks_signers", strings.Join(missing, ", ")), "", nil))
+	}
+	return out
 }
 
 func letterheadText(l org.Letterhead) string {

@@ -4,9 +4,11 @@ import (
 	"maps"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 )
@@ -99,8 +101,18 @@ func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
 		b.PressButton(i18n.T("setup.again"))
 		b.TextFieldAt(0).SetText("Tân Minh")
 		b.PressButton(i18n.T("setup.propose"))
-		if !b.ShowsText(i18n.T("setup.replaces")) || !b.ShowsText(i18n.T("setup.lacks_signers")) {
+		if !b.ShowsText(i18n.T("setup.replaces")) || !b.ShowsText(i18n.T("setup.council_chairman")+", "+i18n.T("setup.head_of_office")) {
 			t.Error("a warning is missing")
 		}
 	})
+}
+
+func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
+	people := []device.PersonRow{{ID: "vice", Position: "Phó Chủ tịch UBND xã"}, {ID: "head", Position: "Phó Bí thư, Chủ tịch", Unit: "UBND xã"},
+		{ID: "deputy", Position: "Phó Chánh Văn phòng"}, {ID: "a", Position: "Chủ tịch HĐND"}, {ID: "b", Position: "CT HĐND xã"}}
+	for i, want := range []meeting.PersonID{"head", "", ""} {
+		if got := onlyHolder(people, setupSigners[i].title); got != want {
+			t.Errorf("%s: %q, want %q", setupSigners[i].labelKey, got, want)
+		}
+	}
 }

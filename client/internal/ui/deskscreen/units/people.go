@@ -201,8 +201,7 @@ func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.Person
 			up.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, f.BeginRequest(nil))
 		}),
 		section.Button("desk.new_pin", icons.KeyRound, func() {
-			up.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", 1), HelpText: i18n.T("desk.new_pin_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel")}, func() {
-				pin := deskui.GeneratePIN()
+			deskui.ConfirmNewPIN(up.host, func(pin string) {
 				up.service.SetPIN(id, "", pin, f.BeginRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
 			})
 		}))

@@ -67,8 +67,8 @@ type page struct {
 }
 
 // push opens a side panel that stays open as long as exists is true. exists may be nil.
-func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) {
-	up.pushWith(up.host.PushPanel, exists, build)
+func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+	return up.pushWith(up.host.PushPanel, exists, build)
 }
 
 // pushWide opens a page that takes the whole width.
@@ -76,10 +76,11 @@ func (up *Pages) pushWide(build func(*page, admin.OrgView) fyne.CanvasObject) {
 	up.pushWith(up.host.Push, nil, build)
 }
 
-func (up *Pages) pushWith(push func(func() (any, bool), func() fyne.CanvasObject), exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) {
+func (up *Pages) pushWith(push func(func() (any, bool), func() fyne.CanvasObject), exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
 	p := &page{Pages: up}
 	push(func() (any, bool) { return p.model(), exists == nil || exists(up.service.Org().Room.Org) },
 		func() fyne.CanvasObject { return build(p, up.service.Org()) })
+	return p
 }
 
 func (p *page) model() any { return []any{p.service.Org(), p.errorCode, p.version} }

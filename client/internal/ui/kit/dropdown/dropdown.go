@@ -124,9 +124,10 @@ func (d *DropDown) CreateRenderer() fyne.WidgetRenderer {
 		value.SetStyle(style)
 		value.SetText(d.Text())
 		arrow.Set(icons.ChevronDown, theme.SecondaryTextColor)
-		render.StyleRect(box, theme.CardBackground, theme.BorderColor, 1.5, 10)
+		stroke, radius := theme.FieldOutline()
+		render.StyleRect(box, theme.CardBackground, theme.BorderColor, stroke, radius)
 		if d.HasFocus {
-			render.StyleRect(box, theme.CardBackground, theme.AccentColor, 3, 10)
+			render.StyleRect(box, theme.CardBackground, theme.AccentColor, 2*stroke, radius)
 		}
 	}
 	minSize := func() fyne.Size {

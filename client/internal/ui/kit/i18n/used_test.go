@@ -16,7 +16,7 @@ import (
 var dynamicKeyPrefixes = []string{
 	"audit.did.", "service.kind.", "service.state.", "export.warning.", "floor.kind.", "help.", "emails.kind.", "emails.why.", "lists.", "server_status.system.", "mail.failure.", "reports.kind.", "refusal.", "rules.share.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "fyne.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
-	"audit.role.", "audit.presence.",
+	"audit.role.", "audit.presence.", "audit.setting.",
 	"units.error.",
 	"setup.level.",
 	"account_list.column.", "account_list.kind.",

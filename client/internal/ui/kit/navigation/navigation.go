@@ -77,6 +77,8 @@ type Model struct {
 	Entries []Entry
 	// Account is at the end of a rail or a sidebar, and in the menu of a bottom bar.
 	Account Entry
+	// Help is above Account in a sidebar.
+	Help Entry
 }
 
 // New builds the navigation. open gets the ID of a pressed entry. Entries that do not fit are in a menu on c.
@@ -98,8 +100,20 @@ func New(m Model, c fyne.Canvas, open func(id string)) fyne.CanvasObject {
 		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
 	}
 	top := widget.Column(0, m.buildBrand(NewMark(m.Emblem)), widget.Column(gap, items...))
-	all := widget.NewTopMiddleBottomLayout(nil, top, newItem(m.Account, m.Form, func() { open(m.Account.ID) }))
+	bottom := widget.Column(gap)
+	for _, e := range m.lastEntries() {
+		bottom.Add(newItem(e, m.Form, func() { open(e.ID) }))
+	}
+	all := widget.NewTopMiddleBottomLayout(nil, top, bottom)
 	return widget.NewBar(widget.WithPadding(margin, margin, all)).WithColors(theme.NavigationBackground, "")
+}
+
+// lastEntries returns those at the end of a rail or a sidebar.
+func (m Model) lastEntries() []Entry {
+	if m.Form == Sidebar && m.Help.ID != "" {
+		return []Entry{m.Help, m.Account}
+	}
+	return []Entry{m.Account}
 }
 
 // buildBrand returns the mark, and in a sidebar the name of the office.
@@ -129,7 +143,10 @@ func (m Model) split() (shown, rest []Entry) {
 		return newItem(e, m.Form, nil).HeightFor(m.Form.Thickness()-theme.Scaled(2*margin)) + theme.Scaled(gap)
 	}
 	margins := theme.Scaled(2 * margin)
-	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewMark(nil)), m.Form.Thickness()-margins) - height(m.Account)
+	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewMark(nil)), m.Form.Thickness()-margins)
+	for _, e := range m.lastEntries() {
+		free -= height(e)
+	}
 	for i, e := range m.Entries {
 		if free -= height(e); free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
 			return m.Entries[:i], m.Entries[i:]

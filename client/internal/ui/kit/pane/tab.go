@@ -29,7 +29,7 @@ func (t modelTab) Refresh() { t.RebuildIfChanged(t.model(), t.build) }
 // Step is what the one filled button of a page offers. The zero value is no step.
 type Step struct {
 	Label string
-	// Missing says what is still missing, and is shown beside the button. It may be empty.
+	// Missing describes the unmet conditions, and is shown beside the button. It may be empty.
 	Missing string
 	// Run is nil while the step waits for somebody else.
 	Run func()

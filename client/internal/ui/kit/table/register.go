@@ -37,6 +37,7 @@ type Register struct {
 	language i18n.Language
 	count    *widget.Text
 	actions  *fyne.Container
+	toolbar  fyne.CanvasObject
 	controls *pane.Component
 	below    *fyne.Container // what an empty table shows
 	scroll   *widget.Scroll
@@ -51,6 +52,7 @@ func NewRegister() *Register {
 	r.Table.IsSortable = true
 	r.Table.SetParentScroll(r.scroll)
 	top := widget.WithPadding(cellPadding, 8, widget.Row(theme.Gap, 0, r.controls.Object(), r.count, r.actions))
+	r.toolbar = top
 	r.content = container.NewStack(widget.NewBar(widget.NewTopMiddleBottomLayout(top, r.scroll, nil)))
 	return r
 }
@@ -116,7 +118,8 @@ func (r *Register) update() {
 	options := r.filterOptions()
 	r.controls.RebuildIfChanged([]any{options, maps.Clone(r.filters)}, func() fyne.CanvasObject { return r.buildControls(options) })
 	r.below.Objects, r.Table.Hidden = nil, len(r.rows) == 0 && r.Empty != nil
-	if r.Table.Hidden {
+	if r.toolbar.Show(); r.Table.Hidden {
+		r.toolbar.Hide()
 		r.below.Add(r.Empty())
 	} else if len(shown) == 0 && len(r.rows) > 0 {
 		r.below.Add(widget.EmptyState(icons.Search, i18n.T("table.no_match"), "", widget.NewButton(i18n.T("table.show_all"), widget.ButtonTinted, r.showAll)))

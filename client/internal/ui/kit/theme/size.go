@@ -48,7 +48,7 @@ const mouseFactor = 14.0 / 17
 
 var mouseSizes = map[fyne.ThemeSizeName]float32{
 	Title: 22, HeadingTextSize: 18, CardTitleTextSize: 16, BodyTextSize: 14, SecondaryTextSize: 13, SmallTextSize: 12,
-	controlSizeName: 32, fynetheme.SizeNameInnerPadding: 8,
+	controlSizeName: 32, fynetheme.SizeNameInnerPadding: 8, fynetheme.SizeNameInputBorder: 1, fynetheme.SizeNameInputRadius: 6,
 }
 
 var fixedSizes = map[fyne.ThemeSizeName]float32{
@@ -82,6 +82,14 @@ func ControlSize() float32 { return cmp.Or(Size(controlSizeName), MinTouchTarget
 
 // ScaledControl is like Scaled for the height of a control, which depends more on the density than other lengths do.
 func ScaledControl(v float32) float32 { return v * ControlSize() / MinTouchTarget }
+
+// FieldOutline returns the stroke width and the unscaled corner radius of a control that looks like a text field.
+func FieldOutline() (stroke, radius float32) {
+	if HasMouseDensity() {
+		return 1, SmallCornerRadius
+	}
+	return 1.5, 10
+}
 
 // HasMouseDensity reports whether the theme has the smaller controls and text for a mouse.
 func HasMouseDensity() bool { return ControlSize() < Scaled(MinTouchTarget)-0.5 }
