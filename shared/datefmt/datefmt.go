@@ -59,3 +59,8 @@ func LongTime(t time.Time) string { return t.Format("15 giờ 04") }
 
 // LongTimeAndDate returns "08 giờ 05, ngày 05 tháng 9 năm 2026", for official documents.
 func LongTimeAndDate(t time.Time) string { return LongTime(t) + ", " + LongDate(t) }
+
+// LongWeekdayAndDate returns LongDate after the weekday, such as "thứ Ba, ngày 24 tháng 11 năm 2026".
+func LongWeekdayAndDate(t time.Time) string {
+	return [...]string{"Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"}[t.Weekday()] + ", " + LongDate(t)
+}

@@ -18,6 +18,8 @@ type Backups struct {
 	Folder string `json:"folder,omitempty"` // on the server
 	// SameDisk is true if Folder is on the disk that holds the data.
 	SameDisk bool `json:"same_disk,omitempty"`
+	// WithinData is the path of Folder relative to the data folder, with the server's separator, or empty if it is outside.
+	WithinData string `json:"within_data,omitempty"`
 	// Running is true from a request for a backup until that attempt has ended.
 	Running bool      `json:"running,omitempty"`
 	Last    time.Time `json:"last,omitzero"`     // when the newest verified backup was made

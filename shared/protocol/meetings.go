@@ -73,7 +73,8 @@ type (
 		Starts      time.Time `json:"starts,omitzero"`
 		Secretaries []string  `json:"secretaries"` // person IDs
 		// Purpose is a meeting.Purpose.
-		Purpose string `json:"purpose,omitempty"`
+		Purpose     string `json:"purpose,omitempty"`
+		IsUnitDraft bool   `json:"is_unit_draft,omitempty"`
 	}
 
 	// MaintenanceAlerts lists the problems that the room's administrators must attend to. It is omitted if there are

@@ -63,6 +63,17 @@ type OfficialStatus struct {
 	// HasTemplate is true if the office has a template for the kind. Both are reported only to secretaries, until approval.
 	Blanks      []string `json:"blanks,omitempty"`
 	HasTemplate bool     `json:"has_template,omitempty"`
+	// Addressees are those to whom the newest version was issued or, while it is approved, would be issued now. They are
+	// reported only to secretaries.
+	Addressees []Addressee `json:"addressees,omitempty"`
+}
+
+// Addressee is a person who receives an official document.
+type Addressee struct {
+	Name       string `json:"name"`
+	HasAddress bool   `json:"has_address,omitempty"` // for e-mail, now
+	// Email is EmailWaiting, EmailSent or EmailRefused. It is empty if no e-mail was queued, or it was dropped.
+	Email string `json:"email,omitempty"`
 }
 
 // OfficialNotice is an entry of MeetingSummary.Official: a document that waits for the person, or was issued recently.

@@ -11,12 +11,12 @@ import (
 )
 
 // submissionRequests returns a map from person ID to the agenda items for which that person may currently submit
-// documents. The items are in agenda order.
+// documents. The items are in agenda order. The requests of a unit's draft wait until it is taken over.
 func submissionRequests(id string, s meeting.State) map[string][]protocol.SubmissionRequest {
 	var out map[string][]protocol.SubmissionRequest
 	for _, item := range s.Agenda {
 		secretariatState := s.Secretariat[item]
-		if !s.IsSubmitter(secretariatState.SubmissionRequest.From, item) || !s.AcceptsSubmissions(item) {
+		if s.IsUnitDraft || !s.IsSubmitter(secretariatState.SubmissionRequest.From, item) || !s.AcceptsSubmissions(item) {
 			continue
 		}
 		req := protocol.SubmissionRequest{

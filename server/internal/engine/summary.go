@@ -185,7 +185,8 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 			continue
 		}
 		slices.Sort(secretaries)
-		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries, Purpose: s.body.Purpose})
+		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries,
+			Purpose: s.body.Purpose, IsUnitDraft: s.body.IsUnitDraft})
 	}
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
 		if closed := isClosed(a.Phase); closed != isClosed(b.Phase) {

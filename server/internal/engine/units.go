@@ -151,7 +151,8 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 	ids, hasRights := []string{meeting.SharedShelfID}, false
 	reg.mu.Lock()
 	for id, s := range reg.summaryByMeeting {
-		if _, takesPart := s.body.RolesByPerson[string(person)]; takesPart && !s.body.isShelf() {
+		roles, takesPart := s.body.RolesByPerson[string(person)]
+		if takesPart && !s.body.isShelf() && (!s.body.IsUnitDraft || slices.Contains(roles, string(meeting.Secretary))) {
 			named := slices.Concat(slices.Collect(maps.Values(s.body.UnitInvitations))...)
 			ids, hasRights = append(ids, id), hasRights || !slices.Contains(named, person)
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"os"
 	"os/exec"
@@ -14,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/notify/distribution"
+	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -183,5 +186,59 @@ func TestRestrictedMinutesReachOnlyTheirAudience(t *testing.T) { // [O8] [O9] [O
 		if got := d.searchOfficial(); fmt.Sprint(got) != want {
 			t.Errorf("found %q, want %s", got, want)
 		}
+	}
+}
+
+func TestSecretarySeesWhoReceivesADocument(t *testing.T) { // [O8]
+	f := newOfficialFixture(t, servertest.New(t))
+	f.setAddresses()
+	wantAddressees := func(ref meeting.OfficialRef, withAddress, withoutAddress int, email string) {
+		t.Helper()
+		got := map[protocol.Addressee]int{}
+		for _, a := range f.status(f.secretary, ref).Addressees {
+			a.Name = ""
+			got[a]++
+		}
+		if want := (map[protocol.Addressee]int{{HasAddress: true, Email: email}: withAddress, {}: withoutAddress}); !maps.Equal(got, want) {
+			t.Errorf("addressees of %v: %v, want %v", ref, got, want)
+		}
+	}
+	f.approve(restrictedMinutesRef, 1)
+	wantAddressees(restrictedMinutesRef, 1, 1, "")
+	scan := f.scan(minutesRef, 1).Scan
+	wantAddressees(minutesRef, 2, 1, "")
+	f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: scan.Hash})
+	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+")
+	wantAddressees(minutesRef, 2, 1, protocol.EmailSent)
+	if got := f.status(f.delegate, minutesRef).Addressees; got != nil {
+		t.Errorf("a member gets the addressees: %v", got)
+	}
+}
+
+func TestIssuedInvitationIsTheOnlyEmailOfAnInvitee(t *testing.T) { // [O8]
+	f := newPublishedFixture(t)
+	f.setAddresses()
+	f.issue(invitationRef, 1)
+	f.wantEmails(servertest.Chair+"+", servertest.Delegate+"+", servertest.Guest+"+")
+	var status protocol.Invitations
+	if f.secretary.callJSON("GET", invitationsPath, nil, &status); status.Due != 0 {
+		t.Errorf("%d invitations are still due", status.Due)
+	}
+	sent := slices.DeleteFunc(f.status(f.secretary, invitationRef).Addressees, func(a protocol.Addressee) bool { return a.Email != protocol.EmailSent })
+	if len(sent) != 3 {
+		t.Errorf("the document's status has the e-mails %v", sent)
+	}
+}
+
+func TestCorrectedInvitationReplacesTheUnsentOne(t *testing.T) { // [O8]
+	f := newPublishedFixture(t)
+	f.setAddresses()
+	f.room.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = true })
+	f.issue(invitationRef, 1)
+	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: invitationRef, Version: 1, Reason: "Ghi nhầm"})
+	f.issue(invitationRef, 2)
+	pending, err := f.room.Services().Mail.ListPending(t.Context())
+	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) || len(pending[0].Emails) != 3 {
+		t.Errorf("%d mailings are queued, want only that of the second version; %v", len(pending), err)
 	}
 }

@@ -91,7 +91,7 @@ func (f *officialFixture) step(d *testDevice, ref meeting.OfficialRef, step stri
 			f.t.Fatalf("%s of %v: %d %+v", step, ref, code, out)
 		}
 	}
-	if fmt.Sprint(first) != fmt.Sprint(again) {
+	if first.Addressees, again.Addressees = nil, nil; fmt.Sprint(first) != fmt.Sprint(again) { // e-mails are sent meanwhile
 		f.t.Errorf("a repeated %s changed the document:\n%+v\n%+v", step, first, again)
 	}
 	return first.Document.Latest()

@@ -2,8 +2,10 @@ package web_test
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -212,7 +214,24 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	admin, head := newUnits(t, r)
 	head.runCommand("own", meeting.Create{Description: meeting.Description{Title: "Giao ban", HostUnit: "audit"}})
 	head.runCommand("own", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
-	head.upload("bao-cao.pdf", servertest.PDF("report", 1))
+	file := head.upload("bao-cao.pdf", servertest.PDF("report", 1))
+	head.runCommand("own", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	head.runCommand("own", meeting.AttachDocument{Item: "i", Document: "d", Hash: file.Hash, Name: "bao-cao.pdf"})
+	head.runCommand("own", meeting.RequestSubmission{Item: "i", From: servertest.Chair, Due: time.Now().AddDate(0, 0, 7).Format(time.DateOnly)})
+	admin.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/contact", roster.Contact{Mail: "chutich@hailam.gov.vn"}, http.StatusOK)
+	knowsAddress := func(d *testDevice) bool {
+		var status protocol.Invitations
+		d.callJSON("GET", "/v1/meetings/own/invitations", nil, &status)
+		return slices.ContainsFunc(status.People, func(p protocol.Invitee) bool { return p.Mail != "" })
+	}
+	isAsked := func() bool { return len(r.Services().Registry.SubmissionRequests(servertest.Chair)) > 0 }
+	if knowsAddress(head) || isAsked() {
+		t.Errorf("the draft reveals an address: %t, or asks for a document: %t", knowsAddress(head), isAsked())
+	}
+	restrict := meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: meeting.Handling{NoDownload: true}}
+	if head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState); r.Services().Registry.IsConfidential(file.Hash) {
+		t.Error("the draft restricts a file in all meetings")
+	}
 	socket := head.connect()
 	assign := func(id string) bool {
 		c := task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Báo cáo", Assigner: task.Party{Person: servertest.Chair}, Assignee: task.Party{Person: "auditor"}}
@@ -223,6 +242,11 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	}
 	head.expectStatus("GET", "/v1/register", nil, http.StatusForbidden)
 	admin.runCommand("own", meeting.TakeOver{})
+	head.expectStatus("GET", "/v1/register", nil, http.StatusForbidden)
+	if !knowsAddress(admin) || !isAsked() {
+		t.Error("the takeover does not lift the limits")
+	}
+	admin.runCommand("own", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Guest, Roles: []meeting.Role{meeting.Secretary}}})
 	if !assign("after") {
 		t.Error("the meeting's secretary cannot assign a task for its chair")
 	}

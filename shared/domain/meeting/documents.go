@@ -103,8 +103,8 @@ type (
 		Title    string     `json:"title"`
 		Type     string     `json:"type,omitempty"`
 	}
-	// MoveDocument changes the order of an item's documents. On a shelf, it instead moves a document with all its
-	// versions to the folder To. Private notes belong to the folder, so they appear again only if it is moved back.
+	// MoveDocument changes the order of an item's documents. On a shelf or in a draft, it moves a document with all its
+	// versions to the folder or item To, if that is set. Private notes belong to the folder, so they appear again only if it is moved back.
 	MoveDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`
@@ -186,7 +186,7 @@ func (d *decision) decideDocumentCommand(c Command) error {
 		return d.retitleDocument(c, content, doc)
 	case MoveDocument:
 		if c.To != "" {
-			return newRefusal(Invalid, "to")
+			return d.moveToOtherItem(c)
 		}
 		content, _, err := d.findDocument(c.Item, c.Document)
 		if err != nil {
@@ -204,6 +204,31 @@ func (d *decision) decideDocumentCommand(c Command) error {
 		return d.removeDocument(c)
 	}
 	return newRefusal(UnknownKind, c.Kind())
+}
+
+// moveToOtherItem is refused after publication, because the readers' notes would stay with the old item.
+func (d *decision) moveToOtherItem(c MoveDocument) error {
+	content := d.state.Contents[c.Item]
+	doc, _ := content.Document(c.Document)
+	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
+		return err
+	}
+	switch {
+	case d.state.Phase != Draft:
+		return newRefusal(BadState, string(d.state.Phase))
+	case doc.Handling.IsConfidential():
+		return newRefusal(BadState, "handling")
+	}
+	if err := content.checkNoVoteNeeds(c.Document); err != nil && doc.ID != "" {
+		return err
+	}
+	if err := d.moveToFolder(c); err != nil {
+		return err
+	}
+	if _, ok := d.state.Contents[c.To].Document(c.Before); ok && len(d.events) > 0 {
+		d.emit(c.To, DocumentMoved{c.Document, c.Before})
+	}
+	return nil
 }
 
 func (d *decision) findDocument(item ItemID, id DocumentID) (Content, Document, error) {

@@ -122,6 +122,8 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 		return nil
 	case d.state.Purpose.IsShelf():
 		return newRefusal(ConfidentialElsewhere, "hash")
+	case d.state.IsUnitDraft: // the rules would apply to the file in all meetings
+		return newRefusal(BadState, "unit_draft")
 	case !slices.Contains([]RecallTime{"", RecallAfterMeeting, RecallAfterItem, RecallNow}, h.Recall):
 		return newRefusal(Invalid, "recall")
 	case h.Grade == GradeTopSecret, h.Grade == GradeAbsoluteSecret:

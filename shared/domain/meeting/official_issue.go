@@ -169,6 +169,7 @@ func (c IssueOfficial) decide(o officialDecision) error {
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "approved_text")
 	}
-	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail, Readers: o.readers()})
+	readers := o.state.readersIfIssued(OfficialVersion{Ref: o.ref, Version: o.version}, o.actor.Roster, o.now)
+	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail, Readers: readers})
 	return nil
 }

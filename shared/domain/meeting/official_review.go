@@ -112,7 +112,7 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	unchanged := o.version.TextDigest == c.TextDigest
 	issuing, err := o.checkIssuing(c.Issuing)
 	lacksSigner := slices.ContainsFunc(c.Type.SignerRoles(), func(role official.SignerRole) bool {
-		return role != official.Seal && !o.isInAudience(c.Signers.Of(role).Person)
+		return role != official.Seal && !o.state.isInAudience(c.Signers.Of(role).Person, o.ref)
 	})
 	hasChair := o.state.firstByPrecedence(func(p Participant) bool { return o.state.OfficialViewer(p.Person, o.ref).IsChair }) != ""
 	switch {

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"time"
 
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -99,7 +100,7 @@ func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
 		return i, newRefusal(Invalid, "issuing")
 	case !room.Org.Units[i.Issuer].IsIssuer(), o.ref.Type.IsNumbered() && i.Symbol == "":
 		return i, newRefusal(NotFound, "issuer")
-	case i.Signer != "" && (room.People[i.Signer].Kind != roster.KindPerson || !o.isInAudience(i.Signer)):
+	case i.Signer != "" && (room.People[i.Signer].Kind != roster.KindPerson || !o.state.isInAudience(i.Signer, o.ref)):
 		return i, newRefusal(NotFound, "signer")
 	case room.Org.CheckIssuing(i) != nil, slices.ContainsFunc(i.People(), func(who PersonID) bool { return room.People[who].ID == "" }):
 		return i, newRefusal(NotFound, "recipients")
@@ -108,8 +109,8 @@ func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
 }
 
 // isInAudience reports whether a person may sign or receive the document.
-func (o officialDecision) isInAudience(who PersonID) bool {
-	return who != "" && (o.ref.Item == "" || o.state.MaySeeItem(who, o.ref.Item))
+func (s State) isInAudience(who PersonID, ref OfficialRef) bool {
+	return who != "" && (ref.Item == "" || s.MaySeeItem(who, ref.Item))
 }
 
 func (c RemoveOfficial) decide(o officialDecision) error {
@@ -146,20 +147,32 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 	return out
 }
 
-// readers returns the value of official.Version.Readers for the version, if it is issued now. Guests of single items are not
+// readersIfIssued returns the value of official.Version.Readers for a version that is issued now. Guests of single items are not
 // among "the participants", because a document may cover items that they may not see.
-func (o officialDecision) readers() []PersonID {
+func (s State) readersIfIssued(v OfficialVersion, room roster.State, now time.Time) []PersonID {
 	var all []PersonID
-	for _, r := range o.version.Issuing.Recipients {
-		all = append(all, o.actor.Roster.Org.AccountsOf(r, org.DateOf(o.now))...)
-		for who, p := range o.state.People {
+	for _, r := range v.Issuing.Recipients {
+		all = append(all, room.Org.AccountsOf(r, org.DateOf(now))...)
+		for who, p := range s.People {
 			if r.Participants && p.WholeMeetingGuest {
 				all = append(all, who)
 			}
 		}
 	}
 	all = slices.DeleteFunc(all, func(who PersonID) bool {
-		return o.actor.Roster.RemovedPersonIDs[who] || !o.isInAudience(who) || o.state.OfficialViewer(who, o.ref).IsReader
+		return room.RemovedPersonIDs[who] || !s.isInAudience(who, v.Ref) || s.OfficialViewer(who, v.Ref).IsReader
 	})
 	return slices.Compact(slices.Sorted(slices.Values(all)))
+}
+
+// OfficialAddressees returns the people on the roster to whom a version was issued, or would be issued now, by precedence.
+func (s State) OfficialAddressees(v OfficialVersion, room roster.State, now time.Time) []roster.Person {
+	var added []PersonID
+	if !v.WasIssued() {
+		added, v.State = s.readersIfIssued(v, room, now), official.Issued
+	}
+	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
+		_, isAdded := slices.BinarySearch(added, p.ID)
+		return !isAdded && !s.OfficialViewer(p.ID, v.Ref).Receives(v.Version)
+	})
 }

@@ -1,12 +1,13 @@
 package meeting
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
 
 // TakeOver makes a room secretary a secretary of the meeting, even if they are not a participant. This
-// lets work continue when the meeting's secretary is absent. It grants no access to restricted items.
+// lets work continue when the meeting's secretary is absent. It grants no access to restricted items, except in a unit's draft.
 type TakeOver struct {
 	// By is who takes over. The server fills it in from the roster.
 	By Participant `json:"by,omitzero"`
@@ -46,18 +47,42 @@ func (d *decision) takeOver(c TakeOver) error {
 		who = c.By
 		who.Person, who.Roles = d.actor.Person, nil
 	}
-	if who.HasRole(Secretary) {
-		if d.state.IsUnitDraft {
-			d.emit("", MeetingTakenOver{})
+	if !who.HasRole(Secretary) {
+		who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
+		who, err := who.normalize()
+		if err != nil {
+			return err
 		}
+		d.emit("", ParticipantSet{who})
+	} else if !d.state.IsUnitDraft {
 		return nil
 	}
-	who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
-	who, err := who.normalize()
-	if err != nil {
-		return err
+	if d.state.IsUnitDraft {
+		d.removeUnitSecretaries()
+		d.joinRestrictedItems()
 	}
-	d.emit("", ParticipantSet{who})
 	d.emit("", MeetingTakenOver{})
 	return nil
+}
+
+// removeUnitSecretaries takes the Secretary role from everybody who is not a room secretary. The unit chose them, and the
+// role now gives rights outside the meeting, such as reading contacts and using the number register (SPEC U14).
+func (d *decision) removeUnitSecretaries() {
+	for _, id := range slices.Sorted(maps.Keys(d.state.People)) {
+		if p := d.state.People[id]; p.HasRole(Secretary) && id != d.actor.Person && !d.actor.Roster.People[id].IsSecretary() {
+			if p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Secretary }); len(p.Roles) == 0 {
+				p.Roles = nil // as after decoding
+			}
+			d.emit("", ParticipantSet{p})
+		}
+	}
+}
+
+// joinRestrictedItems lets the actor see all of a unit's draft. Otherwise no secretary could change an item that its author restricted.
+func (d *decision) joinRestrictedItems() {
+	for _, id := range slices.Sorted(maps.Keys(d.state.Items)) {
+		if i := d.state.Items[id]; i.Restricted && !slices.Contains(i.Audience, d.actor.Person) {
+			d.emit("", AudienceSet{ID: id, Restricted: true, Audience: sortedPeople(append(slices.Clone(i.Audience), d.actor.Person)), Wider: i.Wider})
+		}
+	}
 }

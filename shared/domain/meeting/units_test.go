@@ -140,7 +140,13 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 	expect("head", meeting.TakeOver{}, "not_allowed")
 	expect("head", meeting.Publish{}, "bad_state")
 	expect(secretary, meeting.Publish{}, "bad_state")
-	w.mustDo(t, secretary, meeting.TakeOver{})
+	w.mustDo(t, "head", meeting.AddItem{ID: "staff", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}, Restricted: true})
+	if w.mustDo(t, secretary, meeting.TakeOver{}); !w.state.MaySeeItem(secretary, "staff") {
+		t.Error("no secretary can change the author's restricted item")
+	}
 	expect(secretary, meeting.TakeOver{}, "=")
-	expect("head", meeting.Publish{}, "ok1")
+	expect(secretary, meeting.Publish{}, "ok1")
+	if p, takesPart := w.state.People["head"]; !takesPart || p.HasRole(meeting.Secretary) {
+		t.Errorf("after the takeover the author is %+v, want a participant who is no secretary", p)
+	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
 
@@ -48,8 +49,12 @@ func (s MeetingData) plannedTime() string {
 	if m.Starts.IsZero() {
 		return blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	}
-	if m.Ends.IsZero() {
-		return s.formatDateTime(m.Starts)
+	day := func(t time.Time) string { return ", " + datefmt.LongWeekdayAndDate(t.In(s.Zone)) }
+	switch {
+	case m.Ends.IsZero():
+		return s.formatTime(m.Starts) + day(m.Starts)
+	case sameDay(m.Starts.In(s.Zone), m.Ends.In(s.Zone)):
+		return "từ " + s.formatTime(m.Starts) + " đến " + s.formatTime(m.Ends) + day(m.Starts)
 	}
-	return "từ " + s.formatDateTime(m.Starts) + " đến " + s.formatEnd(m.Starts, m.Ends)
+	return "từ " + s.formatTime(m.Starts) + day(m.Starts) + " đến " + s.formatTime(m.Ends) + day(m.Ends)
 }

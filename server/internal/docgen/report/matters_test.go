@@ -92,8 +92,8 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 		data.Tasks = append(data.Tasks, task.Task{ID: "t" + task.ID(item), Description: text, Due: "2026-12-15", Source: task.Source{Item: item},
 			Assignee: task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}, Helpers: []task.Party{{Name: "Trần Thị An"}}})
 	}
-	itemByText := map[string]meeting.ItemID{"Nội dung 1. Đề án": "fee", "Kết luận kín": "fee", "Việc kín": "fee", "Việc chung": "",
-		"Nội dung 2. Đường liên thôn": "",
+	itemByText := map[string]meeting.ItemID{"(nội dung 1)": "fee", "Kết luận kín": "fee", "Việc kín": "fee", "Việc chung": "",
+		"1. Đường liên thôn (nội dung 2)": "",
 		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": ""}
 	for _, data.Item = range []meeting.ItemID{"", "fee"} {
 		doc, err := data.ConclusionNotice()

@@ -40,12 +40,15 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	var parts []decree30.Block
 	add := func(id, heading string, blocks []decree30.Block) {
 		if len(blocks) > 0 {
+			if s.Item == "" { // the agenda's numbers would have gaps, because many items have no conclusion
+				heading = fmt.Sprint(len(parts)+1, ". ", heading)
+			}
 			parts = append(parts, decree30.BlockGroup{ID: id, Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...)})
 		}
 	}
 	for _, item := range s.Meeting.Items {
 		if s.Item == item.ID || s.Item == "" && !item.Restricted {
-			add("item "+string(item.ID), itemHeading(item), s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
+			add("item "+string(item.ID), item.Title+" (nội dung "+item.Number+")", s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
 		}
 	}
 	if s.Item == "" {

@@ -7,6 +7,7 @@
 package distribution
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -70,12 +71,58 @@ func (s Service) QueueIssued(ctx context.Context) {
 	}
 }
 
+// newMailing returns the empty mailing of a version. The queue replaces a person's unsent e-mail by a newer one with the same
+// MeetingID. With one value per document, a correction replaces the old version, and leaves invitations and other documents alone.
+func newMailing(meetingID string, ref meeting.OfficialRef, version int) mailqueue.Mailing {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%s", meetingID, ref.Type, ref.Item, ref.Key))
+	id := fmt.Sprintf("official-%x", sum[:16])
+	return mailqueue.Mailing{MeetingID: id, ID: fmt.Sprint(id, "-", version)}
+}
+
+// InviteesMailingID returns the ID for the mailing that takes an issued invitation to the invitees, with their calendar entry.
+// If it is queued first, its recipients do not also get the announcement of the document.
+func InviteesMailingID(meetingID string, version int) string {
+	return newMailing(meetingID, meeting.OfficialRef{Type: official.Invitation}, version).ID + "-invitees"
+}
+
+// emailStates returns the state of each e-mail that carries a version, as a protocol.Addressee has it.
+func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.OfficialVersion) (map[meeting.PersonID]string, error) {
+	mailings, out := []mailqueue.Mailing{newMailing(meetingID, v.Ref, v.Version.Version)}, map[meeting.PersonID]string{}
+	if v.Ref.Type == official.Invitation {
+		mailings = append(mailings, mailqueue.Mailing{MeetingID: meetingID, ID: InviteesMailingID(meetingID, v.Version.Version)})
+	}
+	for _, m := range mailings {
+		deliveries, err := s.Mail.Store.Deliveries(ctx, m.MeetingID)
+		if err != nil {
+			return nil, fmt.Errorf("read deliveries: %w", err)
+		}
+		for _, d := range deliveries {
+			if d.MailingID == m.ID && d.State != mailqueue.Replaced {
+				out[d.Person] = string(d.State)
+			}
+		}
+	}
+	return out, nil
+}
+
+// Addressees returns the people of meeting.State.OfficialAddressees, with the state of their e-mail.
+func (s Service) Addressees(ctx context.Context, meetingID string, state meeting.State, v meeting.OfficialVersion) (out []protocol.Addressee, err error) {
+	contacts, err := s.Mail.Store.Contacts(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("read contacts: %w", err)
+	}
+	emails, err := s.emailStates(ctx, meetingID, v)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range state.OfficialAddressees(v, s.Registry.Roster().State(), s.Registry.Now()) {
+		out = append(out, protocol.Addressee{Name: p.Name, HasAddress: contacts[p.ID].Mail != "", Email: emails[p.ID]})
+	}
+	return out, nil
+}
+
 func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
-	// The queue replaces a person's unsent e-mail by a newer one with the same MeetingID. With one value per document,
-	// a correction replaces the old version, and leaves invitations and other documents alone.
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%s", issued.Meeting, issued.Type, issued.Item, issued.Key))
-	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("official-%x", sum[:16])}
-	out.ID = fmt.Sprint(out.MeetingID, "-", issued.Version)
+	out := newMailing(issued.Meeting, issued.OfficialRef, issued.Version)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
 	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
 	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Waiting })
@@ -95,7 +142,7 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 		return nil
 	}
 	out.QueuedAt, out.Expires = s.Mail.Now(), v.Issued.At.Add(deliveryPeriod)
-	if out.Emails, err = s.emails(ctx, state, v); err != nil {
+	if out.Emails, err = s.emails(ctx, issued.Meeting, state, v); err != nil {
 		return err
 	}
 	if len(out.Emails) > 0 {
@@ -141,18 +188,22 @@ func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.
 	return &mailqueue.Attachment{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}, err
 }
 
-// emails returns an e-mail for each reader who is still on the roster and has an address.
-func (s Service) emails(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (out []mailqueue.Email, err error) {
+// emails returns an e-mail for each reader who is still on the roster, has an address, and has no e-mail with the version yet.
+func (s Service) emails(ctx context.Context, meetingID string, state meeting.State, v meeting.OfficialVersion) (out []mailqueue.Email, err error) {
 	contacts, err := s.Mail.Store.Contacts(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
 	}
+	queued, err := s.emailStates(ctx, meetingID, v)
+	if err != nil {
+		return nil, err
+	}
 	room := s.Registry.Roster().State()
-	for _, p := range room.SortedPeople() {
-		if address := contacts[p.ID].Mail; address != "" && state.OfficialViewer(p.ID, v.Ref).Receives(v.Version) {
+	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
+		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + room.Name})
+				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.Units[v.Issuing.Issuer].Name, room.Name)})
 		}
 	}
 	return out, nil

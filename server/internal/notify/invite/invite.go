@@ -116,9 +116,6 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	}
 	lines = append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.",
 		"Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.")
-	if !inv.Revision.Starts.IsZero() {
-		lines = append(lines, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
-	}
 	return subject, letter(lines...)
 }
 
@@ -230,8 +227,7 @@ func formatDateTime(prefix string, s report.MeetingData, t time.Time) string {
 		return ""
 	}
 	t = t.In(s.Zone)
-	day := [...]string{"Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"}[t.Weekday()]
-	return prefix + datefmt.LongTime(t) + ", " + day + ", " + datefmt.LongDate(t)
+	return prefix + datefmt.LongTime(t) + ", " + datefmt.LongWeekdayAndDate(t)
 }
 
 // TextForSMSOrChat returns the invitation, or the notice that replaces it, as one text for all recipients.

@@ -255,7 +255,6 @@ Nội dung 3
 
 Giấy mời và chương trình ở tệp PDF kèm theo.
 Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy.
-Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.
 
 Ủy ban nhân dân thành phố Hải Lam`
 	if got := strings.ReplaceAll(email.Text, m.Title, "Phiên họp"); got != want {

@@ -3,6 +3,7 @@ package backup
 import (
 	"context"
 	"path"
+	"path/filepath"
 	"slices"
 
 	"phonghop/shared/protocol"
@@ -20,9 +21,13 @@ func (s *Scheduler) RequestBackup() {
 // concurrent use.
 func (s *Scheduler) State() protocol.Backups {
 	last, problem := s.Status()
+	within, err := filepath.Rel(s.DataDir, s.BackupDir)
+	if err != nil || !filepath.IsLocal(within) {
+		within = ""
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return protocol.Backups{Folder: s.BackupDir, SameDisk: s.isOnDataDisk, Running: s.servedRequestCount < s.requestCount,
+	return protocol.Backups{Folder: s.BackupDir, WithinData: within, SameDisk: s.isOnDataDisk, Running: s.servedRequestCount < s.requestCount,
 		Last: last, Problem: string(problem), Backups: slices.Clone(s.listed)}
 }
 

@@ -89,7 +89,7 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	return err
 }
 
-// addAlerts adds what only auditors are told, and notes that the caller has seen the alerts.
+// addAlerts adds the fields that only auditors get, and marks the alerts as read by the caller.
 func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error {
 	h.Log.MarkAlertsRead(r.Caller.ID())
 	if h.Forwarding != nil {

@@ -70,8 +70,10 @@ func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, st
 	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
 	}
-	if inv.contacts, err = h.Mail.Store.Contacts(ctx); err != nil {
-		return inv, err
+	if !state.IsUnitDraft { // its author could add anybody, only to learn their address
+		if inv.contacts, err = h.Mail.Store.Contacts(ctx); err != nil {
+			return inv, err
+		}
 	}
 	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
@@ -184,27 +186,55 @@ func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvit
 		return h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
 	// An issued invitation with the old schedule must not arrive after this mailing.
-	distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
+	h.distribution().QueueIssued(r.Context())
 	if body.Withdraw {
 		inv.Revision = inv.Previous.Next(inv.State, true)
 	}
-	recipients, err := inv.recipients(body.People)
-	if err != nil {
+	if err := h.queueInvitations(r, inv, body.ID, body.People); err != nil {
 		return out, err
 	}
-	if len(recipients) > 0 {
-		if inv.IssuedFile, err = h.issuedInvitation(r); err != nil {
-			return out, err
-		}
-		mailing, err := inv.BuildMailing(body.ID, h.Mail.Sender(), recipients)
-		if err != nil {
-			return out, err
-		}
-		if err := h.Mail.Send(r.Context(), mailing); err != nil {
-			return out, err
+	return h.invitationStatus(r)
+}
+
+// queueInvitations queues one mailing for the recipients among selected. The caller must hold a render slot.
+func (h *ReportHandler) queueInvitations(r httpx.Request, inv invitationWithDeliveries, mailingID string, selected []roster.PersonID) error {
+	recipients, err := inv.recipients(selected)
+	if err != nil || len(recipients) == 0 {
+		return err
+	}
+	if inv.IssuedFile, err = h.issuedInvitation(r); err != nil {
+		return err
+	}
+	mailing, err := inv.BuildMailing(mailingID, h.Mail.Sender(), recipients)
+	if err != nil {
+		return err
+	}
+	return h.Mail.Send(r.Context(), mailing)
+}
+
+// mailIssuedInvitation sends the due invitations, if the invitation was just issued with e-mail. If the server stops before
+// that, the invitees get only the announcement of the document, and their invitations stay due.
+func (h *ReportHandler) mailIssuedInvitation(r httpx.Request) error {
+	release, err := h.acquireRenderSlot(r.Context())
+	if err != nil {
+		return err
+	}
+	defer release()
+	inv, err := h.loadInvitationWithDeliveries(r)
+	v := inv.State.OfficialDocument(invitationRef).Latest()
+	if err != nil || !v.Mail || inv.State.Phase == meeting.Closed {
+		return err
+	}
+	var recipients []roster.PersonID
+	for _, p := range inv.people { // a queued e-mail has an older file, and is replaced
+		if p.NeedsEmail(inv.Revision) || p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != "" {
+			recipients = append(recipients, p.Person)
 		}
 	}
-	return h.invitationStatus(r)
+	if len(recipients) == 0 {
+		return nil
+	}
+	return h.queueInvitations(r, inv, distribution.InviteesMailingID(inv.Meeting, v.Version), recipients)
 }
 
 // recipients returns the people who should get an invitation email. These are the people whose IDs are in selected. If

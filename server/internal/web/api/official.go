@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"slices"
@@ -77,10 +78,13 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
 		out.Document = o.document.ReadableBy(o.viewer)
 	}
-	if o.viewer.IsSecretary && !latest.IsFrozen() {
-		if err := h.addDraftFacts(r, o, &out); err != nil {
-			return out, err
-		}
+	if o.viewer.IsSecretary && latest.IsFrozen() {
+		out.Addressees, err = h.distribution().Addressees(r.Context(), o.meetingID, o.state, meeting.OfficialVersion{Ref: o.ref, Version: latest})
+	} else if o.viewer.IsSecretary {
+		err = h.addDraftFacts(r, o, &out)
+	}
+	if err != nil {
+		return out, err
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
 		out.NextSerial = h.Registry.NextSerial(h.issuingOf(o.state, o.ref).Issuer, o.ref.Type, now.In(workday.VietnamTimeZone).Year())
@@ -212,6 +216,10 @@ func (h *ReportHandler) storedFile(ctx context.Context, hash string) (official.F
 	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
 }
 
+func (h *ReportHandler) distribution() distribution.Service {
+	return distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}
+}
+
 // canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.
 func (h *ReportHandler) canMail(o officialRequest) bool {
 	return h.Mail.Enabled() && (o.ref.Type != official.Invitation || o.state.Phase != meeting.Closed)
@@ -228,15 +236,16 @@ func (h *ReportHandler) issueOfficial(r httpx.Request, o officialRequest, body p
 		cmd.TextDigest = text.digest
 		return cmd, err
 	})
-	if err == nil {
-		distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(r.Context())
+	if err != nil {
+		return err
 	}
-	if err == nil && o.ref.Type == official.Invitation && !body.AcceptOutdated {
-		if err := h.recordIssuedInvitation(r); err != nil { // the document is issued in any case
-			slog.Error("cannot record the version of an issued invitation", "meeting", o.meetingID, "err", err)
+	if o.ref.Type == official.Invitation && !body.AcceptOutdated {
+		if err := errors.Join(h.recordIssuedInvitation(r), h.mailIssuedInvitation(r)); err != nil { // the document is issued in any case
+			slog.Error("cannot record or mail an issued invitation", "meeting", o.meetingID, "err", err)
 		}
 	}
-	return err
+	h.distribution().QueueIssued(r.Context())
+	return nil
 }
 
 // serveNumberRegister lists the document numbers of a year to those who prepare meetings.

@@ -10,7 +10,6 @@ import (
 
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/report"
-	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -120,7 +119,7 @@ func (h *ReportHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment
 	if err != nil || text.digest != v.TextDigest {
 		return nil, err
 	}
-	return distribution.Service{Registry: h.Registry, Documents: h.Documents}.Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
+	return h.distribution().Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
 }
 
 // serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -86,7 +85,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	}
 	changeID := scheduleChangeID(meetingID, state)
 	// An issued invitation with the old schedule must not arrive after this mailing.
-	distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}.QueueIssued(ctx)
+	h.distribution().QueueIssued(ctx)
 	inv, err := h.loadEditedInvitation(ctx, meetingID, state)
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/shared/discovery"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/typeset"
 )
 
@@ -37,7 +38,10 @@ var (
 		En: "Without this key nobody can open the backups. Anyone with the key and a backup can read every document. Print two copies and lock them away from the server.",
 	}
 	recoverySteps = []bilingualText{
-		{Vi: "Cài phonghop-server, dừng dịch vụ, chuyển thư mục dữ liệu cũ đi nơi khác.", En: "Install phonghop-server, stop the service, and move the old data folder away."},
+		{
+			Vi: "Cài phonghop-server, dừng dịch vụ, đổi tên thư mục dữ liệu cũ. Không xóa: trong đó có thể có thư mục sao lưu (backups).",
+			En: "Install phonghop-server, stop the service, and rename the old data folder. Do not delete it: it may hold the folder backups.",
+		},
 		{
 			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
 			Command: "phonghop-server restore --data DATA BACKUPS",
@@ -119,16 +123,23 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 		}
 	}
 	write(18, "B", title.Vi+" ("+title.En+")")
-	write(0, "", s.Room, "Số hiệu khóa (key ID): "+s.KeyID, warning.Vi, warning.En)
-	write(16, "B", s.keyLines()...)
+	write(0, "", s.Room, "Số hiệu khóa (key ID): "+s.KeyID, "Ngày in (printed): "+now.In(workday.VietnamTimeZone).Format("02/01/2006"),
+		"Người giữ (keeper): ........................................................", warning.Vi)
+	write(9, "", warning.En)
+	d.AddVerticalSpace(4)
+	write(13, "B", "Khóa khôi phục (recovery key)")
+	write(18, "B", s.keyLines()...)
+	write(9, "", "Mã QR chứa cùng khóa này. (The QR code holds the same key.)")
+	d.RegisterImage("key", code)
+	d.DrawImage("key", d.LeftMargin(), d.Y(), codeSide, codeSide)
+	d.AddVerticalSpace(codeSide + 4)
+	write(13, "B", "Cách khôi phục (how to restore)")
 	for i, step := range recoverySteps {
-		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi), step.En)
-		if step.Command != "" {
+		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi))
+		if write(9, "", step.En); step.Command != "" {
 			write(0, "B", step.Command)
 		}
 	}
-	d.RegisterImage("key", code)
-	d.DrawImage("key", d.LeftMargin(), d.Y(), codeSide, codeSide)
 	var out bytes.Buffer
 	err = d.Write(&out)
 	return out.Bytes(), err
