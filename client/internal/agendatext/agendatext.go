@@ -187,7 +187,8 @@ func setLevels(entries []entry) {
 			continue
 		}
 		for depth, a := range ancestors {
-			if a.marker == e.marker || e.marker == roman {
+			isUnnumberedFormality := e.marker == noMarker && e.Kind == meeting.ItemOther // such as the closing words
+			if a.marker == e.marker || e.marker == roman || isUnnumberedFormality || a.marker == noMarker && e.marker == arabic {
 				ancestors = ancestors[:depth]
 				break
 			}

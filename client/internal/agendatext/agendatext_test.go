@@ -2,6 +2,7 @@ package agendatext
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -221,4 +222,16 @@ func FuzzParse(f *testing.F) {
 			FindPresenter(i, committee)
 		}
 	})
+}
+
+func TestUnnumberedOpeningAndClosingRowsAreItemsOfTheirOwn(t *testing.T) {
+	items := Parse("TT\tThời gian\tNội dung\tNgười thực hiện\n\t7h30 - 8h00\tĐón tiếp đại biểu\tVăn phòng\n1\t8h00 - 8h45\tBáo cáo kinh tế\tĐ/c Thắng\n" +
+		"\t\tPhần thu ngân sách\t\n2\t8h45 - 9h30\tTờ trình dự toán\tPhòng Kinh tế\n\t9h30 - 10h00\tKết luận, bế mạc\tChủ tịch\n")
+	var got []bool
+	for _, item := range items {
+		got = append(got, item.IsSubItem)
+	}
+	if want := []bool{false, false, true, false, false}; !slices.Equal(got, want) {
+		t.Errorf("sub-items = %v, want %v", got, want)
+	}
 }

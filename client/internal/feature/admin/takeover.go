@@ -18,6 +18,7 @@ type MeetingToTakeOver struct {
 	SecretaryNames []string
 	// IsConsultation is true for a request for written opinions.
 	IsConsultation bool
+	IsUnitDraft    bool // see meeting.State
 }
 
 // TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
@@ -25,7 +26,8 @@ type MeetingToTakeOver struct {
 func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 	v := svc.device.SessionView()
 	for _, m := range v.TakeoverCandidates {
-		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts}
+		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts,
+			IsUnitDraft: m.IsUnitDraft}
 		if m.Purpose == string(meeting.ForOpinions) {
 			row.IsConsultation, row.PhaseTranslationKey = true, "consultation.title"
 		}

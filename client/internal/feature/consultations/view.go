@@ -23,6 +23,8 @@ type Row struct {
 	Sent, Deadline time.Time // zero until it is sent
 	// NeedsAction is true if it waits for the user's answer, approval or correction.
 	NeedsAction bool
+	// IsEditable is true if it is a draft, and the user is its secretary.
+	IsEditable bool
 }
 
 // Register is the list of the user's consultations: first those that wait for the user, then the latest.
@@ -52,8 +54,11 @@ func buildRow(m protocol.MeetingSummary, answeredHere bool, now time.Time) Row {
 		r.Answer = protocol.AnswerGiven
 	}
 	switch meeting.ConsultationStage(r.Stage) {
+	case meeting.StageDraft:
+		r.IsEditable = slices.Contains(m.Roles, string(meeting.Secretary))
 	case meeting.StageReturned:
-		r.NeedsAction = slices.Contains(m.Roles, string(meeting.Secretary))
+		r.IsEditable = slices.Contains(m.Roles, string(meeting.Secretary))
+		r.NeedsAction = r.IsEditable
 	case meeting.StageSubmitted:
 		r.NeedsAction = slices.Contains(m.Roles, string(meeting.Chair))
 	case meeting.StageOpen:

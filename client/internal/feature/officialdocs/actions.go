@@ -54,6 +54,9 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	if v.Step == official.StepSubmit && len(v.Blanks) > len(v.Settings.Fills) {
 		wanted = append([]Action{ActionFillBlanks}, wanted...)
 	}
+	if v.Step == official.StepSign && v.usesPaper {
+		wanted = append([]Action{ActionNumber}, wanted...)
+	}
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}

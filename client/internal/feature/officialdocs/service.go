@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"reflect"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -75,6 +76,9 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 				fetch.status = status
 			}
 			svc.mu.Unlock()
+			if slices.ContainsFunc(status.Addressees, func(a protocol.Addressee) bool { return a.Email == protocol.EmailWaiting }) {
+				time.AfterFunc(mailPollInterval, func() { svc.expire(fetch) })
+			}
 			svc.device.MarkChanged()
 		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {
 			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).ForDocument(ref))
@@ -83,6 +87,17 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 	out := BuildView(c, ref, known.status)
 	out.StatusErrorCode = known.errorCode
 	return out
+}
+
+// mailPollInterval is how long a status with unsent e-mails stays valid.
+const mailPollInterval = 5 * time.Second
+
+// expire makes a screen that still shows the entry's document fetch its status again.
+func (svc *Service) expire(entry *cachedStatus) {
+	svc.mu.Lock()
+	entry.stale = true
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // lookUpStatus returns the cached status. If that is out of date and the server has all of the user's commands, it also

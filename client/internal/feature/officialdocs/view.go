@@ -82,7 +82,9 @@ type View struct {
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
-	Settings        official.Settings
+	// LacksQuorumAtOpening is true while the minutes can change, if by the roll call a sitting reached its quorum only after it opened.
+	LacksQuorumAtOpening bool
+	Settings             official.Settings
 	// Issuing holds the issuer, signer and recipients of the approved file, or else of the next submission.
 	Issuing org.Issuing
 	// AdoptedVersion is the number of the draft's version that a resolution consists of, or 0.
@@ -105,10 +107,13 @@ type View struct {
 	NextSerial           int
 	Blanks               []string
 	HasTemplate          bool
+	Addressees           []protocol.Addressee
 	StatusErrorCode      string
 	// Marks are the chair's annotations on the returned file, whose hash is MarkedHash. Both are empty after the next submission.
 	Marks      []ink.Stroke
 	MarkedHash string
+
+	usesPaper bool // another document of the meeting was signed on paper
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -213,15 +218,38 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
 	out.ChangedSinceApproval = isOutdated && canStillAct
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
+	out.Addressees = status.Addressees
 	_, adopted, _ := c.State.AdoptedText(ref)
 	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
-		out.OpenConclusions = openConclusions(c, ref)
+		out.OpenConclusions, out.LacksQuorumAtOpening = openConclusions(c, ref), reachedQuorumLate(c.State, ref)
 	}
-	out.SignerRole = out.signerRole(v)
+	out.SignerRole, out.usesPaper = out.signerRole(v), slices.ContainsFunc(c.State.Official, hasScan)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 	return out
+}
+
+func hasScan(d official.Document) bool { return d.Latest().Scan.Hash != "" }
+
+func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
+	if ref != (meeting.OfficialRef{Type: official.Minutes}) {
+		return false
+	}
+	for n, sitting := range s.Sittings {
+		atOpening, attended := 0, 0
+		for who, a := range s.AttendanceAt(n + 1) {
+			if s.People[who].Member && a.InRoom {
+				if attended++; a.AtOpening {
+					atOpening++
+				}
+			}
+		}
+		if atOpening < sitting.Quorum.Needed && attended >= sitting.Quorum.Needed {
+			return true
+		}
+	}
+	return false
 }
 
 func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []agenda.ItemRow) {

@@ -53,6 +53,8 @@ type AttendanceView struct {
 	SittingNumber int
 	// CanRecordAttendance means that the user may record other people's attendance.
 	CanRecordAttendance bool
+	// OpensAt is when a secretary can start the roll call, unless the sitting opens earlier. It is zero from then on.
+	OpensAt time.Time
 }
 
 // Service provides the attendance and seating views and commands.
@@ -98,6 +100,9 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	if c.State.People[c.Me].HasRole(meeting.Secretary) && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
+		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
+	}
 	sheet, due := c.State.RollCall(0), time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {

@@ -62,3 +62,15 @@ func TestNoCheckInRightAfterSitting(t *testing.T) {
 		t.Error("check-in is offered right after the sitting, or not before the next")
 	}
 }
+
+func TestSecretaryIsToldWhenTheRollCallOpens(t *testing.T) {
+	m, starts := agendatest.New(t), agendatest.CommandTime.Add(24*time.Hour)
+	m.MustExecute("van", meeting.Describe{Description: meeting.Description{Title: "Giao ban", Starts: starts}})
+	m.MustExecute("van", meeting.Publish{})
+	opens := starts.Add(-meeting.CheckInWindow)
+	for now, want := range map[time.Time]time.Time{agendatest.CommandTime: opens, opens: {}} {
+		if got := attendanceView(agenda.NewMeetingContext(m.View("van"), "m", now)); !got.OpensAt.Equal(want) || got.CanRecordAttendance != want.IsZero() {
+			t.Errorf("at %v: opens at %v, may record: %t", now, got.OpensAt, got.CanRecordAttendance)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package agendascreen
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -100,25 +101,41 @@ func (v *Page) deskStep() pane.Step {
 	switch m := v.view; {
 	case v.desk == nil:
 	case m.Phase == meeting.Closed && m.CancellationReason == "":
-		for _, id := range []Tab{TabDocuments, TabDossier} {
-			if t, ok := v.desk.tabs[id].(stepProvider); ok {
-				if step := t.NextStep(); step.Label != "" || step.Missing != "" {
-					return step
-				}
-			}
-		}
+		return v.stepAfterClosing()
 	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
 		return v.desk.NextStep()
 	case agenda.IsSittingInProgress(m.Phase):
 		return v.proceedingsStep("desk.step_record", "")
 	default:
 		step := v.desk.NextStep()
+		if t, ok := v.desk.tabs[TabDocuments].(stepProvider); ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
+			if signing := t.NextStep(); signing.Run != nil || signing.Missing != "" && v.tab == TabDocuments {
+				return signing // issuing the invitation also sends it
+			}
+		}
 		if step.Run == nil {
 			step = v.proceedingsStep("attendance.title", step.Missing)
 		}
 		return step
 	}
 	return pane.Step{}
+}
+
+// stepAfterClosing returns the step of the documents or of the dossier, with a reminder of what the user may have forgotten.
+func (v *Page) stepAfterClosing() (step pane.Step) {
+	for _, id := range []Tab{TabDocuments, TabDossier} {
+		if t, ok := v.desk.tabs[id].(stepProvider); ok && step.Label == "" && step.Missing == "" {
+			step = t.NextStep()
+		}
+	}
+	reminder := func(id Tab) string {
+		if t, ok := v.desk.tabs[id].(interface{ Reminder() string }); ok {
+			return t.Reminder()
+		}
+		return ""
+	}
+	step.Missing = cmp.Or(reminder(TabProceedings), step.Missing, reminder(TabDocuments))
+	return step
 }
 
 // proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.

@@ -99,7 +99,7 @@ func presenceCell(r rollcall.Attendee) table.Cell {
 	if !r.IsExpected() {
 		return table.Cell{Text: i18n.T("attendance.said_absent"), Icon: icons.Info, Color: theme.SecondaryTextColor}
 	}
-	return table.Cell{Text: i18n.T("attendance.unknown"), Icon: icons.Circle, Color: theme.SecondaryTextColor}
+	return table.Cell{Text: i18n.T("attendance.unknown"), Color: theme.SecondaryTextColor}
 }
 
 // remarkCell says since when the person is present, whom they replace, and why they are absent.

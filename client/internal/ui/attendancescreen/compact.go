@@ -39,11 +39,11 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 	if m.Quorum.Needed > 0 {
 		top.Add(widget.NewWrappingRow(0, v.quorumChip()))
 	}
-	top.Add(v.search)
+	top.Objects = append(append(top.Objects, v.earlyNotice()...), v.search)
 	footer := widget.Column(0)
 	if m.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
-		footer = widget.WithPadding(12, 8, widget.NewButton(i18n.T("attendance.all"), widget.ButtonTinted,
-			func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }))
+		footer = widget.WithPadding(12, 8, widget.Column(4, widget.NewText(i18n.T("attendance.tap_name"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("attendance.all"), widget.ButtonTinted, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) })))
 	}
 	if v.Shell.IsCramped() { // fixed bars would leave no space for the list
 		pane.SetScrollContent(v.scroll, widget.Column(0, widget.WithPadding(12, 8, top), footer, v.table))

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -92,7 +93,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	if !a.MeetingExists {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
-	objects := []fyne.CanvasObject{v.quorumSummary(), v.toolbar(inToolbar), v.table}
+	objects := append(v.earlyNotice(), v.quorumSummary(), v.toolbar(inToolbar), v.table)
 	v.updateTable()
 	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
@@ -105,6 +106,14 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	}
 	pane.SetScrollContent(v.scroll, widget.WithPadding(16, 8, widget.Column(8, objects...)))
 	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(a.Status))), v.selectionFooter())
+}
+
+// earlyNotice says when the roll call opens, or is empty.
+func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
+	if at := v.attendanceView.OpensAt; !at.IsZero() {
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.early", display.FormatDateTime(at)), "", nil)}
+	}
+	return nil
 }
 
 // toolbar returns the search field, the button for the seating plan, and actions.

@@ -22,7 +22,7 @@ func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T(titleKey), HelpText: help, YesLabel: i18n.T(yesKey), NoLabel: i18n.T("common.cancel")}, onYes)
 }
 
-// menu returns the actions with which secretaries and leaders run a consultation.
+// menu returns the actions with which secretaries and leaders run a consultation. While it is open, the next step is first.
 func (v *page) menu() (out []widget.MenuItem) {
 	c := v.view
 	add := func(condition bool, key string, icon icons.Name, action func()) {
@@ -38,11 +38,11 @@ func (v *page) menu() (out []widget.MenuItem) {
 		}
 		v.Shell.ShowSent(c.Status, "consultation.reminder_sent")
 	})
-	add(runs, "consultation.extend", icons.Clock, func() {
-		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() { v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1)) })
-	})
 	add(c.CanClose, "consultation.close", icons.Check, func() {
 		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() { v.send(meeting.CloseConsultation{}) })
+	})
+	add(runs, "consultation.extend", icons.Clock, func() {
+		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() { v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1)) })
 	})
 	isUnfinished := c.Stage != meeting.StageClosed && c.Stage != meeting.StageCancelled
 	add(c.IsSecretary && isUnfinished && v.OpenEditor != nil, "consultation.manage", icons.Pencil, func() { v.OpenEditor(v.id) })

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -23,10 +24,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Open shows a consultation.
+// Open shows a consultation, or the editor of the user's own draft.
 func (a *Area) Open(id string) {
+	if a.OpenEditor != nil && slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsEditable }) {
+		a.OpenEditor(id)
+		return
+	}
 	a.Device.OpenMeeting(id)
-	a.Shell.Push(&page{Area: a, id: id, scroll: pane.NewScroll()})
+	v := &page{Area: a, id: id, scroll: pane.NewScroll(), members: table.New(table.Column{})}
+	v.members.SetParentScroll(v.scroll)
+	a.Shell.Push(v)
 }
 
 // page shows one consultation, with the actions that the user has at its stage.
@@ -39,6 +46,7 @@ type page struct {
 	uploads  []admin.Upload
 	form     *answerForm // nil unless the user is writing an answer
 	scroll   *widget.Scroll
+	members  *table.Table
 }
 
 func (v *page) Title() string { return i18n.T("consultation.title") }
@@ -68,6 +76,10 @@ func (v *page) Model() any {
 
 func (v *page) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title(), Menu: v.menu(), Actions: v.approvalButtons()}
+	if c := v.view; c.IsSecretary && c.Stage == meeting.StageOpen && v.form == nil && v.Shell.ShowsTables() {
+		next := h.Menu[0]
+		h.Actions, h.Menu = append(h.Actions, widget.NewButton(next.Label, widget.ButtonFilled, next.Run).WithIcon(next.Icon)), h.Menu[1:]
+	}
 	if !v.view.Loaded {
 		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
 	}
@@ -77,8 +89,15 @@ func (v *page) Draw() fyne.CanvasObject {
 	} else {
 		objects = slices.Concat(objects, v.buildQuestions(), v.buildOwnAnswers(), v.buildDocuments("consultation.answer_files", v.view.AnswerDocuments))
 	}
-	objects = append(objects, v.buildMembers()...)
-	body := widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
+	if v.Shell.ShowsTables() {
+		const minMainWidth, membersWidth = 480, 600
+		h.Title, h.Context, h.Chip = v.view.Title, v.Title(), v.stageChip()
+		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 16, pane.WithSideColumn(widget.Column(theme.Gap, objects...), v.buildMemberTable(), minMainWidth, membersWidth)))
+	} else {
+		title := []fyne.CanvasObject{widget.NewWrappingRow(8, v.stageChip()), widget.NewText(v.view.Title, widget.StyleHeading)}
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, slices.Concat(title, objects, v.buildMembers())...)
+	}
+	body := widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(v.view.Status)))
 	return v.Shell.ActionPage(h, v.form.withProblem(body))
 }
 
@@ -94,9 +113,12 @@ func (v *page) buildPlaceholder() fyne.CanvasObject {
 	return widget.EmptyState(icons.Vote, i18n.T("common.loading"), "", nil)
 }
 
-func (v *page) buildHeader() []fyne.CanvasObject {
+func (v *page) stageChip() *widget.Chip {
+	return stageChip(v.view.Stage, v.view.IsLeader && v.view.Stage == meeting.StageSubmitted)
+}
+
+func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	c := v.view
-	out := []fyne.CanvasObject{widget.NewWrappingRow(8, stageChip(c.Stage, c.IsLeader && c.Stage == meeting.StageSubmitted)), widget.NewText(c.Title, widget.StyleHeading)}
 	switch {
 	case c.Stage == meeting.StageCancelled:
 	case c.Sent.At.IsZero():
@@ -198,24 +220,49 @@ func ballotText(label string, b poll.Ballot) fyne.CanvasObject {
 
 // buildMembers lists who has and has not answered. A secretary also sees the answers that are not published.
 func (v *page) buildMembers() []fyne.CanvasObject {
-	c, answered := v.view, 0
 	var rows []fyne.CanvasObject
-	for _, m := range c.Members {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.FullPosition(), Compact: true, Chips: v.memberChips(m)}
-		var open func()
-		if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) > 0 {
-			data.ShowChevron, open = true, func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
-		}
-		if m.HasAnswered {
-			answered++
-		}
-		rows = append(rows, widget.NewCard(data, open))
+	for _, m := range v.view.Members {
+		open := v.answerOpener(m)
+		rows = append(rows, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.FullPosition(), Compact: true,
+			Chips: v.memberChips(m), ShowChevron: open != nil}, open))
 	}
-	title := i18n.T("consultation.answered_count", answered, len(c.Members))
+	return []fyne.CanvasObject{heading(v.membersTitle()), widget.Column(theme.Gap/2, rows...)}
+}
+
+// buildMemberTable is buildMembers for a mouse.
+func (v *page) buildMemberTable() fyne.CanvasObject {
+	var rows []table.Row
+	for _, m := range v.view.Members {
+		name, state := table.Cell{Text: m.Name, OnPress: v.answerOpener(m)}, table.Cell{}
+		if name.OnPress != nil {
+			name.Color = theme.AccentColor
+		}
+		for _, chip := range slices.Backward(v.memberChips(m)) { // the first gives the colour
+			state = table.ChipCell(display.JoinWithDots(chip.Name(), state.Text), chip.Kind())
+		}
+		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{name, {Text: m.FullPosition()}, state}})
+	}
+	v.members.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}, table.Column{Width: 150})
+	v.members.SetRows(rows)
+	return widget.Column(8, widget.NewText(v.membersTitle(), widget.StyleStrong), widget.NewTightPanel(v.members))
+}
+
+// answerOpener returns the function that shows a member's answers, or nil if the user has none of them.
+func (v *page) answerOpener(m consultations.Member) func() {
+	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 {
+		return nil
+	}
+	return func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
+}
+
+func (v *page) membersTitle() string {
+	c := v.view
 	if c.Sent.At.IsZero() {
-		title = i18n.T("consultation.members_count", len(c.Members))
+		return i18n.T("consultation.members_count", len(c.Members))
 	}
-	return []fyne.CanvasObject{heading(title), widget.Column(theme.Gap/2, rows...)}
+	answered := slices.DeleteFunc(slices.Clone(c.Members), func(m consultations.Member) bool { return !m.HasAnswered })
+	return i18n.T("consultation.answered_count", len(answered), len(c.Members))
 }
 
 func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {

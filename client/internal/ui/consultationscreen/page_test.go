@@ -7,11 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/consultations/consultationtest"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -144,5 +146,17 @@ func TestFormClosesWhenTheAnswerArrivesFromTheServer(t *testing.T) {
 	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
 	if s.Update(); s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
 		t.Error("the answer does not look sent")
+	}
+}
+
+func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s := screentest.New(t, fakeAt(consultationtest.Secretary, meeting.StageOpen)(), screentest.DeskOptions(), screentest.DeskSize)
+	open(s)
+	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 3 {
+		t.Errorf("%d members are listed, want 3", n)
+	}
+	if s.Tap(i18n.T("consultation.remind")); s.Fake.Consultation.State.RemindedAt.IsZero() {
+		t.Error("the members were not reminded")
 	}
 }

@@ -73,7 +73,7 @@ func (a *Area) OpenOffice() {
 }
 
 type page struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*Area
 	scroll      *widget.Scroll
 	request     protocol.ExportRequest // holds the options

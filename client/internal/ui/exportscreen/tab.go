@@ -121,8 +121,8 @@ func (t *tab) openArchiveForm() {
 	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
 	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
 	number := f.AddInput(i18n.T("export.number"), "", t.archive.Number, true, protocol.MaxDossierCode)
-	office.Field.SetHelp(i18n.T("export.example", "H26.12.34"))
-	number.Field.SetHelp(i18n.T("export.example", "07.VP"))
+	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
+	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
 	labels := []string{i18n.T("export.permanent")}
 	for _, years := range []int{70, 50, 30, 20, 10} {
 		labels = append(labels, i18n.T("export.years", years))

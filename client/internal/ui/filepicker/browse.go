@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 )
@@ -142,15 +141,15 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 	if cancel == nil {
 		cancel = x.picker.host.Back
 	}
-	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, cancel))
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, cancel)}
 	if x.multiSelect {
-		buttons.Objects = append(buttons.Objects, x.selectAllButton, x.addButton)
+		buttons = append(buttons, x.selectAllButton, x.addButton)
 	} else if x.confirmButton != nil {
-		buttons.Objects = append(buttons.Objects, x.confirmButton)
+		buttons = append(buttons, x.confirmButton)
 	}
-	footer := buttons
+	var footer fyne.CanvasObject = widget.DialogButtons(buttons...)
 	if x.nameField != nil {
-		footer = widget.Column(8, x.nameField, buttons)
+		footer = widget.Column(8, x.nameField, footer)
 	}
 	return pane.FormLayout(cmp.Or(x.title, i18n.T("files.choose")), cancel, footer, objects...)
 }
@@ -195,6 +194,8 @@ func (x *fileBrowserPage) refresh() {
 		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), datefmt.Date(f.ModifiedAt)), Selected: x.selectedFileIndexes[n]}
 		if x.selectedFileIndexes[n] {
 			card.Badge = widget.Badge{ShowsCheckMark: true}
+		} else if x.multiSelect {
+			card.Badge.Icon = icons.Square
 		}
 		row("f"+strconv.Itoa(n), card)
 	}

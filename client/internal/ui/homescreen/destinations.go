@@ -17,6 +17,7 @@ type destination struct {
 	icon            icons.Name
 	title, subtitle string
 	open            func()
+	meetingID       string // of a document
 }
 
 // findDestinations returns the places that a phrase names, or else the sections of the administration, or else the issued
@@ -24,7 +25,7 @@ type destination struct {
 func (a *Area) findDestinations(phrase string) (out []destination) {
 	const maxDocuments = 8
 	goTo := func(icon icons.Name, labelKey, subtitle string, open func()) {
-		out = append(out, destination{icon, i18n.T("search_meetings.go_to", i18n.T(labelKey)), subtitle, open})
+		out = append(out, destination{icon, i18n.T("search_meetings.go_to", i18n.T(labelKey)), subtitle, open, ""})
 	}
 	for _, p := range a.Shell.FindPlaces(phrase) {
 		goTo(p.Icon, p.LabelKey, "", func() { a.Shell.OpenPlace(p.ID) })
@@ -38,7 +39,7 @@ func (a *Area) findDestinations(phrase string) (out []destination) {
 	for _, e := range a.Official.Issued() {
 		if len(out) < maxDocuments && hasNumber(e.Number, phrase) {
 			out = append(out, destination{icons.FileText, i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)), e.MeetingTitle,
-				func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) }})
+				func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) }, e.Meeting})
 		}
 	}
 	return out

@@ -50,7 +50,7 @@ func officialCase(title string, step official.Step) inboxCase {
 }
 
 func pollCase(title string, stage meeting.ConsultationStage, role meeting.Role) inboxCase {
-	return inboxCase{title, "*consultationscreen.page", func(f *screentest.Fake, waits bool) {
+	return inboxCase{title, either(stage == meeting.StageReturned, "*shell.ConsoleView", "*consultationscreen.page"), func(f *screentest.Fake, waits bool) {
 		status := either(waits, protocol.ConsultationStatus{Stage: string(stage), Answer: protocol.AnswerAwaited},
 			protocol.ConsultationStatus{Stage: string(meeting.StageOpen), Answer: protocol.AnswerGiven})
 		f.Consultation.List = []protocol.MeetingSummary{{ID: "p", Title: "X", Purpose: string(meeting.ForOpinions),

@@ -225,6 +225,9 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 	v := f.resultsView
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
+		if f.isDestination(m) {
+			continue
+		}
 		out = append(out, f.matchCard(m))
 		var rows []fyne.CanvasObject
 		pages, caption := 0, ""
@@ -256,6 +259,11 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, f.Search.FindMoreMeetings)))
 	}
 	return out
+}
+
+// isDestination reports whether a match only repeats a document that was found by its number.
+func (f *searchPage) isDestination(m protocol.MeetingMatch) bool {
+	return slices.ContainsFunc(f.destinations, func(d destination) bool { return d.meetingID == m.Meeting.ID }) && len(m.Hits) == 1 && m.Hits[0].Official != ""
 }
 
 // matchCard returns the row of the meeting, poll or shelf above its hits.

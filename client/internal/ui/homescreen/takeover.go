@@ -22,7 +22,7 @@ import (
 // takeoverPage lists the meetings that other secretaries manage. If the secretary of a meeting is absent, the user can
 // take over the meeting from this page.
 type takeoverPage struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*Area
 	candidateMeetings []admin.MeetingToTakeOver
 	requestPending    bool // a request is in flight
@@ -69,7 +69,11 @@ func (v *takeoverPage) confirmTakeover(m admin.MeetingToTakeOver) {
 	if v.requestPending {
 		return
 	}
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: i18n.T("takeover.ask_help"), YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
+	help := i18n.T("takeover.ask_help")
+	if m.IsUnitDraft {
+		help = i18n.T("takeover.unit_draft")
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: help, YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
 		v.requestPending = true
 		v.Shell.Host.Send(session.Command(m.ID, meeting.TakeOver{}), func(err error) { v.showTakeoverResult(m, err) })
 	})

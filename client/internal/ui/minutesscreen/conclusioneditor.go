@@ -77,7 +77,7 @@ func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
 
 // conclusionEditor is the page of a conclusionForm, for the chair and for screens outside the secretary's tab.
 type conclusionEditor struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*conclusionForm
 }
 

@@ -187,3 +187,20 @@ func TestTabScreens(t *testing.T) {
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases)
 }
+
+func TestSavedConclusionFollowsTheSittingAndUnsavedTextIsMarked(t *testing.T) {
+	f := fakeSitting()
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Thống nhất.", ApprovedAt: screentest.SampleMeetingTime}
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	v := openTab(s)
+	s.Window.Canvas().Focus(v.conclusion.Field.Focusable())
+	f.MinutesView.Target = minutes.ItemForNotes{ID: "i1", Number: "1"}
+	if s.Update(); v.conclusion.item != "i1" || v.Reminder() != "" {
+		t.Fatalf("the form stays at %s, with the reminder %q", v.conclusion.item, v.Reminder())
+	}
+	s.Window.Canvas().Focus(v.conclusion.Field.Focusable())
+	s.TypeText("Thêm")
+	if s.RunQueuedWork(); v.Reminder() == "" || !s.ShowsText(v.Reminder()) || s.ShowsText(i18n.T("conclusion.approved")) {
+		t.Error("unsaved text is not marked, or is shown as approved")
+	}
+}

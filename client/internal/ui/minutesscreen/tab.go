@@ -57,7 +57,7 @@ type tab struct {
 	conclusionPart, conclusionActions *pane.Component
 }
 
-// NewTab returns the secretary's tab for the proceedings of a meeting, which includes rollCall.
+// NewTab returns the secretary's tab for the proceedings of a meeting, which includes rollCall. It also has the method Reminder.
 func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
 	title, speaker := widget.StyleBody, widget.StyleSecondary
 	title.MaxLines, speaker.MaxLines = 1, 1
@@ -140,8 +140,8 @@ func (v *tab) refreshConclusion() {
 	if f := v.conclusion; f != nil {
 		f.refresh(nil)
 		now := f.conclusionView.Item.Conclusion
-		isEdited := f.Field.Text() != f.original.Text && f.Field.Text() != now.Text
-		if isEdited || f.Field.HasFocus() {
+		isEdited := f.isEdited()
+		if isEdited || f.Field.HasFocus() && now.Revision == 0 { // the cursor stays in the field after saving
 			item = f.item
 		}
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || !isEdited && now.Revision != f.original.Revision {
@@ -155,6 +155,7 @@ func (v *tab) refreshConclusion() {
 			v.Shell.Update()
 		})
 		v.conclusion.Field.OnCancelled = v.Shell.Window.Canvas().Unfocus
+		v.conclusion.Field.OnChanged = func(string) { v.Shell.ScheduleUpdate() } // for the mark of unsaved text
 		v.conclusion.refresh(nil)
 		v.formCount++
 	}
@@ -165,10 +166,23 @@ func (v *tab) refreshConclusion() {
 		})
 		return
 	}
-	changed := v.conclusionActions.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Conclusion}, v.buildConclusionActions)
+	changed := v.conclusionActions.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Conclusion, f.isEdited()}, v.buildConclusionActions)
 	if !v.conclusionPart.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Number}, v.buildConclusion) && changed {
 		f.scroll.Refresh()
 	}
+}
+
+// Reminder names the item whose conclusion has unsaved text, or is empty.
+func (v *tab) Reminder() string {
+	if f := v.conclusion; f != nil && f.isEdited() {
+		return i18n.T("conclusion.unsaved", f.conclusionView.Item.Number)
+	}
+	return ""
+}
+
+// isEdited reports whether the field has text that the user typed and has not saved.
+func (v *conclusionForm) isEdited() bool {
+	return v.Field.Text() != v.original.Text && v.Field.Text() != v.conclusionView.Item.Conclusion.Text
 }
 
 // buildConclusion leaves the notes out of the insertable texts, because they are beside it.
@@ -183,7 +197,9 @@ func (v *tab) buildConclusion() fyne.CanvasObject {
 func (v *tab) buildConclusionActions() fyne.CanvasObject {
 	f := v.conclusion
 	row := widget.NewWrappingRow(8, widget.NewButton(i18n.T("conclusion.record"), widget.ButtonTinted, f.save).WithIcon(icons.Check))
-	if saved := f.conclusionView.Item.Conclusion; saved.Revision > 0 {
+	if f.isEdited() {
+		row.Add(widget.NewChip(i18n.T("conclusion.unsaved", f.conclusionView.Item.Number), widget.ChipWaiting))
+	} else if saved := f.conclusionView.Item.Conclusion; saved.Revision > 0 {
 		row.Add(widget.NewButton(i18n.T("conclusion.details"), widget.ButtonPlain, func() { v.OpenConclusion(v.meetingID, f.item) }))
 		if saved.ApprovedAt.IsZero() {
 			row.Add(widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))

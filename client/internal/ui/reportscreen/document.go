@@ -238,7 +238,7 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 	if m.Ref.Type.IsNumbered() {
 		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
 	}
-	stage("issuing.stage_issue", !m.Issued.At.IsZero(), milestoneText(m.Issued))
+	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", milestoneText(m.Issued), deliveryText(m.Addressees)))
 	return titled("issuing.progress", out)
 }
 

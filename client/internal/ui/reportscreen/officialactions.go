@@ -201,20 +201,20 @@ func (v *document) issueWithoutMail() { v.confirmIssue(false) }
 // confirmIssue asks before issuing, which cannot be undone.
 func (v *document) confirmIssue(mail bool) {
 	t, label := v.view.Target, i18n.T("issuing.issue")
-	if mail && v.view.CanMail {
+	if mail = mail && v.view.CanMail; mail {
 		label = i18n.T("issuing.issue_and_mail")
 	}
 	help, changed := i18n.JoinWithDots(v.Title(), numberText(v.view.Row)), v.view.ChangedSinceApproval
 	if v.view.HasScan {
 		help = i18n.Join("\n\n", help, i18n.Join(" ", scanWarning(v.view), i18n.T("issuing.issue_check_scan")))
 	}
-	if v.view.Number != "" { // the server cannot read what a clerk or another program has written
+	if v.view.Number != "" && !v.view.HasScan { // the server cannot read what a clerk or another program has written
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_check_number"))
 	}
 	if changed {
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
-	help = i18n.Join("\n\n", help, i18n.T("issuing.issue_help"))
+	help = i18n.Join("\n\n", help, addresseesText(v.view.Addressees, mail), i18n.T("issuing.issue_help"))
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
@@ -52,4 +53,22 @@ func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
 			t.Errorf("%d pages: warned on the page: %t, want %t there and in the question", pages, isShown, want)
 		}
 	}
+}
+
+func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered, scanned))
+	fake := &s.Fake.Official
+	fake.CanMail, fake.Addressees = true, []protocol.Addressee{{Name: "An", HasAddress: true}, {Name: "Bình", HasAddress: true}, {Name: "Chi"}}
+	s.Update()
+	press(s, "issuing.issue")
+	for _, want := range []string{i18n.T("issuing.addressees", 3, "An, Bình, Chi"), i18n.T("issuing.addressees_mailed", 2), i18n.T("issuing.email_missing", 1, "Chi")} {
+		if !s.DialogShowsText(want) {
+			t.Errorf("the question lacks %q", want)
+		}
+	}
+	fake.Addressees = []protocol.Addressee{{Name: "An", Email: protocol.EmailSent}, {Name: "Bình", Email: protocol.EmailRefused}, {Name: "Chi"}}
+	press(s, "issuing.issue_and_mail")
+	expectText(s, i18n.T("issuing.email_sent", 1, "An"))
+	expectText(s, i18n.T("issuing.email_refused", 1, "Bình"))
+	expectText(s, i18n.T("issuing.email_none", 1, "Chi"))
 }

@@ -60,7 +60,7 @@ type selection struct {
 }
 
 // NewTab returns the secretary's tab for documents. show brings it to the front, and isShown reports whether it is there.
-// The tab also has the methods NextStep and Close.
+// The tab also has the methods NextStep, Reminder and Close.
 func (a *Area) NewTab(meetingID string, show func(), isShown func() bool) pane.Tab {
 	return a.newTab(meetingID, show, isShown)
 }
@@ -178,7 +178,7 @@ func (t *tab) rebuildChanged(model any) {
 	if isEditing {
 		t.body.RebuildIfChanged("editor", t.editor.root.Object)
 	} else {
-		t.body.RebuildIfChanged([]any{model, t.meeting.Phase}, t.buildDetails)
+		t.body.RebuildIfChanged([]any{model, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildDetails)
 	}
 	t.updatePage(model)
 	layout := []any{m.Ref, t.isWide(), t.hasList(), t.side == sideText}

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -157,7 +158,7 @@ func TestInvitationIsSubmittedFromTheTabBeforeTheSitting(t *testing.T) {
 	press(s, "reports.kind.minutes")
 	expectText(s, i18n.T("editor.not_held"))
 	screensUnderTest(s).OpenOfficial("m", invitation, 0)
-	if press(s, "issuing.submit"); f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
+	if pressNext(s, i18n.T("issuing.submit")); f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
 		t.Errorf("the invitation was not submitted, or %d views are open", len(s.Views()))
 	}
 }
@@ -199,5 +200,24 @@ func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
 	}
 	if press(s, "issuing.submit"); latestMinutes(s).State != official.Submitted {
 		t.Error("not submitted")
+	}
+}
+
+func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
+	f := fakeDrafting()()
+	state, warning := &f.Official.State, i18n.T("issuing.opening_quorum")
+	state.Sittings[0].Quorum.Needed = 2
+	s := startOnTab(t, f)
+	if s.ShowsText(warning) {
+		t.Error("the warning is shown although the member never came")
+	}
+	opened := state.Sittings[0].Started
+	state.Sittings[0].Ended = opened.Add(time.Hour)
+	state.Sittings[0].Attendance = state.Sittings[0].Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present, At: opened.Add(20 * time.Minute), By: memberID}, memberID)
+	s.Update()
+	expectText(s, warning)
+	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{Sitting: 1, Person: memberID, As: attendance.Present, Reason: "Điểm danh muộn"}))
+	if s.Update(); s.ShowsText(warning) {
+		t.Error("the warning stays after the correction")
 	}
 }

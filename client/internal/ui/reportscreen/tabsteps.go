@@ -91,7 +91,7 @@ func (t *tab) selectedStep() pane.Step {
 	return pane.Step{Label: i18n.T(doc.labelKey(actions[0])), Missing: t.missingText(), Run: func() { t.run(actions[0]) }}
 }
 
-// missingText returns the first unmet condition for submitting the selected document, or "".
+// missingText returns the first problem to fix before the selected document's next step, or "".
 func (t *tab) missingText() string {
 	switch m := t.doc.view; {
 	case !m.Approved.At.IsZero():
@@ -103,11 +103,33 @@ func (t *tab) missingText() string {
 		return i18n.T("editor.to_review", t.editor.countToReview())
 	case len(t.unconcluded()) > 0:
 		return t.unconcludedText()
+	case t.doc.view.LacksQuorumAtOpening:
+		return i18n.T("issuing.opening_quorum_short")
 	}
 	return ""
 }
 
-// isSignedByChair reports whether whoever presided signs a document, unless another signer is chosen.
+// Reminder names the first item whose conclusion gives tasks that are not assigned, or is empty.
+func (t *tab) Reminder() string {
+	for _, i := range t.Agenda.Meeting(t.meetingID).Items {
+		if i.Conclusion.Text != "" && t.LacksTasks(t.meetingID, i.ID) {
+			return i18n.T("issuing.lacks_tasks_short", i.Number)
+		}
+	}
+	return ""
+}
+
+// buildTasksBanner offers to assign the tasks of the selected notice, if they are not assigned.
+func (t *tab) buildTasksBanner() []fyne.CanvasObject {
+	item := t.firstWithoutTasks()
+	if item.ID == "" {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("issuing.lacks_tasks", item.Number), i18n.T("task.give"),
+		func() { t.OpenConclusion(t.meetingID, item.ID) })}
+}
+
+// isSignedByChair reports whether the meeting's chair is a document's default signer.
 func isSignedByChair(ref meeting.OfficialRef) bool {
 	return slices.Contains(ref.Type.SignerRoles(), official.SecretarySigner)
 }
@@ -154,7 +176,7 @@ func (t *tab) run(a officialdocs.Action) {
 
 // hasHeaderButton reports whether the page around the tab offers selectedStep.
 func (t *tab) hasHeaderButton() bool {
-	return t.doc.isUrgent() && (t.isSingle || t.meeting.Phase == meeting.Closed)
+	return t.doc.isUrgent() && (t.isSingle || t.meeting.Phase == meeting.Closed || t.meeting.Phase == meeting.Published)
 }
 
 // buildHead returns the stages and the menu, and the issuer and the signer while they can be chosen.
@@ -217,16 +239,21 @@ func (t *tab) menu() (out []widget.MenuItem) {
 	if t.hasText() {
 		out = append(out, doc.fileActions()...)
 	}
-	if editor := t.editor; editor != nil && !t.isSingle && doc.ref.Type != official.Invitation {
-		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("correct.title"), Run: func() {
-			editor.closePassage()
-			t.openCorrections(t.meetingID, editor.saver.reload)
-		}})
+	if t.editor != nil && !t.isSingle && doc.ref.Type != official.Invitation {
+		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("correct.title"), Run: t.correct})
 	}
 	if !t.hasList() && !t.isSingle {
 		out = append(out, t.listActions()...)
 	}
 	return out
+}
+
+// correct opens the corrections of attendance and speakers.
+func (t *tab) correct() {
+	if editor := t.editor; editor != nil {
+		editor.closePassage()
+		t.openCorrections(t.meetingID, editor.saver.reload)
+	}
 }
 
 // buildButtons returns the ways to take the next step, except the one that the page's header offers.
@@ -251,12 +278,14 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		reason := cmp.Or(display.TruncateForPreview(m.Remarks[at].Text), i18n.T("issuing.see_marks"))
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("issuing.state_returned"), reason), "", nil))
 	}
+	if m.LacksQuorumAtOpening && !t.isSingle {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("issuing.opening_quorum"), i18n.T("correct.title"), t.correct))
+	}
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
-	} else if item := t.firstWithoutTasks(); item.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("issuing.lacks_tasks", item.Number), i18n.T("task.give"),
-			func() { t.OpenConclusion(t.meetingID, item.ID) }))
+	} else {
+		objects = append(objects, t.buildTasksBanner()...)
 	}
 	help := stepHelp(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {
@@ -280,7 +309,7 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 // buildDetails takes the place of the editor for a document whose text cannot be edited.
 func (t *tab) buildDetails() fyne.CanvasObject {
 	doc := t.doc
-	objects := slices.Concat(doc.buildNotices(), doc.buildStepTexts(), t.buildButtons(), doc.buildRemarks(), doc.buildHistory())
+	objects := slices.Concat(doc.buildNotices(), doc.buildStepTexts(), t.buildButtons(), t.buildTasksBanner(), doc.buildRemarks(), doc.buildHistory())
 	pane.SetScrollContent(doc.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return doc.scroll
 }

@@ -36,6 +36,7 @@ type FakeOfficial struct {
 	Offline, CanMail bool
 	Blanks           []string
 	HasTemplate      bool
+	Addressees       []protocol.Addressee
 	UploadErr        error
 	Numbers          []protocol.RegisterEntry // of all years
 	// DraftRequests lists the pages of drafts that were fetched, as "minutes 1".
@@ -88,7 +89,8 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 	}
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
 		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
-		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate})
+		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate,
+		Addressees: f.Addressees})
 }
 
 func (f *FakeOfficial) Office() roster.State { return f.Roster }

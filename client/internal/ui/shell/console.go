@@ -13,6 +13,9 @@ func (s *Shell) PushConsole(titleKey string, create func() Console) {
 	s.openScreen(v)
 	v.Console = create()
 	s.onTopViewChanged()
+	if first := s.Host.Stack.Top().InitialFocus; first != nil { // the console starts with a form
+		s.Window.Canvas().Focus(first)
+	}
 }
 
 // ConsoleView is the View of a Console, which redraws itself and its pages.

@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
@@ -36,9 +37,15 @@ func (s *Shell) NewRegister(title string, open func(id string)) *table.Register 
 	if r.Table.OnActivated = open; s.Options.SaveFile == nil {
 		return r
 	}
-	export := widget.NewButton(i18n.T("table.export"), widget.ButtonTinted, func() {
-		s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult))
-	}).WithIcon(icons.Download)
+	save := func() { s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult)) }
+	export := widget.NewButton(i18n.T("table.export"), widget.ButtonTinted, save).WithIcon(icons.Download)
+	r.Table.Menu = func(ids []string) (items []widget.MenuItem) {
+		if len(ids) == 1 {
+			items = append(items, widget.MenuItem{Icon: icons.ChevronRight, Label: i18n.T("common.open"), Run: func() { open(ids[0]) }})
+		}
+		return append(items, widget.MenuItem{Icon: icons.Copy, Label: i18n.T("table.copy"), Run: func() { input.CopyText(r.Text(ids)) }},
+			widget.MenuItem{Icon: icons.Download, Label: export.Label(), Run: save})
+	}
 	r.Table.OnSelectionChanged = func() {
 		if n := len(r.Table.Selection()); n > 0 {
 			export.SetLabel(i18n.T("table.export_selected", i18n.FormatNumber(n)))
@@ -60,13 +67,18 @@ func (s *Shell) TablePage(h widget.PageHeader, status agenda.Status, r *table.Re
 // PanelView is embedded, in place of BaseView, by a short form or a picker. A wide window shows it in a side panel.
 type PanelView struct{ BaseView }
 
-func (PanelView) fitsPanel() {}
+func (PanelView) fitsPanel() bool { return true }
+
+// DeskPanelView is like PanelView at mouse density, and like BaseView otherwise. It is for the details of a table's row.
+type DeskPanelView struct{ BaseView }
+
+func (DeskPanelView) fitsPanel() bool { return theme.HasMouseDensity() }
 
 func panelUseOf(v View) pane.PanelUse {
-	switch v.(type) {
-	case interface{ fillsWindow() }:
+	if _, fills := v.(interface{ fillsWindow() }); fills {
 		return pane.PagesInPanel
-	case interface{ fitsPanel() }:
+	}
+	if p, ok := v.(interface{ fitsPanel() bool }); ok && p.fitsPanel() {
 		return pane.BaseInPanel
 	}
 	return pane.NoPanels
@@ -122,7 +134,7 @@ func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.Can
 		}
 	}
 	var footer fyne.CanvasObject
-	if _, isPanel := s.TopView().(interface{ fitsPanel() }); isPanel || s.IsCompact() || free < 0 {
+	if panelUseOf(s.TopView()) == pane.BaseInPanel || s.IsCompact() || free < 0 {
 		footer, h.Actions = pane.ButtonFooter(h.Actions...), nil
 	}
 	return widget.NewTopMiddleBottomLayout(s.Header(h), body, footer)

@@ -7,7 +7,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 )
 
@@ -73,5 +76,22 @@ func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+type idleConsole struct{}
+
+func (idleConsole) Refresh() {}
+func (idleConsole) Close()   {}
+
+func TestConsoleThatStartsWithAFormFocusesItsField(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	field := input.NewTextField("", "")
+	s.PushConsole("consultation.title", func() shell.Console {
+		s.Host.Stack.Push(pane.Page{Object: field, InitialFocus: field.Focusable()})
+		return idleConsole{}
+	})
+	if s.Window.Canvas().Focused() != field.Focusable() {
+		t.Error("what the user types first is lost")
 	}
 }

@@ -19,7 +19,7 @@ import (
 
 // bindingsPage lists the certificates that the user may confirm or revoke.
 type bindingsPage struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*Area
 	all    pane.Remote[protocol.Bindings]
 	scroll *widget.Scroll

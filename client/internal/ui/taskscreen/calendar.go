@@ -16,7 +16,7 @@ import (
 
 // taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
 type taskCalendar struct {
-	shell.BaseView
+	shell.PanelView
 	*Area
 	scroll *widget.Scroll
 	status agenda.Status

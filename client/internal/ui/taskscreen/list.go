@@ -59,7 +59,11 @@ type tasksModel struct {
 }
 
 func (v *tasksPage) Model() any {
+	assignedBefore, wasLoaded := len(v.board.AssignedByUser), v.board.Loaded
 	v.board, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
+	if wasLoaded && len(v.board.AssignedByUser) > assignedBefore && len(v.listedTasks()) == 0 { // show the task that the user has just assigned
+		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
+	}
 	if v.assigned != nil {
 		v.assigned.refreshList()
 	}

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/task"
 )
 
@@ -21,5 +22,20 @@ func TestEveryTaskCountedAsUpdatedIsListed(t *testing.T) {
 		if !s.ShowsText(want) {
 			t.Errorf("%q is not shown", want)
 		}
+	}
+}
+
+func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
+	uitest.RequireDesktop(t)
+	f := screentest.SignedInFake()
+	f.TaskBoard = tasks.Board{Loaded: true}
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	s.Push(newTasksPage(areaUnderTest(s)))
+	f.TaskBoard.AssignedByUser = []tasks.TaskRow{{IsApprover: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Open}}}
+	if s.Update(); !s.ShowsText("Lập dự toán") {
+		t.Error("the task is on another tab")
+	}
+	if areaUnderTest(s).OpenTask("given"); !s.Host.Stack.Top().IsPanel {
+		t.Error("the task covers the table")
 	}
 }

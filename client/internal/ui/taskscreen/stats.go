@@ -22,7 +22,7 @@ import (
 
 // taskStatsPage shows how many tasks were done on time, done late, are open or are overdue, by unit or by month.
 type taskStatsPage struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*Area
 	scroll       *widget.Scroll
 	status       agenda.Status
@@ -167,7 +167,7 @@ func buildStatsBarWithLegend(name string, style widget.Style, stats task.Stats, 
 		{chart.BarSegment{Count: stats.CompletedLateCount, Color: theme.PositiveColor, PaleFillColor: theme.PositiveBackground}, "task.done_late"},
 		{chart.BarSegment{Count: stats.CompletedUndatedCount, Color: theme.AbstainColor, PaleFillColor: theme.GreyBackground}, "task.done_undated"},
 		{chart.BarSegment{Count: stats.OverdueCount, Color: theme.NegativeColor}, "task.late"},
-		{chart.BarSegment{Count: stats.OpenCount, Color: theme.AccentColor, PaleFillColor: theme.AccentBackground}, "task.going"},
+		{chart.BarSegment{Count: stats.OpenCount, Color: theme.AccentColor, PaleFillColor: theme.AccentBackground}, "task.open_in_time"},
 	}
 	var shares []chart.BarSegment
 	var figures []fyne.CanvasObject

@@ -35,7 +35,7 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 	}
 	return []table.Column{{Title: i18n.T("task.column_task"), Width: 120, Stretch: 4}, {Title: i18n.T("task.column_assignee"), Width: 190, Wraps: true},
 		{Title: i18n.T("desk.person_unit"), Width: 110, Stretch: 1, IsFilter: true}, {Title: i18n.T("task.column_assigner"), Width: 180, Wraps: true},
-		{Title: i18n.T("task.column_due"), Width: 115}, {Title: i18n.T("schedule.state"), Width: 185, IsFilter: true}}, rows
+		{Title: i18n.T("task.column_due"), Width: 115}, {Title: i18n.T("schedule.state"), Width: 210, IsFilter: true}}, rows
 }
 
 // stateCell names one of a few states, so that they can be filtered.

@@ -21,7 +21,7 @@ import (
 
 // taskPage shows one task: its description, people, due date, pending decisions and history.
 type taskPage struct {
-	shell.BaseView
+	shell.DeskPanelView
 	*Area
 	id     task.ID
 	data   taskModel

@@ -85,14 +85,14 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ShowChevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ChipsBelow: true},
 			func() { d.openVotePage(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { d.editVote(r.VoteRef) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil))
 		}
 		if r.CanRemove {
-			buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewButton(i18n.T("common.delete"), widget.ButtonPlain, func() { d.confirmRemove(r) }).WithIcon(icons.Trash2))
 		}
 		if len(buttons) > 0 {
 			objects = append(objects, widget.NewWrappingRow(8, buttons...))
@@ -111,7 +111,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if objects = append(objects, links); d.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
 	}
-	return widget.Column(10, objects...)
+	return widget.Column(4, objects...)
 }
 
 func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.OpenVotePage(vote.VoteRef) }

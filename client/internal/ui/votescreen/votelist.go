@@ -37,7 +37,7 @@ func (c *ChairPanel) OpenAllVotes() {
 	c.lastErr, c.successMessageTranslationKey = nil, ""
 	c.cachedVoteListButtons = map[voteListButtonCacheKey]*widget.Button{}
 	refresh()
-	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
+	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, IsPanel: theme.HasMouseDensity()})
 }
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.

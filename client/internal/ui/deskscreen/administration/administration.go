@@ -140,7 +140,7 @@ func (s *Screen) backToList() {
 func (s *Screen) load(t tab) {
 	s.tab, s.view, s.body.Objects = t, nil, nil
 	if t.create != nil {
-		view := t.create(s)
+		view := s.createPage(t)
 		view.Refresh()
 		s.view, s.body.Objects = view, []fyne.CanvasObject{view.Object()}
 	}
@@ -175,7 +175,7 @@ func (s *Screen) Refresh() {
 	s.view.Refresh()
 	status := agenda.Status{ConnState: meetings.Status.ConnState, EndErrorCode: meetings.Status.EndErrorCode}
 	changed := s.banners.RebuildIfChanged(status, func() fyne.CanvasObject { return section.Footer(deskui.ConnectionBanners(status)...) })
-	if s.refreshHeader(allowed.ofSection(s.tab.sectionKey)) || changed {
+	if s.refreshHeader(allowed.ofSection(s.tab.sectionKey).pages()) || changed {
 		s.page.Refresh()
 	}
 	sections := allowed.sections()
@@ -192,11 +192,12 @@ func (s *Screen) refreshHeader(siblings tabList) bool {
 	}
 	if len(siblings) > 1 {
 		for _, t := range siblings {
-			h.Tabs = append(h.Tabs, i18n.T(t.labelKey))
+			h.Tabs = append(h.Tabs, i18n.T(t.pageKey()))
 		}
-		h.SelectedTab, h.OnTab = slices.Index(siblings.ids(), s.tab.id), func(i int) { s.open(siblings[i]) }
+		h.SelectedTab = slices.IndexFunc(siblings, func(t tab) bool { return t.pageKey() == s.tab.pageKey() })
+		h.OnTab = func(i int) { s.open(siblings[i]) }
 	} else if s.tab.labelKey != "" {
-		h.Title = i18n.T(s.tab.labelKey)
+		h.Title = i18n.T(s.tab.pageKey())
 	}
 	return s.view.RefreshHeader(s.header, h)
 }

@@ -83,7 +83,7 @@ func TestEachRightGivesOnlyItsTabs(t *testing.T) {
 		auditor:           "log",
 		unitAdministrator: "units",
 		secretary:         "overview emblem days-off lists people rules halls templates erasures",
-		administrator: "overview office people units bodies documents mail backups security signatures lan erasures devices approvals log errors " +
+		administrator: "overview office people units bodies documents mail backups security lan signatures erasures devices approvals log errors " +
 			"connections webhooks identity directory",
 	} {
 		var v agenda.MeetingsView
@@ -145,7 +145,7 @@ func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
 func TestRoomNameIsSavedOnClose(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(administrator), laptop, func(b harness) {
 		b.TapCard(i18n.T("admin.office"))
-		b.TapCard("UBND xã Tân Minh")
+		b.TapCard(i18n.T("desk.room_name") + ": UBND xã Tân Minh")
 		b.TextFieldAt(0).SetText("")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.TextFieldAt(0).SetText("Phòng họp B")
@@ -246,5 +246,16 @@ func TestCtrlKOffersOnlyTheSectionsThatTheUserMayOpen(t *testing.T) {
 		if got := screentest.ScreensOf[shell.Router](s).Address(); got != want {
 			t.Errorf("rights %04b lead to %s, want %s", a, got, want)
 		}
+	}
+}
+
+func TestJoinedPageShowsOnlyTheGroupsOfTheUsersRights(t *testing.T) {
+	for rights, want := range map[access][2]bool{administrator: {true, false}, secretary: {false, true}, administrator | secretary: {true, true}} {
+		suite.RunWithFake(t, fakeOffice(rights), laptop, func(b harness) {
+			b.UI.Show("days-off")
+			if got := [2]bool{b.ShowsText(i18n.T("admin.office_names")), b.ShowsText(i18n.T("emblem.choose"))}; got != want {
+				t.Errorf("rights %04b: shows the names and the emblem: %v, want %v", rights, got, want)
+			}
+		})
 	}
 }

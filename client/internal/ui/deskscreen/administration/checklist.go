@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/deskscreen/units"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -28,52 +29,46 @@ type facts struct {
 	mail            *protocol.MailSettings
 	devices         *protocol.AllDevices
 	security        *protocol.Security
+	backups         *protocol.Backups
 }
 
-// state says under which heading a row stands, and how urgent it is.
-type state int
+const failed, toDo, good = section.Failed, section.ToDo, section.Good
+
+// remedy is the action of a row's button. It is the ID of a tab, or one of the constants.
+type remedy string
 
 const (
-	failed state = iota // data may be lost, or devices cannot join
-	toDo
-	good
+	pastePeople        remedy = "paste people"
+	setUpOffice        remedy = "set up office"
+	addMembers         remedy = "add members"
+	printRecoverySheet remedy = "print recovery sheet"
+	backUpNow          remedy = "back up now"
+	printInstructions  remedy = "print instructions"
+	readSignIns        remedy = "read sign-ins"
+	uploadCertificate  remedy = "upload certificate"
+	dismissRestore     remedy = "dismiss restore"
+	readAdvice         remedy = "read advice" // shows the row's advice
+	readAllChecks      remedy = "read all checks"
 )
 
-// cure is what a row's button does. It is the ID of a tab, or one of the constants.
-type cure string
-
-const (
-	pastePeople        cure = "paste people"
-	setUpOffice        cure = "set up office"
-	addMembers         cure = "add members"
-	printRecoverySheet cure = "print recovery sheet"
-	backUpNow          cure = "back up now"
-	printInstructions  cure = "print instructions"
-	readSignIns        cure = "read sign-ins"
-	uploadCertificate  cure = "upload certificate"
-	dismissRestore     cure = "dismiss restore"
-	readAdvice         cure = "read advice" // shows the row's advice
-	readAllChecks      cure = "read all checks"
-)
-
-// row is one line of the checklist. It has no button if cure is empty.
+// row is one line of the checklist. It has no button if remedy is empty.
 type row struct {
-	state         state
+	state         section.Severity
 	title, detail string
 	buttonKey     string
-	cure          cure
+	remedy        remedy
 	// advice is the whole explanation, which may have commands and paths for an IT officer.
 	advice string
 }
 
-// checklist returns the rows: failures, then what is to do in the order of the first setup, then what works.
+// checklist returns the rows in this order: failed checks, pending tasks (in setup order), passed checks.
 func checklist(f facts) []row {
 	rows := []row{f.people(), f.office(), f.bodies()}
 	if f.isAdministrator {
 		rows = slices.Concat(rows, f.mailRows(), f.backupRows(), f.deviceRows(), f.alertRows(), f.healthRows())
-	} else { // only an administrator can cure these
+	} else { // only an administrator can fix these
 		for i, r := range rows {
-			if rows[i].cure = ""; r.state != good {
+			if rows[i].remedy = ""; r.state != good {
 				rows[i].detail = i18n.T("admin.ask_administrator")
 			}
 		}
@@ -85,12 +80,12 @@ func checklist(f facts) []row {
 	return rows
 }
 
-func step(titleKey, detailKey, buttonKey string, c cure) row {
-	return row{state: toDo, title: i18n.T(titleKey), detail: i18n.T(detailKey), buttonKey: buttonKey, cure: c}
+func step(titleKey, detailKey, buttonKey string, c remedy) row {
+	return row{state: toDo, title: i18n.T(titleKey), detail: i18n.T(detailKey), buttonKey: buttonKey, remedy: c}
 }
 
-func done(titleKey, detail string, c cure) row {
-	return row{state: good, title: i18n.T(titleKey), detail: detail, buttonKey: "common.open", cure: c}
+func done(titleKey, detail string, c remedy) row {
+	return row{state: good, title: i18n.T(titleKey), detail: detail, buttonKey: "common.open", remedy: c}
 }
 
 // people comes before office, whose form asks who signs.
@@ -164,6 +159,8 @@ func (f facts) backupRows() (out []row) {
 		return append(out, row{failed, i18n.T(f.alerts.BackupMessageKey), serverstatus.DescribeLastBackup(f.alerts.LastBackup), "admin.advice", "backups", ""})
 	case needsAttention(c):
 		return append(out, healthRow(c))
+	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Folder != "" && f.backups.Last.IsZero():
+		return append(out, row{toDo, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
 	case c.State == protocol.HealthCheckGood:
 		return append(out, row{good, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
 	}
@@ -249,7 +246,7 @@ func healthRow(c protocol.HealthCheck) row {
 // The health checks are those of the server's doctor command, and are written for an IT officer.
 var (
 	systemPathPattern = regexp.MustCompile(`(^|[ (])(/[^ /]+/[^(),:]*|([A-Za-z]:|\\)\\[^(),:]*)[^ (),:.]`)
-	commandPattern    = regexp.MustCompile(`--[a-z]|sudo|phonghop-server|netsh|services\.msc|pg_dump|systemd|PHONGHOP_`)
+	commandPattern    = regexp.MustCompile(`--[a-z]|sudo|phonghop-server|netsh|services\.msc|pg_dump|systemd|LUKS|BitLocker|PHONGHOP_`)
 )
 
 // withoutTechnicalDetails returns c without commands, flags and system paths.

@@ -31,10 +31,10 @@ func readyOffice() facts {
 			check("ocr", protocol.HealthCheckGood, "Nhận dạng được chữ trong bản quét.", ""), check("wifi", protocol.HealthCheckUnknown, "Không biết.", "")}}
 }
 
-func openCures(f facts) (out []cure) {
+func openCures(f facts) (out []remedy) {
 	for _, r := range checklist(f) {
 		if r.state != good {
-			out = append(out, r.cure)
+			out = append(out, r.remedy)
 		}
 	}
 	return out
@@ -44,11 +44,11 @@ func TestNewRoomListsTheFirstSetupInOrder(t *testing.T) {
 	f := facts{isAdministrator: true, mail: &protocol.MailSettings{}, devices: &protocol.AllDevices{Devices: make([]protocol.DeviceState, 1)},
 		alerts: agenda.MaintenanceAlerts{RecoverySheet: true}, checks: []protocol.HealthCheck{check("recovery_sheet", protocol.HealthCheckWarning, "", "")},
 		room: roster.State{People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}}}}
-	if got, want := openCures(f), []cure{pastePeople, setUpOffice, addMembers, "mail", printRecoverySheet, printInstructions}; !slices.Equal(got, want) {
+	if got, want := openCures(f), []remedy{pastePeople, setUpOffice, addMembers, "mail", printRecoverySheet, printInstructions}; !slices.Equal(got, want) {
 		t.Errorf("cures = %q, want %q", got, want)
 	}
 	f.isAdministrator = false
-	if got := openCures(f); !slices.Equal(got, []cure{"", "", ""}) {
+	if got := openCures(f); !slices.Equal(got, []remedy{"", "", ""}) {
 		t.Errorf("a secretary is offered %q", got)
 	}
 }
@@ -59,27 +59,27 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		change func(*facts)
-		want   []cure
+		want   []remedy
 	}{
 		"none":          {func(*facts) {}, nil},
 		"still loading": {func(f *facts) { f.mail, f.devices, f.checks = nil, nil, nil }, nil},
 		"signer has left": {func(f *facts) {
 			delete(f.room.People, f.room.Org.IssuingBody("").Documents["notice"].Signer)
 			f.room.People["an"] = roster.Person{ID: "an"}
-		}, []cure{"documents"}},
-		"mail refused": {warn("mail"), []cure{"mail"}},
-		"disk":         {warn("disk"), []cure{readAdvice}},
-		"one disk":     {warn("backup"), []cure{readAdvice}},
-		"backup fails": {func(f *facts) { warn("backup")(f); f.alerts.BackupMessageKey = "maintenance.backup_full" }, []cure{"backups"}},
-		"certificate":  {func(f *facts) { warn("certificate")(f); f.alerts.CertificateDeadline = time.Now() }, []cure{uploadCertificate}},
-		"full device":  {func(f *facts) { f.devices.Devices[0].Full = true }, []cure{"devices"}},
+		}, []remedy{"documents"}},
+		"mail refused": {warn("mail"), []remedy{"mail"}},
+		"disk":         {warn("disk"), []remedy{readAdvice}},
+		"one disk":     {warn("backup"), []remedy{readAdvice}},
+		"backup fails": {func(f *facts) { warn("backup")(f); f.alerts.BackupMessageKey = "maintenance.backup_full" }, []remedy{"backups"}},
+		"certificate":  {func(f *facts) { warn("certificate")(f); f.alerts.CertificateDeadline = time.Now() }, []remedy{uploadCertificate}},
+		"full device":  {func(f *facts) { f.devices.Devices[0].Full = true }, []remedy{"devices"}},
 		"new device": {func(f *facts) {
 			f.security = &protocol.Security{Profile: security.Level3, Devices: make([]protocol.DeviceApproval, 1)}
-		}, []cure{"approvals"}},
+		}, []remedy{"approvals"}},
 		"no approvals":    {func(f *facts) { f.security = &protocol.Security{Devices: make([]protocol.DeviceApproval, 1)} }, nil},
-		"lost in restore": {func(f *facts) { f.alerts.LostTitles = []string{"Đề án"} }, []cure{dismissRestore}},
-		"damage":          {func(f *facts) { f.alerts.BallotsLost, f.alerts.DamagedDocuments = true, 2 }, []cure{readAdvice, readAdvice}},
-		"failures first":  {func(f *facts) { f.alerts.RecoverySheet, f.alerts.PINGuessing = true, true }, []cure{readSignIns, printRecoverySheet}},
+		"lost in restore": {func(f *facts) { f.alerts.LostTitles = []string{"Đề án"} }, []remedy{dismissRestore}},
+		"damage":          {func(f *facts) { f.alerts.BallotsLost, f.alerts.DamagedDocuments = true, 2 }, []remedy{readAdvice, readAdvice}},
+		"failures first":  {func(f *facts) { f.alerts.RecoverySheet, f.alerts.PINGuessing = true, true }, []remedy{readSignIns, printRecoverySheet}},
 	} {
 		f := readyOffice()
 		if c.change(&f); !slices.Equal(openCures(f), c.want) {

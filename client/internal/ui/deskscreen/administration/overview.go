@@ -30,6 +30,7 @@ type overview struct {
 	mail     pane.Remote[protocol.MailSettings]
 	devices  pane.Remote[protocol.AllDevices]
 	security pane.Remote[protocol.Security]
+	backups  pane.Remote[protocol.Backups]
 	printErr error
 
 	rows []row
@@ -60,6 +61,7 @@ func (o *overview) fetch() {
 	o.mail.Load(o.host, protocol.GetMailSettings.At(), nil)
 	o.devices.Load(o.host, protocol.ListDevices.At(), nil)
 	o.security.Load(o.host, protocol.GetSecurity.At(), nil)
+	o.backups.Load(o.host, protocol.GetBackups.At(), nil)
 	o.Refresh()
 }
 
@@ -81,7 +83,8 @@ func (o *overview) model() any {
 	}
 	meetings, structure := o.services.Agenda.Meetings(), o.services.Units.Org()
 	o.rows = checklist(facts{isAdministrator: meetings.CanAdminister, alerts: meetings.Maintenance, room: structure.Room, today: structure.Me.Today,
-		checks: o.health.Value.Checks, mail: loaded(&o.mail), devices: loaded(&o.devices), security: loaded(&o.security)})
+		checks: o.health.Value.Checks, mail: loaded(&o.mail), devices: loaded(&o.devices), security: loaded(&o.security),
+		backups: loaded(&o.backups)})
 	return []any{o.rows, o.services.Device.JoinInfo(), device.ErrorCode(o.err())}
 }
 
@@ -101,25 +104,13 @@ func (o *overview) build() []fyne.CanvasObject {
 }
 
 func (o *overview) buildRows(rows []row) fyne.CanvasObject {
-	column := widget.Column(0)
+	out := make([]section.Status, len(rows))
 	for i, r := range rows {
-		icon, color, kind := icons.TriangleAlert, theme.NoticeColor, widget.ButtonTinted
-		switch r.state {
-		case failed:
-			color = theme.NegativeColor
-		case good:
-			icon, color, kind = icons.CircleCheck, theme.PositiveColor, widget.ButtonPlain
+		if out[i] = (section.Status{Severity: r.state, Title: r.title, Detail: r.detail}); r.remedy != "" {
+			out[i].Button, out[i].Run = i18n.T(r.buttonKey), func() { o.apply(r) }
 		}
-		line := widget.Row(theme.Gap, 1, widget.NewIcon(icon, color, theme.IconSize), widget.Column(0, widget.NewText(r.title, widget.StyleBody), section.Note(r.detail)))
-		if r.cure != "" {
-			line.Add(widget.NewButton(i18n.T(r.buttonKey), kind, func() { o.apply(r) }))
-		}
-		if i > 0 {
-			column.Add(widget.Divider())
-		}
-		column.Add(widget.WithPadding(12, 8, line))
 	}
-	return widget.NewTightPanel(column)
+	return section.StatusList(out...)
 }
 
 func (o *overview) buildJoinCard() fyne.CanvasObject {
@@ -145,9 +136,9 @@ func (o *overview) printInstructions() {
 	})
 }
 
-// apply takes the user to the cure of a row.
+// apply takes the user to the remedy of a row.
 func (o *overview) apply(r row) {
-	switch r.cure {
+	switch r.remedy {
 	case pastePeople:
 		o.room.OpenPeopleImportPage()
 	case setUpOffice:
@@ -159,9 +150,9 @@ func (o *overview) apply(r row) {
 			o.Show("bodies")
 		}
 	case printRecoverySheet:
-		o.backups().OpenRecoverySheet()
+		o.backupSection().OpenRecoverySheet()
 	case backUpNow:
-		backups := o.backups()
+		backups := o.backupSection()
 		o.showAs("backups", func(*Screen) *section.View { return backups.View() })
 		backups.Start()
 	case printInstructions:
@@ -183,7 +174,7 @@ func (o *overview) apply(r row) {
 		}
 		o.openReport(i18n.T("audit.server"), strings.Join(lines, "\n"))
 	default:
-		o.Show(string(r.cure))
+		o.Show(string(r.remedy))
 	}
 }
 

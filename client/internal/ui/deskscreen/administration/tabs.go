@@ -69,10 +69,10 @@ func allTabs() tabList {
 		}},
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
 		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
-		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backups().View() }},
+		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backupSection().View() }},
 		{"security", "security.title", "security.profile", administrator, func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) }},
-		{"signatures", "security.title", "trust.title", administrator, func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) }},
 		{"lan", "security.title", "handling.lan", administrator, func(s *Screen) view { return handling.Pages{Host: s.host}.IndependentLAN() }},
+		{"signatures", "security.title", "trust.title", administrator, func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) }},
 		{"erasures", "security.title", "erase.title", administrator | secretary, func(s *Screen) view { return erasefiles.New(s.host, s.services.Units) }},
 		{"devices", "server_status.devices", "admin.signed_in", administrator, func(s *Screen) view { return serverstatus.Devices(s.host, s.services.Server) }},
 		{"approvals", "server_status.devices", "security.approve", administrator, func(s *Screen) view { return securityprofile.Approvals(s.host, s.services.Security) }},
@@ -83,6 +83,42 @@ func allTabs() tabList {
 		{"identity", "admin.connections", "identity.title", administrator, func(s *Screen) view { return identityscreen.New(s.host).Providers() }},
 		{"directory", "admin.connections", "identity.accounts", administrator, func(s *Screen) view { return identityscreen.New(s.host).Accounts() }},
 	}
+}
+
+// joinedPages lists the tabs that are too short for a page each, by the translation key of their common tab.
+var joinedPages = map[string][]string{
+	"admin.office":        {"office", "emblem", "days-off", "lists"},
+	"security.profile":    {"security", "lan"},
+	"admin.other_systems": {"connections", "webhooks", "identity"},
+}
+
+// pageKey returns the translation key of the tab's label in the header.
+func (t tab) pageKey() string {
+	for key, ids := range joinedPages {
+		if slices.Contains(ids, t.id) {
+			return key
+		}
+	}
+	return t.labelKey
+}
+
+// pages returns the first tab of each page of a section.
+func (l tabList) pages() tabList {
+	return slices.CompactFunc(slices.Clone(l), func(a, b tab) bool { return a.pageKey() == b.pageKey() })
+}
+
+// createPage returns the view of a tab, joined with those of the allowed tabs that share its page.
+func (s *Screen) createPage(t tab) *section.View {
+	if !slices.Contains(joinedPages[t.pageKey()], t.id) {
+		return t.create(s)
+	}
+	var groups []section.Group
+	for _, member := range s.allowedTabs() {
+		if member.pageKey() == t.pageKey() {
+			groups = append(groups, section.Group{TitleKey: member.labelKey, View: member.create(s)})
+		}
+	}
+	return section.Join(groups...)
 }
 
 // withRegister adds the button that leads to the register of documents.
@@ -114,7 +150,7 @@ func Sections(v agenda.MeetingsView) (out []shell.Section) {
 	return out
 }
 
-func (s *Screen) backups() *serverstatus.Backups {
+func (s *Screen) backupSection() *serverstatus.Backups {
 	return &serverstatus.Backups{Host: s.host, HasUnstoredKey: func() bool { return s.services.Agenda.Meetings().Maintenance.RecoverySheet }}
 }
 

@@ -204,7 +204,7 @@ func (s *screen) fillTable() fyne.CanvasObject {
 	address := section.Column("audit.column.address", 140, 0)
 	address.WideOnly = true
 	s.table.SetColumns(section.Column("sign_ins.when", 190, 0), section.Whole("audit.person", 190, 1),
-		section.Column("audit.column.action", 170, 2), section.Column("audit.column.object", 200, 5), address)
+		section.Column("audit.column.action", 200, 4), section.Column("audit.column.object", 200, 5), address)
 	s.table.SetRows(rows)
 
 	below := section.Note(i18n.T("audit.help", i18n.FormatNumber(s.log.Value.RetentionDays)))

@@ -16,6 +16,8 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -59,8 +61,14 @@ func (s *Screen) openContentForm() {
 			s.leave()
 		}
 	}
-	f.Open(i18n.T("consultation.content"), i18n.T("common.save"), slices.Concat([]fyne.CanvasObject{f.title.Object(), f.TextArea, f.note.Object(), f.workdays.Object()},
-		f.buildBodyChoice(), []fyne.CanvasObject{f.leader.Field, f.chairman.Field, f.rule})...)
+	title, columns := "consultation.content", func(fields ...fyne.CanvasObject) fyne.CanvasObject {
+		return pane.EqualColumnsOrStack(theme.Gap, 320, fields...)
+	}
+	if f.UseFullWidth = s.id == ""; f.UseFullWidth { // there is no page behind it yet
+		title = "consultation.new"
+	}
+	f.Open(i18n.T(title), i18n.T("common.save"), f.title.Object(), f.TextArea, f.note.Object(),
+		columns(append(f.buildBodyChoice(), f.workdays.Object())...), columns(f.leader.Field, f.chairman.Field), f.rule)
 }
 
 // buildBodyChoice lets a new draft start from a standing body, if the office has any.

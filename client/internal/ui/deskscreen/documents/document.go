@@ -115,8 +115,9 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
 	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
 	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
+	add(d.mayTransfer(doc), icons.ChevronRight, i18n.T("desk.move_document"), func() { d.chooseOtherItem(item, doc) })
 	add(doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(), icons.Eye, i18n.T("audit.who_opened"), func() { d.options.OnOpenLog(doc.Title, doc.Hash) })
-	if exists && v.CanAttachDocuments {
+	if exists && v.CanAttachDocuments && !v.IsUnitDraft {
 		out = append(out, d.handlingMenu(doc)...)
 	}
 	add(mayChange, icons.Trash2, i18n.T("common.remove"), func() { d.ConfirmRemove(item, id) })

@@ -131,7 +131,7 @@ func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
 	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []admin.File) { d.attachPicked(i, files) }) })
 	add(v.CanEdit && picker.Chooser.CanPickFolder(), icons.FolderOpen, "desk.add_folder", func() { d.attachFolder(i.ID) })
 	add(d.services.Library.HasShelves(), icons.BookOpen, "library.attach", func() { d.openLibraryPicker(i) })
-	add(true, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
+	add(!v.IsUnitDraft, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
 	add(v.CanEdit, icons.UserCheck, "approving.ask", func() { d.openDocumentRequestForm(i) })
 	return out
 }
@@ -141,7 +141,8 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []admin.File) {
 	case slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }):
 		d.unpackAndUploadFiles(files, nil, i.ID)
 	// Never propose another item for files that the user picked for a restricted one.
-	case len(files) > 1 && d.meeting.View.CanEdit && !i.Restricted && d.anyNamesAnotherItem(files, i.ID):
+	// The opening words are selected at first, and seldom have documents.
+	case len(files) > 0 && d.meeting.View.CanEdit && !i.Restricted && (i.Kind == meeting.ItemOther || len(files) > 1 && d.anyNamesAnotherItem(files, i.ID)):
 		d.openFileAssignmentPage(files, i.ID, nil)
 	default:
 		d.attachFiles(i.ID, files)

@@ -57,6 +57,8 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 		note = table.ChipCell(i18n.T(i.StateTranslationKey), widget.ChipPositive)
 	case i.State != meeting.Waiting:
 		note = table.ChipCell(i18n.T(i.StateTranslationKey), widget.ChipNeutral)
+	case i.Restricted && note.Text == "":
+		note = table.ChipCell(i18n.T("desk.restricted_short"), widget.ChipNeutral)
 	}
 	return []table.Cell{{Text: i.Number, Bold: i.Parent == ""}, title, {Text: i.ReporterName}, {Text: minutesText(admin.ItemFormOf(i).PlannedMinutes)}, note}
 }

@@ -38,7 +38,7 @@ func (ed *Editor) NextStep() pane.Step {
 		}
 	}
 	step := ed.invitations.NextStep()
-	if step.Run != nil && ed.shownTab != ed.invitationTab { // the secretary first sees who gets what
+	if step.Run != nil && ed.shownTab != ed.invitationTab { // show the recipients first
 		step.Label, step.Run = i18n.T("desk.step_send"), func() { ed.show(ed.invitationTab) }
 	}
 	if n := len(v.PublishProblems); n == 1 {
@@ -94,7 +94,7 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 	return items[0]
 }
 
-// checks returns the invitation tab's list of what to check: before publishing what is missing, and afterwards the devices.
+// checks returns the invitation tab's checklist: the problems of a draft, or the device readiness of a published meeting.
 func (ed *Editor) checks() display.Section {
 	v := ed.Meeting.View
 	isDraft := v.Phase == meeting.Draft && v.CanEdit

@@ -185,3 +185,22 @@ func TestFilesPickedForRestrictedItemStayThere(t *testing.T) {
 		b.AssertCalls("attach "+first+" to i5", "attach "+second+" to i5")
 	})
 }
+
+func TestDocumentOfADraftMovesToAnotherItem(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressRowMenuItem("Tờ trình 12/TTr-STC", i18n.T("desk.move_document"))
+		b.TapCard(b.Fake.View.Items[0].Title)
+		b.AssertCalls(meeting.MoveDocument{Item: "i2", Document: "b", To: "i1"})
+	})
+}
+
+func TestFilesPickedForTheOpeningWordsAreReviewedFirst(t *testing.T) {
+	view := desktest.DraftMeetingView()
+	view.Items[0].Kind = meeting.ItemOther
+	suite.Run(t, view, func(b harness) {
+		b.UI.selectItem("i1")
+		if addDocuments(b, "desk.add_documents"); !b.ShowsText(i18n.T("desk.files_sort")) {
+			t.Errorf("the files are not listed for review; calls = %q", b.Fake.RecordedCalls)
+		}
+	})
+}

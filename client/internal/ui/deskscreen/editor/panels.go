@@ -24,7 +24,7 @@ func (j joinedPanels) Object() fyne.CanvasObject {
 	for _, p := range j {
 		objects = append(objects, p.Object())
 	}
-	return widget.Column(10, objects...)
+	return widget.Column(4, objects...)
 }
 
 func (j joinedPanels) Refresh(meetingID string, item agenda.ItemRow) (rebuilt bool) {

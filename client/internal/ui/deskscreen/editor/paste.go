@@ -174,6 +174,8 @@ func (p *pastePage) rows() []table.Row {
 		})
 		if person, ok := p.Meeting.Participant(item.presenterID); ok {
 			presenter.Text = person.Name
+		} else if item.Doubtful {
+			presenter.Text, presenter.Color = i18n.T("desk.paste_doubtful"), theme.SecondaryTextColor
 		} else if item.Presenter != "" {
 			presenter.Text, presenter.Color = i18n.T("desk.presenter_unknown", item.Presenter), theme.NoticeColor
 		}

@@ -25,7 +25,7 @@ type Service interface {
 }
 
 // previewSize is the side length of the preview at 100 % scale.
-const previewSize = 160
+const previewSize = 96
 
 type page struct {
 	host      *pane.Host
@@ -54,11 +54,11 @@ func (p *page) build() (objects []fyne.CanvasObject) {
 	}
 	img, err := png.Decode(bytes.NewReader(p.service.Emblem()))
 	if err != nil {
-		return append(objects, widget.EmptyState(icons.Tv, i18n.T("emblem.none"), i18n.T("emblem.help"), nil))
+		return append(objects, section.Note(i18n.T("emblem.none")+". "+i18n.T("emblem.help")))
 	}
 	preview := &canvas.Image{Image: img, FillMode: canvas.ImageFillContain}
 	preview.SetMinSize(fyne.NewSquareSize(theme.Scaled(previewSize)))
-	return append(objects, section.Note(i18n.T("emblem.help")), widget.NewPanel(preview))
+	return append(objects, section.Note(i18n.T("emblem.help")), section.Row(widget.NewPanel(preview)))
 }
 
 func (p *page) choose() {

@@ -42,7 +42,7 @@ func New(h *pane.Host, service Service) *section.View {
 	view.Actions = func() section.Actions {
 		a := section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, p.all.Reload)}}
 		if p.me().IsSecretary() {
-			a.Next = section.Action("erase.choose", icons.Trash2, p.openFileChoice)
+			a.Buttons = append(a.Buttons, section.Action("erase.choose", icons.Trash2, p.openFileChoice))
 		}
 		return a
 	}

@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openFetched opens a page that shows the answer to a request, with a button that repeats the request.
+// openFetched opens a panel that shows the answer to a request, with a button that repeats the request.
 func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[T], build func(r *pane.Remote[T]) []fyne.CanvasObject) {
 	r := &pane.Remote[T]{}
 	r.Load(h, request, nil)
@@ -28,7 +28,7 @@ func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[
 			objects = append(objects, build(r)...)
 		}
 		again := widget.NewButton(i18n.T("server_status.check_again"), widget.ButtonTinted, r.Reload).WithIcon(icons.RefreshCw)
-		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.NewWrappingRow(theme.Gap, again), objects...)
+		return pane.FormLayout(i18n.T(titleKey), h.Back, widget.DialogButtons(again), objects...)
 	})
 }
 

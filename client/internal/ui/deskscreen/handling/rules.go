@@ -51,7 +51,7 @@ func (p Pages) ChooseRules(onChosen func(meeting.Handling)) {
 
 func (p *rulesPage) open() {
 	p.lan.Load(p.Host, protocol.GetIndependentLAN.At(), nil)
-	p.Host.Push(func() (any, bool) { return []any{p.rules, p.lan.Revision, p.saveErr}, true }, p.build)
+	p.Host.PushPanel(func() (any, bool) { return []any{p.rules, p.lan.Revision, p.saveErr}, true }, p.build)
 }
 
 func (p *rulesPage) isNew() bool { return p.title == "" }
@@ -86,7 +86,7 @@ func (p *rulesPage) build() fyne.CanvasObject {
 	if p.rules.IsConfidential() {
 		objects = slices.Concat(objects, p.buildLimits(), []fyne.CanvasObject{widget.Divider()}, p.buildGrade())
 	}
-	footer := []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
+	footer := []fyne.CanvasObject{widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
 		widget.NewButton(saveLabel, widget.ButtonFilled, p.submit))}
 	if p.saveErr != nil {
 		footer = slices.Insert(footer, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)))

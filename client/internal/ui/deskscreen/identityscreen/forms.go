@@ -18,7 +18,7 @@ type field struct {
 }
 
 func addField(f *form.Form, labelKey, example, value, errorKey string) field {
-	return field{f.AddInput(i18n.T(labelKey), example, value, true, protocol.MaxIdentitySetting), errorKey}
+	return field{f.AddInput(i18n.T(labelKey), i18n.T("common.example", example), value, true, protocol.MaxIdentitySetting), errorKey}
 }
 
 func addSecretField(f *form.Form, labelKey string, isStored bool) field {

@@ -37,7 +37,7 @@ func (p *Pages) Accounts() *section.View {
 
 func (p *Pages) listAccounts() section.Listing {
 	l := section.Listing{Columns: []table.Column{section.Column("integrations.name", 200, 1), section.Column("integrations.keys", 240, 1), section.Column("schedule.state", 230, 0)},
-		Empty: widget.EmptyState(icons.KeyRound, i18n.T("integrations.accounts"), i18n.T("integrations.accounts_help"), nil)}
+		Empty: section.Note(i18n.T("integrations.accounts_help"))}
 	for _, a := range p.all.Value.Accounts {
 		use, problem := "", ""
 		if len(a.Keys) > 0 {

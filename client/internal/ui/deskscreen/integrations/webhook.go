@@ -59,7 +59,7 @@ func (p *Pages) Webhooks() *section.View {
 
 func (p *Pages) listWebhooks() section.Listing {
 	l := section.Listing{Columns: []table.Column{section.Column("integrations.url", 240, 1), section.Column("audit.column.detail", 240, 1), section.Column("schedule.state", 130, 0)},
-		Empty: widget.EmptyState(icons.Send, i18n.T("integrations.webhooks"), i18n.T("integrations.webhooks_help"), nil)}
+		Empty: section.Note(i18n.T("integrations.webhooks_help"))}
 	for _, w := range p.all.Value.Webhooks {
 		cells := []table.Cell{{Text: w.URL}, {Text: i18n.JoinWithDots(append([]string{lastAttempt(w)}, queueLines(w)...)...)}}
 		if w.LastAttempt.Error != "" {
@@ -112,7 +112,7 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 	if old.ID == "" {
 		old.Events = protocol.WebhookEventTypes()
 	}
-	address := f.AddInput(i18n.T("integrations.url"), "https://qlvb.example.gov.vn/phong-hop", old.URL, true, protocol.MaxWebhookURL)
+	address := f.AddInput(i18n.T("integrations.url"), i18n.T("common.example", "https://qlvb.example.gov.vn/phong-hop"), old.URL, true, protocol.MaxWebhookURL)
 	events := newChoices(f, eventKeyPrefix, protocol.WebhookEventTypes(), old.Events)
 	showURLError := func(err error) bool {
 		refusal, ok := errors.AsType[*session.Error](err)

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -34,9 +35,14 @@ func (inv *Pages) Update() {
 			inv.sendDueEmails()
 		}
 	}
-	if inv.isAvailable() {
-		inv.reloadIfChanged()
+	if !inv.isAvailable() {
+		return
 	}
+	if row := inv.document(); row.State == official.Issued && row.Version != inv.issuedVersion {
+		inv.issuedVersion, inv.meetingDetailsAtLastRequest = row.Version, ""
+		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) }) // its e-mails are queued after the event
+	}
+	inv.reloadIfChanged()
 }
 
 // reloadIfChanged fetches the status again if the meeting changed in a way that concerns the invitees.

@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/officialdocs"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -98,5 +100,18 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		b.TextFieldAt(1).SetText("0987654321")
 		b.PressButton(i18n.T("common.save"))
 		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0987654321}")
+	})
+}
+
+func TestIssuingTheInvitationReloadsItsEmails(t *testing.T) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		b.Fake.InvitationEmails = protocol.Invitations{Mail: true}
+		b.UI.openTab()
+		b.Fake.OfficialRows = []officialdocs.Row{{Target: officialdocs.Target{Ref: invitationRef, Version: 1}, State: official.Issued}}
+		b.UI.Update()
+		b.Fake.InvitationEmails = desktest.SampleInvitations() // the server queues them after the event
+		if desktest.AdvanceTime(2 * pollInterval); !b.ShowsText(i18n.T("emails.kind.sent")) {
+			t.Error("the e-mails are not shown")
+		}
 	})
 }

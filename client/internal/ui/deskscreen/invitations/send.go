@@ -29,7 +29,7 @@ func (inv *Pages) document() officialdocs.Row {
 
 func (inv *Pages) openDocument() { inv.options.OnOpenOfficial(inv.meeting.ID, invitationRef) }
 
-// NextStep returns the step that sends the invitation or what has changed in it. Without one, it says who has not replied.
+// NextStep returns the step that sends the invitation or its update. If nothing is due, Missing counts the pending replies.
 func (inv *Pages) NextStep() (step pane.Step) {
 	v, status := inv.meeting.View, inv.status.Value
 	switch {
@@ -60,6 +60,7 @@ func (inv *Pages) confirmSending() {
 		inv.meeting.SetNotice(i18n.T("desk.send_blocked"))
 		return
 	}
+	inv.meeting.SetNotice("")
 	isOnline := v.Status.ConnState == session.ConnLive && inv.status.IsLoaded
 	mails, isIssued := isOnline && inv.status.Value.Due > 0, inv.document().State == official.Issued
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("desk.step_send"), widget.StyleHeading))

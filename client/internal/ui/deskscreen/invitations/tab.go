@@ -71,7 +71,7 @@ func (t *tab) Refresh() {
 		return nil
 	})
 	checks := t.options.Checks()
-	model := []any{checks.Model, t.document(), t.status.Value, t.status.IsPending(), device.ErrorCode(t.status.Err), v.InvitationResponses, v.Phase, t.isAvailable()}
+	model := []any{checks.Model, t.document(), t.status.Value, t.status.IsPending(), device.ErrorCode(t.status.Err), v.InvitationResponses, v.Phase, v.IsUnitDraft, t.isAvailable()}
 	if t.side.RebuildIfChanged(model, func() fyne.CanvasObject { return widget.Column(theme.Gap, t.buildSide(checks)...) }) {
 		t.content.Refresh()
 	}
@@ -153,7 +153,7 @@ func receivesCell(items []agenda.ItemRow, p meeting.Participant) table.Cell {
 
 func (inv *Pages) channelCell(p protocol.Invitee) table.Cell {
 	switch {
-	case !inv.status.IsLoaded:
+	case !inv.status.IsLoaded || inv.meeting.View.IsUnitDraft: // the server withholds the contacts
 		return table.Cell{}
 	case inv.status.Value.Mail && p.Mail != "":
 		return table.Cell{Text: i18n.T("desk.channel_mail", p.Mail)}
@@ -208,6 +208,9 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 		openKey = "desk.invitation_open"
 	}
 	buttons.Add(widget.NewButton(i18n.T(openKey), widget.ButtonTinted, t.openDocument).WithIcon(icons.FileText))
+	if v := t.meeting.View; v.Phase == meeting.Draft && v.CanEdit && !v.IsUnitDraft {
+		buttons.Add(widget.NewButton(i18n.T("desk.send_sign_first"), widget.ButtonTinted, t.confirmSending))
+	}
 	if t.isAvailable() && t.status.IsLoaded {
 		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
@@ -233,7 +236,7 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 	add(inv.host.Save != nil && !inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {
 		inv.download(protocol.GetMeetingCalendar.At(inv.meeting.ID), i18n.T("invitation.file"))
 	})
-	add(inv.host.Save != nil, icons.Download, i18n.T("emails.phones"), inv.downloadPhoneList)
+	add(inv.host.Save != nil && !inv.meeting.View.IsUnitDraft, icons.Download, i18n.T("emails.phones"), inv.downloadPhoneList)
 	add(mayMail && status.Withdrawn && status.Due > 0, icons.Send, i18n.N("emails.send", status.Due), inv.confirmSending)
 	add(mayMail && !status.Withdrawn && slices.ContainsFunc(status.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailWaiting

@@ -91,7 +91,7 @@ func (inv *Pages) recordDocumentCopy() {
 // includes the connection status. The server lacks this device's edits until the server acknowledges them, so
 // the status must be fetched again at that point.
 func invitationFingerprint(v admin.MeetingEditorView) string {
-	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason}
+	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason, v.IsUnitDraft}
 	for _, p := range v.People {
 		parts = append(parts, p.Participant)
 	}

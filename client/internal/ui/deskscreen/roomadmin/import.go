@@ -51,6 +51,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
 	if copied := readSheet(input.ClipboardText()); copied.hasHeader && len(copied.rows) > 0 {
 		p.entry.SetText(input.ClipboardText())
+		p.entry.TypedShortcut(&fyne.ShortcutSelectAll{}) // pasting again replaces it
 	}
 }
 
@@ -103,12 +104,24 @@ func (p *pastePage) buildFooter(ticked []importRow) fyne.CanvasObject {
 	if n := len(p.rows) - len(ticked); n > 0 {
 		skipped = i18n.T("desk.paste_skipped", i18n.FormatNumber(n))
 	}
-	add := widget.NewButton(label, widget.ButtonFilled, func() {
-		p.host.Back()
-		p.importPeople(ticked)
-	}).WithIcon(icons.Plus)
+	add := widget.NewButton(label, widget.ButtonFilled, func() { p.confirmAndImport(label, ticked) }).WithIcon(icons.Plus)
 	add.SetEnabled(len(ticked) > 0)
 	return widget.Column(4, section.Note(skipped), widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.host.Back), add))
+}
+
+// confirmAndImport asks first if a namesake, for whom the user has not chosen, would be left out.
+func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
+	run := func() {
+		p.host.Back()
+		p.importPeople(ticked)
+	}
+	at := slices.IndexFunc(p.rows, func(r importRow) bool { return r.errorTranslationKey == "desk.paste_choose" })
+	if at < 0 {
+		run()
+		return
+	}
+	p.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_unchosen", p.rows[at].person.Name), HelpText: i18n.T("desk.paste_unchosen_help"),
+		YesLabel: label, NoLabel: i18n.T("common.back")}, run)
 }
 
 // countUpdates returns the number of imported rows that describe people already on the roster.
@@ -136,9 +149,15 @@ func previewRows(rows []importRow, choose func(row string, who roster.PersonID))
 			note = table.Cell{Text: i18n.T("desk.paste_contact", display.Truncate(r.unreadContact, 40)), Color: theme.NoticeColor}
 		case r.person.ID != "":
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
+		case r.hasUnitFromAbove:
+			note = table.Cell{Text: i18n.T("desk.paste_unit_above"), Color: theme.SecondaryTextColor}
+		}
+		order := i18n.FormatNumber(r.person.Order)
+		if r.isDoubtful {
+			order = ""
 		}
 		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
-			{Text: r.person.FullPosition()}, {Text: i18n.FormatNumber(r.person.Order)}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
+			{Text: r.person.FullPosition()}, {Text: order}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
 			withCandidates(note, r, choose)}})
 	}
 	return out

@@ -255,3 +255,35 @@ func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestNamesakesInOneTableAreToldApartByTheirAddresses(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		const first = "Họ và tên\tChức vụ\tĐơn vị\tEmail\nVi Văn Tuấn\tChuyên viên\tPhòng Kinh tế\ttuanvv@tanphu.gov.vn\n"
+		if rows := validRows(parseTable(first+"Vi Văn Tuấn\tChuyên viên\tVăn phòng\ttuanvv2@tanphu.gov.vn", b.Fake.Roster, nil)); len(rows) != 2 {
+			t.Errorf("%d people are added, want 2", len(rows))
+		}
+		b.UI.OpenPeopleImportPage()
+		findPasteField(b).SetText(first + "Vi Văn Tuấn\tỦy viên\tVăn phòng\t")
+		if b.PressButton(i18n.N("desk.paste_add", 1)); !b.ShowsText(i18n.T("desk.paste_unchosen", "Vi Văn Tuấn")) {
+			t.Error("a namesake without an address is left out without a question")
+		}
+	})
+}
+
+func TestMergedUnitCellsAreFilledDownWithinTheirGroup(t *testing.T) {
+	units := func(rows string) (out []string) {
+		for _, r := range parseTable("TT\tHọ và tên\tChức vụ\tĐơn vị\n"+rows, admin.PeopleView{}, nil) {
+			if !r.isDoubtful {
+				out = append(out, r.person.Unit)
+			}
+		}
+		return out
+	}
+	const merged = "1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\t\n3\tVi Ca\tTP\tVăn hóa\n4\tVi Di\tCV\t\nII\tKHÁCH MỜI\n5\tVi Em\tCV\t\n"
+	if got, want := units(merged), []string{"Kinh tế", "Kinh tế", "Văn hóa", "Văn hóa", ""}; !slices.Equal(got, want) {
+		t.Errorf("merged cells: %q, want %q", got, want)
+	}
+	if got, want := units("1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\tKinh tế\n3\tVi Ca\tCV\t\n"), []string{"Kinh tế", "Kinh tế", ""}; !slices.Equal(got, want) {
+		t.Errorf("a list that repeats its units: %q, want %q", got, want)
+	}
+}

@@ -107,6 +107,25 @@ func (s sheet) fillDittos() {
 	}
 }
 
+// hasMergedUnits reports whether the units seem to come from merged cells, of which only the first row has the text: no unit
+// is repeated in the next row, and at least a third of the people have none.
+func (s sheet) hasMergedUnits() bool {
+	people, blank, above := 0, 0, ""
+	for _, row := range s.rows {
+		if _, isHeading := s.unitOfGroup(row); isHeading || !hasLetter(s.cell(row, fieldName)) {
+			continue
+		}
+		unit := s.cell(row, fieldUnit)
+		if unit != "" && unit == above {
+			return false
+		}
+		if people, above = people+1, unit; unit == "" {
+			blank++
+		}
+	}
+	return s.hasHeader && people-blank > 1 && blank > 1 && 3*blank >= people
+}
+
 // unitOfGroup returns the unit that a group's heading names, such as "III. Phòng Kinh tế", or "" for a heading such as
 // "Lãnh đạo". isHeading is false for any other row.
 func (s sheet) unitOfGroup(row []string) (unit string, isHeading bool) {

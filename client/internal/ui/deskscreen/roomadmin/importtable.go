@@ -3,6 +3,8 @@ package roomadmin
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/shared/domain/org"
@@ -30,6 +32,8 @@ type importRow struct {
 	isDoubtful bool
 	// unitOfGroup is set for a heading that names the unit of the people below it.
 	unitOfGroup string
+	// hasUnitFromAbove is true if the unit's cell is empty, and seems to be merged with the one above.
+	hasUnitFromAbove bool
 	// unreadContact is an e-mail address or a phone number that is left out, because it is invalid.
 	unreadContact string
 }
@@ -43,15 +47,19 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 			last = max(last, p.Precedence)
 		}
 	}
-	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}}
+	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}, map[roster.PersonID]string{}}
 	sheet, accepted, group := readSheet(pasted), 0, ""
+	isMerged, above := sheet.hasMergedUnits(), ""
 	for _, row := range sheet.rows {
 		x := sheet.parseRow(row)
 		if unit, isHeading := sheet.unitOfGroup(row); isHeading {
 			group, _ = text.CleanLine(unit, 0, roster.MaxUnit)
-			x.isDoubtful, x.unitOfGroup = true, group
+			x.isDoubtful, x.unitOfGroup, above = true, group, ""
 		} else if !x.isDoubtful {
-			x.person.Unit = cmp.Or(x.person.Unit, group)
+			if isMerged {
+				x.hasUnitFromAbove, above = x.person.Unit == "" && above != "", cmp.Or(x.person.Unit, above)
+			}
+			x.person.Unit = cmp.Or(x.person.Unit, above, group)
 		}
 		if x.person.Name == "" || len(out) == maxListedRows {
 			continue
@@ -82,6 +90,8 @@ type rowMatcher struct {
 	choices map[string]roster.PersonID
 	units   map[string]org.Unit
 	isTaken map[roster.PersonID]bool
+	// mails holds the e-mail address of each person whom an earlier row adds.
+	mails map[roster.PersonID]string
 }
 
 func (m *rowMatcher) post(p roster.Person) org.Post {
@@ -101,12 +111,19 @@ func (m *rowMatcher) match(x *importRow, index int) {
 	found := m.Match(x.person.Name, post)
 	x.key, x.candidates = fmt.Sprint(index, " ", x.person.Name), found.Candidates
 	chosen := cmp.Or(m.choices[x.key], found.Person.ID)
+	mayBeSame := func(p roster.Person) bool {
+		return m.mails[p.ID] == "" || x.contact.Mail == "" || strings.EqualFold(m.mails[p.ID], x.contact.Mail)
+	}
+	if m.choices[x.key] == "" && !slices.ContainsFunc(x.candidates, mayBeSame) {
+		chosen = namesake
+	}
 	known, onRoster := m.room.Person(chosen)
 	switch {
 	case len(x.candidates) == 0 || chosen == namesake:
 		added := x.person
 		added.ID = roster.PersonID(x.key)
 		m.Add(added, post)
+		m.mails[added.ID] = x.contact.Mail
 	case chosen == "":
 		x.errorTranslationKey = "desk.paste_choose"
 	case !onRoster || m.isTaken[chosen]:

@@ -69,7 +69,7 @@ func (rp *Pages) allRules() (byID map[string]admin.RuleRow, ids []string) {
 
 func (rp *Pages) listRules() section.Listing {
 	l := section.Listing{Columns: []table.Column{section.Whole("rules.name", 220, 2), section.Whole("rules.need", 200, 2), section.Column("rules.source", 200, 2),
-		section.Filter("audit.topic", 190, 0)}}
+		section.Filter("audit.topic", 250, 0)}}
 	byID, ids := rp.allRules()
 	for _, id := range ids {
 		r, origin := byID[id], table.ChipCell(i18n.T("rules.own"), widget.ChipPositive)
@@ -113,7 +113,7 @@ func (rp *Pages) openRule(rowID string) {
 	}
 	facts := section.Facts("rules.name", upperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
 		"rules.need", upperFirst(translatePhrase(r.Threshold)))
-	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, section.Note(i18n.T("rules.example", ruleExamplesText(r))))
+	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, section.Note(i18n.T("common.example", ruleExamplesText(r))))
 	rp.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 
@@ -224,7 +224,7 @@ func (x *ruleFields) updateExample() {
 	r, _, message := x.readRule(roster.Rule{})
 	text := message
 	if message == "" {
-		text = i18n.T("rules.example", ruleExamplesText(admin.RuleRowOf(r)))
+		text = i18n.T("common.example", ruleExamplesText(admin.RuleRowOf(r)))
 	}
 	x.exampleText.SetText(text)
 	x.form.Refresh()

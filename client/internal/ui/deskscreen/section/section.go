@@ -30,6 +30,11 @@ type View struct {
 	Actions func() Actions
 	// Undo and Redo handle the shortcuts.
 	Undo, Redo func()
+
+	// model and buildInline are the body for Join. withNotices repeats the call of WithNotices on the joined view.
+	model       func() any
+	buildInline func() fyne.CanvasObject
+	withNotices func(*View) *View
 }
 
 // Actions are the actions of a View. A button without a label is left out, and one without Run is disabled.
@@ -118,6 +123,7 @@ func (b body) Refresh() {
 
 // WithNotices shows banners over the view, and asks for them again whenever model changes; see widget.WithNotices.
 func (v *View) WithNotices(model func() any, banners func() []fyne.CanvasObject) *View {
+	v.withNotices = func(joined *View) *View { return joined.WithNotices(model, banners) }
 	inner := v.Tab
 	refreshThenModel := func() any {
 		inner.Refresh()
@@ -141,7 +147,8 @@ func NewColumn(model func() any, build func() []fyne.CanvasObject) *View {
 	// The single column takes the width of the window, even if a row would like to be wider.
 	scroll := widget.NewScroll(pane.EqualColumnsOrStack(0, 0, widget.WithPadding(16, 16, part.Object())))
 	part.ParentScroll = func() *widget.Scroll { return scroll }
-	return &View{Tab: body{scroll, part, model, func() fyne.CanvasObject { return widget.Column(theme.Gap, build()...) }}}
+	column := func() fyne.CanvasObject { return widget.Column(theme.Gap, build()...) }
+	return &View{Tab: body{scroll, part, model, column}, model: model, buildInline: column}
 }
 
 // Listing is the content of a table.
@@ -154,13 +161,29 @@ type Listing struct {
 	Notes []fyne.CanvasObject
 }
 
+// Inline returns a short listing for a scrolling column, without a search field. open is as for NewTable.
+func (l Listing) Inline(open func(id string)) fyne.CanvasObject {
+	column := widget.Column(8)
+	if len(l.Rows) > 0 {
+		t := table.New(l.Columns...)
+		t.OnActivated = open
+		t.SetRows(l.Rows)
+		column.Add(widget.NewTightPanel(t))
+	} else if l.Empty != nil {
+		column.Add(l.Empty)
+	}
+	column.Objects = append(column.Objects, l.Notes...)
+	return column
+}
+
 // NewTable returns a view with a table.Register, which is filled again whenever model changes. open gets the ID of a
 // pressed row, and may be nil.
 func NewTable(model func() any, list func() Listing, open func(id string)) *View {
 	register, notes := table.NewRegister(), pane.NewComponent()
 	register.Table.OnActivated = open
 	object := widget.NewTopMiddleBottomLayout(nil, register.Object(), notes.Object())
-	return &View{Register: register, Tab: body{object, notes, model, func() fyne.CanvasObject {
+	inline := func() fyne.CanvasObject { return list().Inline(open) }
+	return &View{Register: register, model: model, buildInline: inline, Tab: body{object, notes, model, func() fyne.CanvasObject {
 		l := list()
 		if register.Empty = nil; l.Empty != nil {
 			register.Empty = func() fyne.CanvasObject { return l.Empty }

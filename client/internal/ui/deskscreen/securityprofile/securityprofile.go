@@ -88,7 +88,7 @@ func (p *page) profileSection() []fyne.CanvasObject {
 		if profile != p.settings.Value.Profile {
 			action = widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) })
 		}
-		objects = append(objects, widget.NewPanel(widget.Row(theme.Gap, 0, widget.Column(4, section.Heading(name), section.Note(help)), action)))
+		objects = append(objects, widget.NewPanel(pane.WithSideColumn(widget.Column(4, section.Heading(name), section.Note(help)), widget.DialogButtons(action), 300, 220)))
 	}
 	return objects
 }

@@ -76,45 +76,54 @@ func DescribeLastBackup(last time.Time) string {
 
 func (b *Backups) build() []fyne.CanvasObject {
 	objects, state := b.state.Status(), b.state.Value
-	if b.HasUnstoredKey() {
-		text := i18n.T("backups.store_sheet") + ". " + i18n.T("backups.store_sheet_help")
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, text, i18n.T("backups.print_sheet"), b.OpenRecoverySheet))
+	if rows := b.statusRows(); len(rows) > 0 {
+		objects = append(objects, section.StatusList(rows...))
 	}
-	switch {
-	case !b.state.IsLoaded:
-		return objects
-	case state.Folder == "":
+	if b.state.IsLoaded && state.Folder == "" {
 		return append(objects, widget.EmptyState(icons.CloudOff, i18n.T("backups.off"), i18n.T("backups.off_help"), nil))
 	}
-	objects = append(objects, b.buildResult())
-	if state.SameDisk {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("backups.same_disk"), "", nil))
-	}
-	objects = append(objects, section.Note(i18n.T("backups.help", state.Folder)))
 	if len(state.Backups) == 0 {
 		return objects
 	}
 	var rows []table.Row
 	for _, backup := range state.Backups {
-		rows = append(rows, table.Row{ID: backup.Name, Cells: []table.Cell{section.TimeCell(backup.Created), {Text: backup.Name}}})
+		rows = append(rows, table.Row{ID: backup.Name, Cells: []table.Cell{section.TimeCell(backup.Created), {Text: backup.Name, Color: theme.SecondaryTextColor}}})
 	}
-	list := table.New(section.Column("sign_ins.when", 200, 0), section.Column("desk.column_file", 240, 1))
+	list := table.New(section.Column("sign_ins.when", 200, 0), section.Column("backups.name", 240, 1))
 	list.SetRows(rows)
 	return append(objects, section.Heading(i18n.JoinWithDots(i18n.T("backups.list"), i18n.FormatNumber(len(rows)))), widget.NewTightPanel(list))
 }
 
-func (b *Backups) buildResult() fyne.CanvasObject {
+func (b *Backups) statusRows() (out []section.Status) {
 	state := b.state.Value
-	kind, text := widget.BannerInfo, DescribeLastBackup(state.Last)
+	if state.Folder != "" {
+		out = append(out, b.lastResult())
+	}
+	if b.HasUnstoredKey() {
+		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.store_sheet"), Detail: i18n.T("backups.store_sheet_help"),
+			Button: i18n.T("backups.print_sheet"), Run: b.OpenRecoverySheet})
+	}
+	if state.SameDisk {
+		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.same_disk"), Detail: i18n.T("backups.same_disk_help"),
+			Button: i18n.T("admin.advice"), Run: b.openOtherDiskSteps})
+	}
+	return out
+}
+
+func (b *Backups) lastResult() section.Status {
+	state := b.state.Value
+	out := section.Status{Severity: section.Good, Title: DescribeLastBackup(state.Last), Detail: i18n.T("backups.help", state.Folder)}
 	switch {
 	case state.Running:
-		text = i18n.T("backups.running")
+		out.Title = i18n.T("backups.running")
 	case state.Problem != "":
-		kind, text = widget.BannerError, i18n.Join(" ", i18n.T(agenda.BackupMessageKey(state.Problem)), text, i18n.T("backups.problem_help"))
+		out.Severity, out.Title, out.Detail = section.Failed, i18n.Join(" ", i18n.T(agenda.BackupMessageKey(state.Problem)), out.Title), i18n.T("backups.problem_help")
 	case b.wasStarted:
-		kind, text = widget.BannerSuccess, i18n.T("backups.done")+" "+text
+		out.Title = i18n.T("backups.done") + " " + out.Title
+	case state.Last.IsZero():
+		out.Severity = section.ToDo
 	}
-	return widget.NewBanner(kind, text, "", nil)
+	return out
 }
 
 // OpenRecoverySheet opens the panel that prints the sheet, and then takes the confirmation that it is stored.
@@ -148,10 +157,23 @@ func (b *Backups) OpenRecoverySheet() {
 		buttons, widget.Divider(), section.Heading(i18n.T("backups.sheet_step2")), section.Note(i18n.T("recovery.confirm_help")), code.Field)
 }
 
+func command(text string) fyne.CanvasObject {
+	return widget.NewPanel(widget.NewText(text, widget.StyleBody))
+}
+
 func (b *Backups) openRestoreSteps() {
-	command := func(text string) fyne.CanvasObject { return widget.NewPanel(widget.NewText(text, widget.StyleBody)) }
-	restore := `phonghop-server restore --data DATA "` + cmp.Or(b.state.Value.Folder, "BACKUPS") + `"`
+	folder := cmp.Or(b.state.Value.Folder, "BACKUPS")
+	if within := b.state.Value.WithinData; within != "" { // it moves with the data folder
+		folder = "OLD/" + within
+	}
+	restore := `phonghop-server restore --data DATA "` + folder + `"`
 	page := pane.FormLayout(i18n.T("backups.restore"), b.Host.Back, nil, pane.Paragraphs(i18n.T("backups.restore_steps"), widget.StyleBody), command(restore),
 		pane.Paragraphs(i18n.T("backups.restore_after"), widget.StyleBody), widget.Divider(), section.Note(i18n.T("recovery.lost")), command("phonghop-server backup-key replace"))
+	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+}
+
+func (b *Backups) openOtherDiskSteps() {
+	page := pane.FormLayout(i18n.T("admin.advice"), b.Host.Back, nil, pane.Paragraphs(i18n.T("backups.other_disk"), widget.StyleBody), command("--backups FOLDER"),
+		pane.Paragraphs(i18n.T("backups.copy_folder"), widget.StyleBody), command(b.state.Value.Folder))
 	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }

@@ -142,7 +142,7 @@ func (p *mailPage) openTestForm() {
 
 func (p *mailPage) openSettingsForm() {
 	old, f := p.settings.Value, form.New(p.host, "mail-settings")
-	host := f.AddInput(i18n.T("mail.host"), "smtp.hailam.gov.vn", old.Host, true, maxHostName)
+	host := f.AddInput(i18n.T("mail.host"), i18n.T("common.example", "smtp.hailam.gov.vn"), old.Host, true, maxHostName)
 	port := f.AddInput(i18n.T("mail.port"), "", strconv.Itoa(cmp.Or(old.Port, submissionPort)), true, 5)
 	from := addAddressInput(f, i18n.T("mail.from"), old.From)
 	user := f.AddInput(i18n.T("mail.user"), "", old.User, false, protocol.MaxMailPassword)

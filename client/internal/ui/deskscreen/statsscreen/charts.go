@@ -41,7 +41,10 @@ func panel(objects ...fyne.CanvasObject) fyne.CanvasObject {
 // tiles returns the four main figures. A note gives a figure's exclusions, or the reason that it is unknown.
 func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 	tile := func(value, label, note string) fyne.CanvasObject {
-		return panel(widget.NewText(value, widget.StyleTitle), widget.NewText(i18n.Join("\n", label, note), widget.StyleSecondary))
+		if note != "" {
+			label += "\n(" + note + ")"
+		}
+		return panel(widget.NewText(value, widget.StyleTitle), widget.NewText(label, widget.StyleSecondary))
 	}
 	t, u := f.Total, f.UnitTotal
 	attendance, attendanceNote := noFigure, i18n.T("stats.no_roll_call")

@@ -151,8 +151,10 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 		labels = append(labels, i18n.T(t.titleKey))
 	}
 	var body fyne.CanvasObject = s.tables[s.tab]
-	if tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
+	if notes := tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
 		body = widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary))
+	} else if len(notes) > 0 {
+		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)), body)
 	}
 	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) { s.tab = i; s.redraw() }), body))
 }

@@ -175,7 +175,7 @@ func TestUnknownFiguresShowTheirReason(t *testing.T) {
 		for _, text := range desktest.FindAll[*widget.Text](b.Canvas) {
 			shown = append(shown, text.Text())
 		}
-		for _, want := range []string{"–|thành viên có mặt\nchưa điểm danh", "–|nhiệm vụ hoàn thành đúng hạn\nchưa đến hạn", "–|trang không phải in"} {
+		for _, want := range []string{"–|thành viên có mặt\n(chưa điểm danh)", "–|nhiệm vụ hoàn thành đúng hạn\n(chưa đến hạn)", "–|trang không phải in"} {
 			if all := strings.Join(shown, "|"); !strings.Contains(all, want) || strings.Contains(all, "%") {
 				t.Errorf("want %q and no percentage in %q", want, all)
 			}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/ui/kit/i18n"
@@ -33,7 +34,8 @@ var tabs = []tab{
 		[]string{"stats.assigned", "stats.in_time", "stats.not_due", "stats.late", "stats.undated", "stats.late_documents"}, unitCells},
 }
 
-func (t tab) fill(to *table.Table, f *protocol.Statistics) {
+// fill sets the table's columns and rows. It returns a note for each column that has no figures, all for the same reason.
+func (t tab) fill(to *table.Table, f *protocol.Statistics) (notes []string) {
 	var columns []table.Column
 	for i, key := range t.nameKeys {
 		columns = append(columns, table.Column{Title: i18n.T(key), Width: 180, Stretch: float32(3 + i), Wraps: key == "stats.member"})
@@ -45,8 +47,19 @@ func (t tab) fill(to *table.Table, f *protocol.Statistics) {
 	for i, cells := range t.cells(f) {
 		rows = append(rows, table.Row{ID: strconv.Itoa(i), Cells: cells})
 	}
+	for c := len(t.nameKeys); c < len(columns) && len(rows) > 1; c++ {
+		first := rows[0].Cells[c].Text
+		reason, isUnknown := strings.CutPrefix(first, noFigure+" ")
+		if isUnknown && !slices.ContainsFunc(rows, func(r table.Row) bool { return r.Cells[c].Text != first }) {
+			for _, r := range rows {
+				r.Cells[c].Text = noFigure
+			}
+			notes = append(notes, columns[c].Title+": "+reason)
+		}
+	}
 	to.SetColumns(columns...)
 	to.SetRows(rows)
+	return notes
 }
 
 func countCell(n int) table.Cell { return table.Cell{Text: i18n.FormatNumber(n)} }

@@ -40,14 +40,15 @@ func (up *Pages) OpenIssuing(body org.BodyID) {
 func (up *Pages) Office(rename func()) *section.View {
 	view := section.NewColumn(func() any { return up.service.Org() }, func() []fyne.CanvasObject {
 		room := up.service.Org().Room
-		objects := []fyne.CanvasObject{section.Heading(i18n.T("desk.room_name")),
-			widget.NewCard(widget.CardData{Title: room.Name, ShowChevron: true}, rename), section.Heading(i18n.T("letterhead.title"))}
+		l := section.Listing{Notes: []fyne.CanvasObject{section.Note(i18n.T("letterhead.where"))}, Columns: []table.Column{
+			section.Whole("units.title", 200, 1), section.Whole("letterhead.title", 200, 2)}}
 		for _, id := range deskui.ActiveUnits(room.Org, "") {
 			if u := room.Org.Units[id]; len(u.Letterhead.Name) > 0 {
-				objects = append(objects, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: letterheadText(u.Letterhead), ShowChevron: true}, func() { up.editLetterhead(u) }))
+				l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: u.Name}, {Text: strings.ReplaceAll(letterheadText(u.Letterhead), "\n", " · ")}}})
 			}
 		}
-		return append(objects, section.Note(i18n.T("letterhead.where")))
+		name := widget.NewCard(widget.CardData{Title: i18n.Join(": ", i18n.T("desk.room_name"), room.Name), ShowChevron: true}, rename)
+		return []fyne.CanvasObject{name, l.Inline(func(id string) { up.editLetterhead(room.Org.Units[org.UnitID(id)]) })}
 	})
 	view.Actions = up.setupActions
 	return view

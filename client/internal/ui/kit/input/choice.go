@@ -112,9 +112,13 @@ func (c *Choice) HeightFor(width float32) float32 {
 func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	objects := []fyne.CanvasObject{background}
-	for _, p := range c.segments {
-		objects = append(objects, p)
+	var dividers []fyne.CanvasObject // one before each segment but the first
+	for i, p := range c.segments {
+		if objects = append(objects, p); i > 0 {
+			dividers = append(dividers, widget.Divider())
+		}
 	}
+	objects = append(objects, dividers...)
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widths, n := c.segmentWidths(size.Width), c.columnCount(size.Width)
@@ -133,6 +137,14 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 			}
 			render.Place(p, x, 0, widths[i], size.Height)
 			x += widths[i]
+		}
+		for i, line := range dividers {
+			const inset = 8
+			if at, s := c.segments[i+1].Position(), c.segments[i+1].Size(); at.X > 0 {
+				render.Place(line, at.X, at.Y+inset, 1, s.Height-2*inset)
+			} else {
+				render.Place(line, inset, at.Y, size.Width-2*inset, 1)
+			}
 		}
 	}
 	refresh := func() { render.StyleRect(background, theme.CardBackground, theme.BorderColor, 1.5, theme.CornerRadius) }

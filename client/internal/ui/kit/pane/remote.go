@@ -158,7 +158,7 @@ func (r *Remote[T]) Notices() []fyne.CanvasObject {
 	return r.Status()
 }
 
-// Push opens a page that is rebuilt whenever Revision changes. Load must have been called.
+// Push opens a side panel that is rebuilt whenever Revision changes. Load must have been called.
 func (r *Remote[T]) Push(build func() fyne.CanvasObject) {
-	r.host.Push(func() (any, bool) { return r.Revision, true }, build)
+	r.host.PushPanel(func() (any, bool) { return r.Revision, true }, build)
 }

@@ -23,7 +23,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	}
 	last, named, known := signatures[len(signatures)-1], []string{}, true
 	for _, s := range signatures {
-		if s.Name != "" {
+		if s.Name != "" && !slices.Contains(named, s.Name) {
 			named = append(named, s.Name)
 		}
 		known = known && s.Trusted

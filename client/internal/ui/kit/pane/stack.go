@@ -342,5 +342,5 @@ func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyn
 	if footer != nil {
 		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: title, OnBack: onBack, IsCompact: true}.Build(nil), widget.WithNotices(body, BannerStack(notices)), footer)
+	return widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: title, OnBack: onBack, IsCompact: !theme.HasMouseDensity()}.Build(nil), widget.WithNotices(body, BannerStack(notices)), footer)
 }

@@ -197,16 +197,36 @@ func (searchLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(width, widget.HeightFor(objects[0], width))
 }
 
+// Text returns the rows with the given IDs as lines of tab-separated cells, for the clipboard.
+func (r *Register) Text(ids []string) string {
+	var lines []string
+	for _, row := range r.Table.rows {
+		if slices.Contains(ids, row.ID) {
+			cells := make([]string, len(row.Cells))
+			for i, c := range row.Cells {
+				cells[i] = withoutFormula(strings.Join(strings.Fields(c.Text), " "))
+			}
+			lines = append(lines, strings.Join(cells, "\t"))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// withoutFormula keeps a spreadsheet program from evaluating a cell.
+func withoutFormula(value string) string {
+	if strings.IndexAny(strings.TrimSpace(value), "=+-@") == 0 {
+		return "'" + value
+	}
+	return value
+}
+
 // CSV returns the column titles and the Chosen rows as a file for a spreadsheet program. It is UTF-16LE with tabs, because
 // Excel splits a file with commas only where the system's list separator is the comma, and in Vietnam it often is not.
 func (r *Register) CSV() []byte {
 	var b strings.Builder
 	line := func(cell func(column int) string) {
 		for i := range r.Table.columns {
-			value := cell(i)
-			if strings.IndexAny(strings.TrimSpace(value), "=+-@") == 0 { // it would be a formula
-				value = "'" + value
-			}
+			value := withoutFormula(cell(i))
 			b.WriteString(map[bool]string{false: "\t"}[i == 0] + `"` + strings.ReplaceAll(value, `"`, `""`) + `"`)
 		}
 		b.WriteString("\r\n")

@@ -142,3 +142,11 @@ func TestCSVHasTheChosenRowsAndNoFormula(t *testing.T) {
 		t.Errorf("got %q, %v; want %q", got, err, want)
 	}
 }
+
+func TestTextCopiesTheGivenRowsWithoutFormulas(t *testing.T) {
+	r, _, _ := showRegister(t, 0)
+	r.Set([]Column{{}, {}}, []Row{{ID: "a", Cells: []Cell{{Text: "=1+1"}, {Text: "hai\ndòng"}}}, {ID: "b", Cells: []Cell{{Text: "khác"}, {}}}})
+	if got, want := r.Text([]string{"a"}), "'=1+1\thai dòng"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -95,6 +95,9 @@ const maxWholeTitle = 60
 
 // titleStyle clamps a long title to two lines, or to more if the text is enlarged.
 func (d CardData) titleStyle() Style {
+	if d.Selected && d.Compact && d.Badge == (Badge{}) && d.Subtitle == "" && len(d.Chips) == 0 { // an entry of a list of sections
+		return StyleStrong.Colored(theme.AccentColor)
+	}
 	if (d.ShowChevron || d.ClampsTitle) && utf8.RuneCountInString(d.Title) > maxWholeTitle {
 		return Style{MaxLines: int(math.Ceil(2 * float64(theme.Scale())))}
 	}

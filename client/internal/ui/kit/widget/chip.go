@@ -63,6 +63,9 @@ func (c *Chip) IconOnly() *Chip {
 // Name returns the text, even if it was removed to save space.
 func (c *Chip) Name() string { return cmp.Or(c.text, c.name) }
 
+// Kind returns the kind, which selects the colours.
+func (c *Chip) Kind() ChipKind { return c.kind }
+
 // Set changes the text and kind.
 func (c *Chip) Set(text string, kind ChipKind) {
 	if c.text != text || c.kind != kind {

@@ -110,6 +110,7 @@ func (s *Scroll) Resize(size fyne.Size) {
 // Scrolled implements fyne.Scrollable. An event without a position comes from the program, and scrolls by exactly its distance.
 func (s *Scroll) Scrolled(e *fyne.ScrollEvent) {
 	if render.NoteInput(); !e.AbsolutePosition.IsZero() {
+		HideTooltip()
 		e = &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, wheelDistance(runtime.GOOS, e.Scrolled.DY))}
 	}
 	s.Scroll.Scrolled(e)
