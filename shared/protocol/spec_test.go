@@ -178,6 +178,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Erasures":             reflect.TypeFor[protocol.Erasures](),
 	"ExportApprovals":      reflect.TypeFor[protocol.ExportApprovals](),
 	"Statistics":           reflect.TypeFor[protocol.Statistics](),
+	"MeetingTasks":         reflect.TypeFor[protocol.MeetingTasks](),
 	"TaskFigures":          reflect.TypeFor[protocol.TaskStats](),
 	"TaskCalendar":         reflect.TypeFor[protocol.TaskCalendar](),
 	"Problem":              reflect.TypeFor[protocol.Problem](),

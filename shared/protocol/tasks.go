@@ -6,6 +6,7 @@ import "phonghop/shared/domain/task"
 const (
 	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,finished,review,kind,format}"
 	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-stats{?meeting,review,kind}"
+	ListMeetingTasks    Endpoint[None, MeetingTasks] = "GET /v1/meeting-tasks{?meeting}"
 	GetTaskCalendar     Endpoint[None, TaskCalendar] = "GET /v1/task-calendar"
 	ReplaceTaskCalendar Endpoint[None, TaskCalendar] = "POST /v1/task-calendar"
 	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"
@@ -19,10 +20,17 @@ const (
 	GetTaskPageText     Endpoint[None, PageText]     = "GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text{?render_version}"
 )
 
+// MaxMeetingTasks is how many of the newest tasks MeetingTasks has.
+const MaxMeetingTasks = 5000
+
 type (
 	// TaskStats holds statistics on the tasks that the caller may review.
 	TaskStats struct {
 		Stats []task.Stats `json:"stats"`
+	}
+	// MeetingTasks holds the tasks from the caller's meetings in which the caller is not involved, without their progress.
+	MeetingTasks struct {
+		Tasks []task.Task `json:"tasks"`
 	}
 	// TaskCalendar holds the server-relative URL of the calendar feed of the caller's due dates. Path is empty if
 	// there is no feed.

@@ -193,6 +193,7 @@ var routeCases = []routeCase{
 	route(protocol.GetTaskPageText, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
 	route(protocol.ExportTasks, "Z8", allowAnySignedIn),
 	route(protocol.GetTaskStats, "Z8", allowAnySignedIn),
+	route(protocol.ListMeetingTasks, "Z8", allowAnySignedIn),
 	route(protocol.FindErasableFiles, "H60", allowAdminsOnly),
 	route(protocol.ListErasures, "H63", allowAdminsOnly),
 	route(protocol.RequestErasure, "H61", allowAdminsOnly).withBody("{}"),

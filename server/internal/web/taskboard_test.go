@@ -1,7 +1,10 @@
 package web_test
 
 import (
+	"encoding/json"
+	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,6 +55,18 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
 	if text := servertest.DOCXText(t, []byte(review)); !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
 		t.Errorf("the review lacks the latest report: %s", text)
+	}
+	for who, want := range map[string]string{servertest.Secretary: "[t-closed t-open]", meetingSecretary: "[t-open]", servertest.Chair: "[]",
+		servertest.Delegate: "[]", nonParticipantAdmin: "[]"} {
+		var listed protocol.MeetingTasks
+		_, body := p.devices[who].readResponse("GET", "/v1/meeting-tasks", nil)
+		err, ids := json.Unmarshal([]byte(body), &listed), []task.ID{}
+		for _, x := range listed.Tasks {
+			ids = append(ids, x.ID)
+		}
+		if slices.Sort(ids); err != nil || fmt.Sprint(ids) != want || strings.Contains(body, "Báo cáo") {
+			t.Errorf("%s gets %s, want the tasks %s without their reports; %v", who, body, want, err)
+		}
 	}
 	var figures protocol.TaskStats
 	if status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {

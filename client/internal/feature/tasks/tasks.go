@@ -38,6 +38,8 @@ type TaskRow struct {
 	HasUnsentCommand bool
 	// HasUnseenChange means that someone else changed the task since the user last viewed it on this device.
 	HasUnseenChange bool
+	// IsReadOnly is true for a row of MeetingTasks.
+	IsReadOnly bool
 }
 
 // Board lists the user's own tasks and those they assigned. Tasks that need the user's action come first, then open
@@ -55,12 +57,19 @@ type Service struct {
 	mu                       sync.Mutex
 	attachmentsByStepKey     map[string]*stepAttachments // by step key; see AttachToStep
 	boardCache               cachedBoard
-	boardKeyAtLastAlertCheck boardCacheKey // state for which alerts were last computed
+	meetingTasks             map[string]*meetingTasks // by the argument of MeetingTasks
+	boardKeyAtLastAlertCheck boardCacheKey            // state for which alerts were last computed
 }
 
 // New creates the service and registers its hooks with d. uploader uploads the attachments.
 func New(d device.Host, uploader Uploader) *Service {
-	svc := &Service{device: d, seenTasks: seenTaskTracker{runAsync: d.Go}, uploads: uploader, attachmentsByStepKey: map[string]*stepAttachments{}}
+	svc := &Service{device: d, seenTasks: seenTaskTracker{runAsync: d.Go}, uploads: uploader, attachmentsByStepKey: map[string]*stepAttachments{},
+		meetingTasks: map[string]*meetingTasks{}}
+	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
+		svc.mu.Lock()
+		defer svc.mu.Unlock()
+		clear(svc.meetingTasks)
+	}})
 	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
 	return svc
 }
@@ -116,10 +125,13 @@ func (b boardCacheKey) equal(o boardCacheKey) bool {
 func (svc *Service) Task(id task.ID) (TaskRow, bool) {
 	s := svc.newTaskRowContext()
 	x, exists := s.view.Tasks.Task(id)
-	if !exists {
-		return TaskRow{}, false
+	if exists {
+		return s.buildRow(x), true
 	}
-	return s.buildRow(x), true
+	if x, exists = svc.findMeetingTask(id); exists {
+		return s.buildReadOnlyRow(x), true
+	}
+	return TaskRow{}, false
 }
 
 // taskRowContext holds what is needed to compute task rows for the user.
@@ -227,9 +239,14 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
+	assigned := slices.Clone(v.Tasks.All())
+	others, _ := svc.MeetingTasks(meetingID)
+	for _, r := range others {
+		assigned = append(assigned, r.Task)
+	}
 	var out []TaskDraft
 	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
-		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
+		given := slices.ContainsFunc(assigned, func(x task.Task) bool {
 			return x.Source.Meeting == meetingID && x.Source.Item == item && strings.TrimSuffix(x.Description, ".") == strings.TrimSuffix(p.Description, ".")
 		})
 		if !given {

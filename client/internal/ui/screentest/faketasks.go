@@ -32,6 +32,7 @@ func (f *Fake) NewSubtask(parent task.ID) tasks.TaskDraft {
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
 	TaskBoard        tasks.Board
+	OthersTasks      []tasks.TaskRow
 	MayAssign        bool
 	SuggestedDrafts  []tasks.TaskDraft // parsed from the conclusion
 	AssignedDrafts   []tasks.TaskDraft
@@ -157,3 +158,6 @@ func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) err
 func (f *Fake) ConfirmTaskComplete(r tasks.TaskRow) error {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
+
+// MeetingTasks returns OthersTasks.
+func (f *Fake) MeetingTasks(string) ([]tasks.TaskRow, bool) { return f.OthersTasks, true }

@@ -37,7 +37,7 @@ func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision
 // LacksTasks reports whether an item's conclusion gives tasks, none of which is assigned yet, and the user may assign them.
 func (a *Area) LacksTasks(meetingID string, item meeting.ItemID) bool {
 	set := a.loadConclusionTasks(meetingID, item, 1)
-	return len(set.SuggestedTasks) > 0 && len(set.AssignedTasks) == 0
+	return set.IsComplete && len(set.SuggestedTasks) > 0 && len(set.AssignedTasks) == 0
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.
@@ -64,6 +64,7 @@ type AdminService interface {
 type TaskService interface {
 	CalendarURL(feed protocol.TaskCalendar) string
 	Board() tasks.Board
+	MeetingTasks(meetingID string) (rows []tasks.TaskRow, isLoaded bool)
 	Task(id task.ID) (r tasks.TaskRow, ok bool)
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.

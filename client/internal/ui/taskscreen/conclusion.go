@@ -22,19 +22,24 @@ type tasksFromConclusion struct {
 	AssignedTasks  []tasks.TaskRow
 	People         []device.PersonRow
 	CanAssign      bool
+	IsComplete     bool // AssignedTasks includes those that other people assigned
 }
 
 func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
 	if revision == 0 {
 		return set
 	}
-	b := a.Tasks.Board()
-	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser) {
+	b, g := a.Tasks.Board(), a.Assign.TaskAssignOptions()
+	var others []tasks.TaskRow
+	if g.CanAssign {
+		others, set.IsComplete = a.Tasks.MeetingTasks(meetingID)
+	}
+	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser, others) {
 		if r.Source.Meeting == meetingID && r.Source.Item == item {
 			set.AssignedTasks = append(set.AssignedTasks, r)
 		}
 	}
-	if g := a.Assign.TaskAssignOptions(); g.CanAssign {
+	if g.CanAssign {
 		set.CanAssign, set.People, set.SuggestedTasks = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
 		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
 	}

@@ -41,7 +41,8 @@ type tasksPage struct {
 	status     agenda.Status
 	canAssign  bool
 	showClosed bool
-	assigned   *taskBoard // nil unless its tab is selected
+	assigned   *taskBoard      // nil unless its tab is selected
+	others     []tasks.TaskRow // from the user's meetings; the table lists them with the assigned ones
 	scroll     *widget.Scroll
 	register   *table.Register
 }
@@ -52,6 +53,7 @@ func newTasksPage(a *Area) *tasksPage {
 
 type tasksModel struct {
 	Board       tasks.Board
+	Others      []tasks.TaskRow
 	Status      agenda.Status
 	CanAssign   bool
 	AssignedTab bool
@@ -60,14 +62,19 @@ type tasksModel struct {
 
 func (v *tasksPage) Model() any {
 	assignedBefore, wasLoaded := len(v.board.AssignedByUser), v.board.Loaded
+	hadOthers := len(v.others) > 0
 	v.board, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
-	if wasLoaded && len(v.board.AssignedByUser) > assignedBefore && len(v.listedTasks()) == 0 { // show the task that the user has just assigned
+	if v.others = nil; v.canAssign && v.Shell.ShowsTables() {
+		v.others, _ = v.Tasks.MeetingTasks("")
+	}
+	hasNewRows := wasLoaded && len(v.board.AssignedByUser) > assignedBefore || !hadOthers && len(v.others) > 0
+	if hasNewRows && v.assigned == nil && len(v.listedTasks()) == 0 { // rather than an empty tab
 		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
 	}
 	if v.assigned != nil {
 		v.assigned.refreshList()
 	}
-	return tasksModel{v.board, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage()}
+	return tasksModel{v.board, v.others, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage()}
 }
 
 func (v *tasksPage) Title() string { return i18n.T("place.tasks") }
@@ -109,7 +116,7 @@ func (v *tasksPage) header() widget.PageHeader {
 	addToMenu(icons.Calendar, "task.calendar", func() shell.View { return newTaskCalendar(v.Area) })
 	if v.assigned != nil {
 		h.SelectedTab = 1
-	} else if len(v.board.AssignedByUser) == 0 {
+	} else if len(v.board.AssignedByUser)+len(v.others) == 0 {
 		return h
 	}
 	h.Tabs = []string{i18n.T("task.mine"), i18n.T("task.given")}

@@ -39,3 +39,18 @@ func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
 		t.Error("the task covers the table")
 	}
 }
+
+func TestDeskListsWhatTheChairAssignedInTheUsersMeetings(t *testing.T) {
+	uitest.RequireDesktop(t)
+	f := screentest.SignedInFake()
+	f.TaskBoard, f.MayAssign = tasks.Board{Loaded: true}, true
+	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Lập dự toán năm sau"}}
+	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
+	if !areaUnderTest(s).LacksTasks("m", "i1") {
+		t.Error("no task is assigned yet")
+	}
+	f.OthersTasks = []tasks.TaskRow{{IsReadOnly: true, Task: task.Task{ID: "t", Description: "Lập dự toán", State: task.Open, Source: task.Source{Meeting: "m", Item: "i1"}}}}
+	if s.Push(newTasksPage(areaUnderTest(s))); !s.ShowsText("Lập dự toán") || areaUnderTest(s).LacksTasks("m", "i1") {
+		t.Error("the chair's task is not listed, or counts as not assigned")
+	}
+}

@@ -17,7 +17,7 @@ import (
 // listedTasks returns the tasks of the selected tab. The user's own include those that wait for their answer as the assigner.
 func (v *tasksPage) listedTasks() []tasks.TaskRow {
 	if v.assigned != nil {
-		return v.board.AssignedByUser
+		return slices.Concat(v.board.AssignedByUser, v.others)
 	}
 	waiting := slices.DeleteFunc(slices.Clone(v.board.AssignedByUser), func(r tasks.TaskRow) bool {
 		return !r.NeedsAction && !r.HasUnseenChange || slices.ContainsFunc(v.board.AssignedToUser, func(own tasks.TaskRow) bool { return own.ID == r.ID })

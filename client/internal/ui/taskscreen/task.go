@@ -80,6 +80,9 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	firstPanel := len(objects)
 	objects = append(append(objects, asks...), v.detailsPanel())
 	buttons, menu := v.buttonsAndMenu(decision)
+	if r.IsReadOnly {
+		buttons, menu = nil, nil
+	}
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
 		objects, buttons = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...))), nil
 	}
@@ -93,7 +96,9 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			v.OpenTaskOrigin(o)
 		}))
 	}
-	objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)))
+	if !r.IsReadOnly {
+		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)))
+	}
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}

@@ -29,6 +29,7 @@ type TaskHandler struct {
 // Register adds h's routes.
 func (h *TaskHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetTaskStats, h.serveTaskStats, httpx.Route{Summary: "Count tasks"})
+	httpx.Handle(r, protocol.ListMeetingTasks, h.listMeetingTasks, httpx.Route{Summary: "List other people's tasks from the caller's meetings"})
 	httpx.Handle(r, protocol.GetTaskCalendar, h.serveCalendarAddress,
 		httpx.Route{Summary: "Get the address of the deadline calendar"})
 	httpx.Handle(r, protocol.ReplaceTaskCalendar, h.replaceCalendarAddress,
@@ -54,6 +55,19 @@ func (h *TaskHandler) serveTaskStats(r httpx.Request) (out protocol.TaskStats, e
 		return out, err
 	}
 	return protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
+}
+
+// listMeetingTasks returns only the fields that the export of tasks also has.
+func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, error) {
+	me, out := r.Caller.Person.ID, []task.Task{}
+	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), me, engine.TaskQuery{MeetingID: r.Query("meeting"), IncludeFinished: true})
+	for _, t := range tasks {
+		if t.Parent == "" && !t.Involves(me) {
+			out = append(out, task.Task{ID: t.ID, Description: t.Description, Assigner: t.Assigner, Assignee: t.Assignee, Helpers: t.Helpers,
+				Due: t.Due, State: t.State, Source: t.Source, AssignedAt: t.AssignedAt, Since: t.Since})
+		}
+	}
+	return protocol.MeetingTasks{Tasks: out[max(len(out)-protocol.MaxMeetingTasks, 0):]}, err
 }
 
 // calendarStorageKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar

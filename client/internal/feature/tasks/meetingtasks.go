@@ -1,0 +1,86 @@
+package tasks
+
+import (
+	"context"
+	"reflect"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// meetingTasksMaxAge is how long a list is used before it is fetched again. The device is not subscribed to these tasks.
+const meetingTasksMaxAge = 10 * time.Second
+
+// meetingTasks is the last answer for one meeting, or for all.
+type meetingTasks struct {
+	tasks               []task.Task
+	isLoaded, isPending bool
+	requestedAt         time.Time
+}
+
+// MeetingTasks returns other people's tasks from a meeting that the user prepares or chairs, or from all such meetings for "".
+// It returns the last known list, and fetches a newer one in the background. isLoaded is false until the server has answered.
+func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded bool) {
+	svc.mu.Lock()
+	entry, now := svc.meetingTasks[meetingID], svc.device.Now()
+	if entry == nil {
+		entry = &meetingTasks{}
+		svc.meetingTasks[meetingID] = entry
+	}
+	known := *entry
+	isDue := !entry.isPending && now.Sub(entry.requestedAt).Abs() >= meetingTasksMaxAge
+	if isDue {
+		entry.isPending, entry.requestedAt = true, now
+	}
+	svc.mu.Unlock()
+	if isDue {
+		svc.fetchMeetingTasks(meetingID, entry)
+	}
+	if len(known.tasks) == 0 {
+		return nil, known.isLoaded
+	}
+	s := svc.newTaskRowContext()
+	for _, t := range known.tasks {
+		rows = append(rows, s.buildReadOnlyRow(t))
+	}
+	slices.SortStableFunc(rows, compareUrgency)
+	return rows, true
+}
+
+func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
+	device.FetchInBackground(svc.device, func(got protocol.MeetingTasks, err error) {
+		svc.mu.Lock()
+		hasChanged := err == nil && (!entry.isLoaded || !reflect.DeepEqual(got.Tasks, entry.tasks))
+		if entry.isPending = false; hasChanged {
+			entry.tasks, entry.isLoaded = got.Tasks, true
+		}
+		svc.mu.Unlock()
+		if hasChanged {
+			svc.device.MarkChanged()
+		}
+	}, func(ctx context.Context, s *session.Server) (protocol.MeetingTasks, error) {
+		return session.Fetch(ctx, s, protocol.ListMeetingTasks.At().Query("meeting", meetingID))
+	})
+}
+
+// findMeetingTask looks for a task in the lists that MeetingTasks has fetched.
+func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	var newest time.Time
+	for _, entry := range svc.meetingTasks {
+		if at := slices.IndexFunc(entry.tasks, func(t task.Task) bool { return t.ID == id }); at >= 0 && (!ok || entry.requestedAt.After(newest)) {
+			found, ok, newest = entry.tasks[at], true, entry.requestedAt
+		}
+	}
+	return found, ok
+}
+
+func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
+	r := s.buildRow(t)
+	return TaskRow{Task: r.Task, Overdue: r.Overdue, DaysFromDeadline: r.DaysFromDeadline, IsReadOnly: true}
+}
