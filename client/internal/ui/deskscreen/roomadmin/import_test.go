@@ -286,4 +286,9 @@ func TestMergedUnitCellsAreFilledDownWithinTheirGroup(t *testing.T) {
 	if got, want := units("1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\tKinh tế\n3\tVi Ca\tCV\t\n"), []string{"Kinh tế", "Kinh tế", ""}; !slices.Equal(got, want) {
 		t.Errorf("a list that repeats its units: %q, want %q", got, want)
 	}
+	for name, rows := range map[string]string{"the first person": "1\tVi Hà\tCV\t\n" + merged, "a head": strings.Replace(merged, "Vi Ba\tCV", "Vi Ba\tTrưởng Công an", 1)} {
+		if got := units(rows); got[len(got)-2] != "" {
+			t.Errorf("%s has no unit, but the units are filled down: %q", name, got)
+		}
+	}
 }

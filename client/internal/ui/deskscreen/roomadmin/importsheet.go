@@ -56,6 +56,9 @@ var groupPattern = regexp.MustCompile(`^([IVX]+|[A-H])[.)/-]? |^(?i:tổng (cộ
 var unitHeading = regexp.MustCompile(`^(?:(?:[IVX]+|[A-H]|\d+)[.)/-]? +)?` +
 	`(?i:(văn phòng|phòng|ban|sở|trung tâm|chi cục|trạm|đội|trường|công an|thanh tra|bộ chỉ huy)( [^:]+)?)$`)
 
+// headTitle matches the title of a unit's head, who would be in the first row of a merged cell.
+var headTitle = regexp.MustCompile(`^(?i:chủ tịch|bí thư|trưởng|chánh|giám đốc|chỉ huy trưởng|hiệu trưởng)`)
+
 // sheet is a pasted staff list.
 type sheet struct {
 	columns   map[field]int
@@ -108,7 +111,7 @@ func (s sheet) fillDittos() {
 }
 
 // hasMergedUnits reports whether the units seem to come from merged cells, of which only the first row has the text: no unit
-// is repeated in the next row, and at least a third of the people have none.
+// is repeated in the next row, at least a third of the people have none, and neither the first person nor a head is among them.
 func (s sheet) hasMergedUnits() bool {
 	people, blank, above := 0, 0, ""
 	for _, row := range s.rows {
@@ -116,7 +119,7 @@ func (s sheet) hasMergedUnits() bool {
 			continue
 		}
 		unit := s.cell(row, fieldUnit)
-		if unit != "" && unit == above {
+		if unit != "" && unit == above || unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition))) {
 			return false
 		}
 		if people, above = people+1, unit; unit == "" {
