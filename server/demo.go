@@ -21,17 +21,30 @@ type demoCommand struct {
 	DocumentStoreURL string    `name:"files" help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
 	MeetingDay       time.Time `name:"day" help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
 	PrintJSON        bool      `name:"json" help:"Print the people as JSON."`
+	WithHistory      bool      `name:"history" help:"Add eleven months of closed meetings and their tasks, for the statistics."`
 	Prerender        bool      `name:"prepared" help:"Extract the text and render the pages now, instead of in the background after the server starts."`
 }
 
-var errRoomExists = errors.New("this data folder has a room already: the sample needs a new one")
+var (
+	errRoomExists    = errors.New("this data folder has a room already: the sample needs a new one")
+	errFutureHistory = errors.New("--history records the meetings before --day, so that day cannot be in the future")
+)
 
 // Run creates a room with the sample meeting.
 func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
 	if c.MeetingDay.IsZero() {
 		c.MeetingDay = time.Now().In(workday.VietnamTimeZone) // the time zone that clients use
 	}
-	f, err := app.Open(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
+	location := app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}
+	var clock *sample.Clock
+	if c.WithHistory {
+		if c.MeetingDay.After(time.Now().AddDate(0, 0, 1)) {
+			return errFutureHistory
+		}
+		clock = &sample.Clock{}
+		location.Now = clock.Now
+	}
+	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return err
 	}
@@ -39,7 +52,7 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if f.Registry.Roster().State().Name != "" {
 		return errRoomExists
 	}
-	people, err := sample.Seed(ctx, f.Services, c.MeetingDay)
+	people, err := sample.Seed(ctx, f.Services, c.MeetingDay, clock)
 	if err == nil && c.Prerender {
 		err = f.Documents.WaitIdle(ctx)
 	}

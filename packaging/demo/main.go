@@ -74,7 +74,7 @@ func run(ctx context.Context, o options) (err error) {
 	defer h.StopAll()
 
 	logf("creating the sample meeting (a few seconds); its data is deleted when the demo ends, so use make run for a room of your own")
-	if err := h.CreateSampleData(ctx); err != nil {
+	if err := h.CreateSampleData(ctx, "--history"); err != nil {
 		return err
 	}
 	if err := h.StartServer(ctx, o.listenAddr, true); err != nil {

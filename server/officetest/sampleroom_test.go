@@ -50,7 +50,7 @@ func startSampleRoom(t *testing.T, now time.Time) *office {
 		converter, err := libreoffice.Open(filepath.Join(dir, "office"), pool, slog.New(slog.DiscardHandler))
 		must(err)
 		return servertest.OpenWithTools(t, dir, now, pool, converter, func(s *app.Services) {
-			_, err := sample.Seed(t.Context(), s, now)
+			_, err := sample.Seed(t.Context(), s, now, nil)
 			must(err)
 		})
 	})

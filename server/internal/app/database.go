@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/store/postgres"
@@ -34,6 +35,8 @@ type RoomStorageLocation struct {
 	// DocumentTools are shared by all rooms of the process. If this field is nil, the room starts a separate set of
 	// tools.
 	DocumentTools *DocumentTools
+	// Now is the room's clock. If it is nil, the room uses the system clock.
+	Now func() time.Time
 }
 
 // database is the part of a database that DataDir uses directly, and not through a store interface.

@@ -121,7 +121,10 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		deps.Recognizer = f.documentTools.ocr
 	}
 	deps.TrustDir = f.documentTools.trustDir
-	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
+	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), location.Now, log
+	if deps.Now == nil {
+		deps.Now = time.Now
+	}
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
 	}

@@ -29,8 +29,12 @@ type Person struct {
 }
 
 // Seed creates the demo people, meetings and documents. The meetings take place on the given day or later. Seed returns
-// the people in order of precedence.
-func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error) {
+// the people in order of precedence. If clock is not nil, it must be the clock of s, and Seed also records the
+// demodata.PastMeetings before that day.
+func Seed(ctx context.Context, s *app.Services, day time.Time, clock *Clock) ([]Person, error) {
+	if clock != nil {
+		clock.set(day.AddDate(-1, 0, 0))
+	}
 	people, err := addPeople(ctx, s)
 	if err != nil {
 		return nil, err
@@ -47,6 +51,13 @@ func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error)
 		if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, hall); err != nil {
 			return nil, fmt.Errorf("sample hall: %w", err)
 		}
+	}
+	if clock != nil {
+		if err := (&history{services: s, clock: clock, files: files}).record(ctx, day); err != nil {
+			return nil, err
+		}
+	}
+	for _, m := range demodata.Meetings(day) {
 		if err := createMeeting(ctx, s, m, files); err != nil {
 			return nil, fmt.Errorf("sample meeting %s: %w", m.Key, err)
 		}
@@ -127,11 +138,12 @@ func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedF
 	return out, nil
 }
 
-// commandSubmitter submits commands to one meeting as its secretary.
+// commandSubmitter submits commands to one meeting as one person.
 type commandSubmitter struct {
 	services     *app.Services
 	meetingID    string
-	secretaryID  string
+	personID     string
+	clientID     string
 	commandCount int
 }
 
@@ -140,8 +152,8 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 		w.commandCount++
 		answered := make(chan engine.CommandResult, 1)
 		err := w.services.Registry.Submit(ctx, w.meetingID, engine.Command{
-			Key:      engine.CommandKey{PersonID: w.secretaryID, ClientID: "sample", CommandID: fmt.Sprintf("sample-%d", w.commandCount)},
-			Actor:    meeting.Actor{Person: meeting.PersonID(w.secretaryID)},
+			Key:      engine.CommandKey{PersonID: w.personID, ClientID: w.clientID, CommandID: fmt.Sprintf("%s-%d", w.meetingID, w.commandCount)},
+			Actor:    meeting.Actor{Person: meeting.PersonID(w.personID)},
 			Payload:  c,
 			OnResult: func(r engine.CommandResult) { answered <- r },
 		})
@@ -165,7 +177,7 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 	if at < 0 {
 		return fmt.Errorf("has no secretary")
 	}
-	w := &commandSubmitter{services: s, meetingID: m.Key, secretaryID: m.Participants[at].PersonKey}
+	w := &commandSubmitter{services: s, meetingID: m.Key, personID: m.Participants[at].PersonKey, clientID: "sample"}
 	minutes := 0
 	for _, i := range m.Items {
 		minutes += i.DurationMinutes
@@ -227,7 +239,7 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	}
 	for n, key := range i.DocumentKeys {
 		f := files[key]
-		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.secretaryID); err != nil {
+		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.personID); err != nil {
 			return err
 		}
 		err := w.submit(ctx, meeting.AttachDocument{

@@ -2,10 +2,13 @@ package sample
 
 import (
 	"testing"
+	"time"
 
+	"phonghop/server/internal/app/demodata"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/workday"
 )
 
 func TestSampleOffice(t *testing.T) {
@@ -24,6 +27,18 @@ func TestSampleOffice(t *testing.T) {
 		b := room.Org.Bodies[body]
 		if p := room.People[b.Members[0].Person]; p.FullPosition() != want || p.Honorific == "" || !room.Org.BelongsTo(p.ID, b.Unit, room.Day) {
 			t.Errorf("the chairman of %s: %+v", body, p)
+		}
+	}
+}
+
+func TestPastMeetingsAreOnWeekdaysBeforeTheDay(t *testing.T) {
+	for day := range 7 {
+		today := time.Date(2027, time.January, 1+day, 0, 0, 0, 0, workday.VietnamTimeZone)
+		for _, m := range demodata.PastMeetings() {
+			start := pastStart(today, m.DaysAgo)
+			if start.Weekday() == time.Sunday || start.Weekday() == time.Saturday || !start.AddDate(0, 0, m.DoneInDays).Before(today) {
+				t.Errorf("on %v, %q starts on %v", today, m.Subject, start)
+			}
 		}
 	}
 }
