@@ -42,7 +42,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 		Poll: func(id string, nav shell.NavigationCallbacks) shell.Console {
 			screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
 				People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
-			screen.OpenDocument = nav.OpenDocument
+			screen.OpenDocument, screen.OnSubmitted = nav.OpenDocument, nav.ShowPoll
 			return screen
 		},
 		NewMeeting: func(host *pane.Host, isCopy bool, nav shell.NavigationCallbacks) {

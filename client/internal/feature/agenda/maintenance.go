@@ -33,14 +33,9 @@ func BackupMessageKey(problem string) string {
 	return cmp.Or(backupMessageKeys[problem], "maintenance.backup_failed")
 }
 
-// Count returns the number of alerts about the server. An alert of the audit log is a row of the inbox instead.
-func (a MaintenanceAlerts) Count() (n int) {
-	for _, isSet := range []bool{a.BackupMessageKey != "", a.DamagedDocuments > 0, a.BallotsLost, !a.CertificateDeadline.IsZero(), a.RecoverySheet, a.PINGuessing} {
-		if isSet {
-			n++
-		}
-	}
-	return n
+// NeedsAdministrator reports whether there is an alert that an administrator must act on.
+func (a MaintenanceAlerts) NeedsAdministrator() bool {
+	return a.BackupMessageKey != "" || a.DamagedDocuments > 0 || a.BallotsLost || !a.CertificateDeadline.IsZero() || a.RecoverySheet || a.PINGuessing
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {

@@ -86,6 +86,8 @@ type Member struct {
 	device.PersonRow
 	// HasLeft is true if the member was removed from the consultation or the roster after the sending.
 	HasAnswered, HasLeft bool
+	// CanRejoin is true if the member has left the consultation, but is still on the roster.
+	CanRejoin bool
 	// RecusalReason is set, until the sending, for a member who will not be asked.
 	RecusalReason string
 	// Answer and LateAnswer are set only for secretaries.
@@ -124,6 +126,11 @@ type View struct {
 	// TakenOverBy and TakenOverAt identify the room secretary who took over the consultation, and the time.
 	TakenOverBy string
 	TakenOverAt time.Time
+}
+
+// IsDraft reports whether the consultation can be edited: it was not submitted yet, or was returned.
+func (v View) IsDraft() bool {
+	return v.Stage == meeting.StageDraft || v.Stage == meeting.StageReturned
 }
 
 // BuildView returns the view of the consultation in c.
@@ -173,6 +180,7 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 	for _, who := range c.State.ConsultedMembers() {
 		p, _ := c.State.Person(who)
 		m := Member{PersonRow: agenda.PersonRowOf(p), HasAnswered: c.State.HasAnswered(who), HasLeft: !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who]}
+		m.CanRejoin = m.HasLeft && !c.View.Roster.RemovedPersonIDs[who]
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)

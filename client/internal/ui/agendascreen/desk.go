@@ -95,8 +95,8 @@ func (v *Page) deskModel() any {
 	return model
 }
 
-// deskStep returns the secretary's next step, from the first draft to the archive. On the meeting day, the steps of
-// every participant come first.
+// deskStep returns the secretary's next step, from the first draft to the archive. On the meeting day, chairing comes
+// first, and so does checking in if there is room for only one button.
 func (v *Page) deskStep() pane.Step {
 	switch m := v.view; {
 	case v.desk == nil:
@@ -141,7 +141,7 @@ func (v *Page) stepAfterClosing() (step pane.Step) {
 // proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.
 func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
 	switch own := nextStep(v.view); {
-	case own == stepCheckIn || own == stepChair:
+	case own == stepChair, own == stepCheckIn && !v.Shell.ShowsTables():
 		return pane.Step{}
 	case v.tab == TabProceedings && own == stepNone && !agenda.IsSittingInProgress(v.view.Phase) && v.view.CancellationReason == "":
 		return pane.Step{Missing: i18n.T("desk.awaits_opening")}

@@ -107,7 +107,11 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 		}
 	}
 	if step := v.deskStep(); step.Label != "" || step.Missing != "" {
-		return v.deskActions(step), v.withSpeakAction(menu)
+		actions := v.deskActions(step)
+		if v.Shell.ShowsTables() && step.Run != nil {
+			take(stepCheckIn, widget.ButtonTinted)
+		}
+		return slices.Insert(actions, max(len(actions)-1, 0), buttons...), v.withSpeakAction(menu)
 	}
 	if next := nextStep(v.view); next != stepNone {
 		take(next, widget.ButtonFilled)

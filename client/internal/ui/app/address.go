@@ -152,7 +152,7 @@ func (a *App) openAddress(address string) {
 	}
 	switch {
 	case console == "poll" && a.Shell.Options.Consoles.Poll != nil:
-		a.openPollEditor(id)
+		a.Consultations.Edit(id)
 	case console == "reports" && meetingID != "":
 		a.Reports.Open(meetingID)
 	case at.Item != "":

@@ -61,6 +61,12 @@ func (a *App) connectDesk(links shell.NavigationCallbacks) {
 		}
 	}
 	if consoles.Poll != nil {
+		links.ShowPoll = func(id string) {
+			if _, isEditor := a.Shell.TopView().(*shell.ConsoleView); isEditor { // else the user has opened a document since
+				a.Shell.Pop()
+				a.Consultations.OpenPage(id)
+			}
+		}
 		a.openPollEditor = func(id string) {
 			a.Shell.PushConsole("consultation.title", func() shell.Console { return consoles.Poll(id, links) })
 		}

@@ -35,7 +35,7 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 			Open: func() { a.openStatistics(a.requestedSection) }})
 	}
 	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
-		out = append(out, shell.Place{ID: shell.PlaceAdministration, Icon: icons.Settings, LabelKey: "admin.title", Count: v.Maintenance.Count(),
+		out = append(out, shell.Place{ID: shell.PlaceAdministration, Icon: icons.Settings, LabelKey: "admin.title", HasAlert: v.Maintenance.NeedsAdministrator(),
 			Open: func() { a.openAdministration(a.requestedSection) }})
 	}
 	return out

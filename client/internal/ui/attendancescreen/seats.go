@@ -12,8 +12,10 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -35,20 +37,27 @@ type seatingPage struct {
 	// the whole room.
 	selectedPerson   device.PersonRow
 	zoomedSeatNumber int
-	isChoosingLayout bool
+	unseated         *table.Table
 }
 
 type seatingModel struct {
 	View             rollcall.SeatsView
 	SelectedPerson   meeting.PersonID
 	ZoomedSeatNumber int
-	IsChoosingLayout bool
 	Width            float32
 	Language         i18n.Language
 }
 
 func (a *Area) openSeatingPlan(meetingID string) {
-	a.Shell.Push(&seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
+	v := &seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), unseated: table.New(table.Column{})}
+	v.unseated.SetParentScroll(v.scroll)
+	v.unseated.OnActivated = func(id string) {
+		people := v.seatsView.PeopleWithoutSeat
+		if at := slices.IndexFunc(people, func(r rollcall.SeatRow) bool { return string(r.Person.ID) == id }); at >= 0 && v.seatsView.CanAssignSeats {
+			v.selectPerson(people[at].Person)
+		}
+	}
+	a.Shell.Push(v)
 }
 
 func (v *seatingPage) Model() any {
@@ -56,19 +65,17 @@ func (v *seatingPage) Model() any {
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
 		v.zoomedSeatNumber = 0
 	}
-	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.isChoosingLayout, v.Shell.Host.Stack.Object().Size().Width, i18n.CurrentLanguage()}
+	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.Shell.Host.Stack.Object().Size().Width, i18n.CurrentLanguage()}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
 
-// Back undoes one step. It clears the selected person if there is one, or else closes the layout choices, or else zooms
-// out. It returns false if there is nothing to undo.
+// Back undoes one step. It clears the selected person if there is one, or else zooms out.
+// It returns false if there is nothing to undo.
 func (v *seatingPage) Back() bool {
 	switch {
 	case v.selectedPerson.ID != "":
 		v.selectedPerson = device.PersonRow{}
-	case v.isChoosingLayout:
-		v.isChoosingLayout = false
 	case v.zoomedSeatNumber > 0:
 		v.zoomedSeatNumber = 0
 	default:
@@ -79,75 +86,105 @@ func (v *seatingPage) Back() bool {
 }
 
 func (v *seatingPage) Draw() fyne.CanvasObject {
-	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-	s := v.seatsView
+	s, h := v.seatsView, widget.PageHeader{Title: v.Title()}
+	var objects []fyne.CanvasObject
+	if s.MeetingExists && s.CanAssignSeats {
+		h.Menu, objects = v.menu(), append(objects, widget.NewWrappingRow(theme.Gap, v.buildControls()...))
+	}
 	switch {
 	case !s.MeetingExists:
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
-	case s.Shape == seating.NoSeatingPlan && !s.CanAssignSeats:
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
-	case s.Shape == seating.NoSeatingPlan || v.isChoosingLayout:
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLayoutChoices()...), nil)
-	}
-	objects := []fyne.CanvasObject{v.buildLegend(), v.buildSeatingPlan()}
-	if s.CanAssignSeats && v.selectedPerson.ID == "" {
-		objects = append(objects, v.buildSeatingPlanButtons())
-	}
-	if len(s.PeopleWithoutSeat) > 0 {
-		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.PeopleWithoutSeat)), widget.StyleHeading))
-		for _, row := range s.PeopleWithoutSeat {
-			p := row.Person
-			var choose func()
-			if s.CanAssignSeats {
-				choose = func() { v.selectPerson(p) }
-			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Selected: p.ID == v.selectedPerson.ID}, choose))
-		}
+		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil))
+	case s.Shape == seating.NoSeatingPlan && s.CanAssignSeats:
+		objects = append(objects, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none_yet"), i18n.T("seats.choose"), nil))
+	case s.Shape == seating.NoSeatingPlan:
+		objects = append(objects, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil))
+	default:
+		objects = slices.Concat(objects, []fyne.CanvasObject{v.buildLegend(), v.buildSeatingPlan()}, v.buildUnseated())
 	}
 	body := pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...)
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(body, pane.BannerStack(v.Shell.StatusBanners(s.Status))), v.buildFooter())
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), widget.WithNotices(body, pane.BannerStack(v.Shell.StatusBanners(s.Status))), v.buildFooter())
+}
+
+func (v *seatingPage) buildUnseated() []fyne.CanvasObject {
+	var rows []table.Row
+	for _, row := range v.seatsView.PeopleWithoutSeat {
+		p := row.Person
+		rows = append(rows, table.Row{ID: string(p.ID), Highlighted: p.ID == v.selectedPerson.ID, Cells: []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}}})
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	v.unseated.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 3})
+	v.unseated.SetRows(rows)
+	return []fyne.CanvasObject{widget.NewText(i18n.N("seats.without", len(rows)), widget.StyleStrong), widget.NewTightPanel(v.unseated)}
+}
+
+func (v *seatingPage) arrange(cmd meeting.ArrangeSeats) {
+	v.zoomedSeatNumber = 0
+	v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, cmd))
 }
 
 // translationKeysBySeatingShape maps each seating layout to its translation key.
 var translationKeysBySeatingShape = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
-// buildLayoutChoices offers the standard seating layouts. When a layout is chosen for the first time, everybody is
-// seated by rank. When the layout is changed later, each person keeps their seat number.
-func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
-	first := v.seatsView.Shape == seating.NoSeatingPlan
-	help := "seats.choose_again"
-	if first {
-		help = "seats.choose"
-	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
-	if v.seatsView.HallHasSeatMap {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.MapPin}, Title: i18n.T("seats.hall_use")}, func() {
-			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{FromHall: true}))
-		}))
-	}
+// buildControls returns the choice of the layout, and the frequent actions. When a layout is chosen for the first time,
+// everybody is seated by rank. When it is changed later, each person keeps their seat number.
+func (v *seatingPage) buildControls() []fyne.CanvasObject {
+	s := v.seatsView
+	var options []dropdown.Option
+	var commands []meeting.ArrangeSeats
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(translationKeysBySeatingShape[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
-		objects = append(objects, widget.NewCard(data, func() {
-			v.isChoosingLayout, v.zoomedSeatNumber = false, 0
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
-		}))
+		options = append(options, dropdown.Option{Label: i18n.T(translationKeysBySeatingShape[shape]), Detail: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount()))})
+		commands = append(commands, meeting.ArrangeSeats{Shape: shape, ByPrecedence: s.Shape == seating.NoSeatingPlan})
 	}
-	buttons := v.exportQRCodesButton() // the door has a QR code even without a seating plan
-	if v.seatsView.HallHasSeatMap {
-		buttons = append(buttons, v.hallButton("seats.hall_delete", icons.Trash2, seating.Plan{})...)
+	if s.HallHasSeatMap {
+		options, commands = append(options, dropdown.Option{Label: i18n.T("seats.hall_use")}), append(commands, meeting.ArrangeSeats{FromHall: true})
 	}
-	return append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	selected := slices.Index(seating.Shapes(), s.Shape)
+	layout := dropdown.New("", options, selected, nil)
+	layout.Placeholder, layout.OnSelected = i18n.T("seats.choose_layout"), func(i int) {
+		layout.SetSelected(selected) // the command may be refused, or change nothing
+		v.arrange(commands[i])
+	}
+	out := []fyne.CanvasObject{layout}
+	if s.Shape != seating.NoSeatingPlan {
+		out = append(out, widget.NewButton(i18n.T("seats.more"), widget.ButtonTinted, func() {
+			v.arrange(meeting.ArrangeSeats{Shape: s.Shape, Seats: len(s.Seats) + max(1, len(s.PeopleWithoutSeat))})
+		}).WithIcon(icons.Plus))
+	}
+	if v.Shell.Options.SaveFile != nil { // the door has a QR code even without a seating plan
+		out = append(out, widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
+			v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
+		}).WithIcon(icons.QRCode))
+	}
+	return out
 }
 
-// hallButton returns the button that replaces the seat map of the meeting's place with plan, if the user may do so.
-func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.Plan) []fyne.CanvasObject {
+// menu returns the rare actions. Reseating everybody asks for confirmation, because it discards manual changes.
+func (v *seatingPage) menu() (out []widget.MenuItem) {
+	s := v.seatsView
+	if s.Shape != seating.NoSeatingPlan {
+		ask := widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}
+		out = append(out, widget.MenuItem{Icon: icons.Users, Label: ask.YesLabel, Run: func() {
+			v.Shell.Confirm(ask, func() { v.arrange(meeting.ArrangeSeats{Shape: s.Shape, ByPrecedence: true}) })
+		}})
+		out = append(out, v.hallAction("seats.hall_save", icons.MapPin, s.Hall.Plan)...)
+	}
+	if s.HallHasSeatMap {
+		out = append(out, v.hallAction("seats.hall_delete", icons.Trash2, seating.Plan{})...)
+	}
+	return out
+}
+
+// hallAction returns the menu item that replaces the seat map of the meeting's place with plan, if the user may do so.
+func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.Plan) []widget.MenuItem {
 	hall := roster.SetHall{ID: cmp.Or(v.seatsView.Hall.ID, roster.HallID(uuid.NewString())), Name: v.seatsView.Hall.Name, Plan: &plan}
 	if hall.Name == "" {
 		return nil
 	}
 	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Name), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
+	return []widget.MenuItem{{Icon: icon, Label: i18n.T(labelKey), Run: func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
 				if v.Shell.ShowCommandResult(err); err == nil {
@@ -155,7 +192,7 @@ func (v *seatingPage) hallButton(labelKey string, icon icons.Name, plan seating.
 				}
 			})
 		})
-	}).WithIcon(icon)}
+	}}}
 }
 
 // buildLegend explains the seat symbols and shows how many people are in each attendance state. The numbers must match
@@ -251,34 +288,6 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 func (v *seatingPage) selectPerson(p device.PersonRow) {
 	v.selectedPerson = p
 	v.Shell.Update()
-}
-
-// buildSeatingPlanButtons returns the buttons that change the whole plan. Reseating everybody asks for confirmation,
-// because it discards manual changes.
-func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
-	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonTinted, do).WithIcon(icon)
-	}
-	return widget.NewWrappingRow(theme.Gap, append(slices.Concat(v.exportQRCodesButton(), v.hallButton("seats.hall_save", icons.MapPin, v.seatsView.Hall.Plan)),
-		button("seats.more", icons.Plus, func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
-		}),
-		button("seats.by_precedence", icons.Users, func() {
-			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, ByPrecedence: true}))
-			})
-		}),
-		button("seats.other", icons.LayoutGrid, func() { v.isChoosingLayout = true; v.Shell.Update() }))...)
-}
-
-// exportQRCodesButton returns the button that exports the check-in QR codes, if files can be saved.
-func (v *seatingPage) exportQRCodesButton() []fyne.CanvasObject {
-	if v.Shell.Options.SaveFile == nil {
-		return nil
-	}
-	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
-		v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
-	}).WithIcon(icons.QRCode)}
 }
 
 // buildFooter shows the name of the person who is being moved to another seat, and a zoom-out button if the plan is

@@ -121,7 +121,7 @@ func testAssignSeats(t *testing.T) {
 	areaUnderTest(s).Open("m")
 	s.Tap(i18n.T("seats.title"))
 	f.RecordedCommands = nil
-	s.Tap(i18n.T("seats.u"))
+	s.Choose("", i18n.T("seats.u"))
 	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
 	f.SeatsView = fakeWithSeating(seating.UShape, 19, true)().SeatsView
 	s.Update()
@@ -140,7 +140,7 @@ func testAssignSeats(t *testing.T) {
 	tapSeat(s, 2) // cancel the selection
 	s.ExpectCommands()
 	s.Tap(i18n.T("seats.more"))
-	s.Tap(i18n.T("seats.by_precedence"))
+	s.TapInMenu(i18n.T("seats.by_precedence"))
 	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 	s.Tap(i18n.T("seats.by_precedence"))       // asks for confirmation first
 	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.UShape, Seats: 20}, meeting.ArrangeSeats{Shape: "u", ByPrecedence: true})
@@ -149,8 +149,7 @@ func testAssignSeats(t *testing.T) {
 	if s.ExpectCommands("GET /v1/meetings/m/seat-cards"); saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
 		t.Errorf("saved file: %q", saved)
 	}
-	s.Tap(i18n.T("seats.other"))
-	s.Tap(i18n.T("seats.hall"))
+	s.Choose("", i18n.T("seats.hall"))
 	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.Hall})
 }
 
@@ -199,7 +198,7 @@ func TestSaveTheSeatMapOfTheHall(t *testing.T) {
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		areaUnderTest(s).openSeatingPlan("m")
 		f.RecordedCommands = nil
-		s.Tap(i18n.T("seats.hall_save"))
+		s.TapInMenu(i18n.T("seats.hall_save"))
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.Tap(i18n.T("common.yes"))
 		s.ExpectCommands("PUT /v1/halls {ID:h Name:Hội trường Plan:&{ 19 []}}")

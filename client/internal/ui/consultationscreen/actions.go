@@ -44,9 +44,30 @@ func (v *page) menu() (out []widget.MenuItem) {
 	add(runs, "consultation.extend", icons.Clock, func() {
 		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() { v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1)) })
 	})
-	isUnfinished := c.Stage != meeting.StageClosed && c.Stage != meeting.StageCancelled
-	add(c.IsSecretary && isUnfinished && v.OpenEditor != nil, "consultation.manage", icons.Pencil, func() { v.OpenEditor(v.id) })
+	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
+		v.askForReason("consultation.cancel", "consultation.reason", meeting.MaxScheduleReason, func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
+	})
 	return out
+}
+
+func managesMembers(c consultations.View) bool { return c.IsSecretary && c.Stage == meeting.StageOpen }
+
+// draftButtons returns a secretary's way to the editor, or nil.
+func (v *page) draftButtons() []fyne.CanvasObject {
+	switch c := v.view; {
+	case !c.IsSecretary || v.OpenEditor == nil:
+	case c.IsDraft():
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil)}
+	case c.Stage == meeting.StageSubmitted:
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() {
+			if err := v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: c.Submissions}); err != nil {
+				v.Shell.ShowCommandResult(err)
+				return
+			}
+			v.Edit(v.id)
+		}).WithIcon(icons.Undo2).IgnoringSecondTap()}
+	}
+	return nil
 }
 
 // approvalButtons returns a leader's buttons for a submitted draft, or nil.
@@ -57,7 +78,9 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 	}
 	return []fyne.CanvasObject{
 		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
-			v.Shell.Push(&returnForm{Area: v.Area, id: v.id, submission: c.Submissions, scroll: pane.NewScroll()})
+			v.askForReason("issuing.return", "consultation.return_reason", meeting.MaxReason, func(reason string) meeting.Command {
+				return meeting.ReturnConsultation{Submission: c.Submissions, Reason: reason}
+			})
 		}).WithIcon(icons.Undo2),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
 			help := i18n.T("consultation.approve_help", len(c.Members), display.FormatDateTime(c.Deadline))
@@ -66,44 +89,47 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 	}
 }
 
-// returnForm asks a leader why the draft goes back to the secretary.
-type returnForm struct {
+func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
+	v.Shell.Push(&reasonForm{Area: v.Area, id: v.id, titleKey: titleKey, labelKey: labelKey, maxRunes: maxRunes, command: command, scroll: pane.NewScroll()})
+}
+
+// reasonForm asks for the reason of a command, and sends it.
+type reasonForm struct {
 	shell.PanelView
 	shell.TextFieldWithDraft
 	*Area
-	id         string
-	submission int
-	scroll     *widget.Scroll
+	id, titleKey, labelKey string
+	maxRunes               int
+	command                func(reason string) meeting.Command
+	scroll                 *widget.Scroll
 }
 
-func (v *returnForm) Title() string { return i18n.T("issuing.return") }
+func (v *reasonForm) Title() string { return i18n.T(v.titleKey) }
 
-func (v *returnForm) Model() any { return i18n.CurrentLanguage() }
+func (v *reasonForm) Model() any { return i18n.CurrentLanguage() }
 
-func (v *returnForm) Draw() fyne.CanvasObject {
-	v.EnsureField(v.Shell, "consultation/return/"+v.id, func() *input.TextField { return input.NewTextArea(i18n.T("consultation.return_reason"), "", 4) })
-	send := widget.NewButton(i18n.T("issuing.return"), widget.ButtonFilled, func() {
-		if !v.SubmitText(meeting.MaxReason, func(reason string) error {
-			return v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: v.submission, Reason: reason})
-		}) {
+func (v *reasonForm) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, v.titleKey+"/"+v.id, func() *input.TextField { return input.NewTextArea(i18n.T(v.labelKey), "", 4) })
+	send := widget.NewButton(v.Title(), widget.ButtonFilled, func() {
+		if !v.SubmitText(v.maxRunes, func(reason string) error { return v.Commands.Submit(v.id, v.command(reason)) }) {
 			v.scroll.Refresh() // the error text under the field changes the layout
 			return
 		}
 		v.Draft.Discard()
 		v.Shell.Pop()
-	}).WithIcon(icons.Undo2)
+	})
 	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field}, send)
 }
 
-// memberPage shows a secretary the answers of one member.
+// memberPage shows a secretary the answers of one member, and lets the member leave or rejoin.
 type memberPage struct {
 	shell.PanelView
 	*Area
-	id        string
-	person    meeting.PersonID
-	member    consultations.Member
-	questions []consultations.Question
-	scroll    *widget.Scroll
+	id     string
+	person meeting.PersonID
+	member consultations.Member
+	view   consultations.View
+	scroll *widget.Scroll
 }
 
 func (v *memberPage) Title() string { return v.member.Name }
@@ -111,12 +137,41 @@ func (v *memberPage) Title() string { return v.member.Name }
 func (v *memberPage) Model() any {
 	c := v.Consultations.Consultation(v.id)
 	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
-		v.member, v.questions = c.Members[at], c.Questions
+		v.member, v.view = c.Members[at], c
 	}
-	return v.member
+	return []any{v.member, v.view.Stage}
 }
 
 func (v *memberPage) Draw() fyne.CanvasObject {
-	objects := slices.Concat(v.buildAnswer(v.id, v.questions, v.member.Answer), v.buildAnswer(v.id, v.questions, v.member.LateAnswer))
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	m, h := v.member, widget.PageHeader{Title: v.Title()}
+	objects := slices.Concat(v.buildAnswer(v.id, v.view.Questions, m.Answer), v.buildAnswer(v.id, v.view.Questions, m.LateAnswer))
+	if len(objects) == 0 {
+		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
+	}
+	switch {
+	case !managesMembers(v.view):
+	case !m.HasLeft:
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, v.leave))
+	case m.CanRejoin:
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, v.rejoin))
+	default:
+		objects = append(objects, secondaryText(i18n.T("desk.not_in_roster")))
+	}
+	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
+}
+
+func (v *memberPage) leave() {
+	ask := widget.Confirmation{Title: i18n.T("consultation.leave_ask", v.member.Name), HelpText: i18n.T("consultation.leave_help"),
+		YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	v.Shell.Confirm(ask, func() {
+		v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
+	})
+}
+
+func (v *memberPage) rejoin() {
+	p := meeting.Participant{Person: v.person, Name: v.member.Name, Member: true}
+	if v.person == v.view.Sent.By {
+		p = p.WithRole(meeting.Chair)
+	}
+	v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.SetParticipant{Participant: p}))
 }

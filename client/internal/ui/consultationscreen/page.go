@@ -30,6 +30,22 @@ func (a *Area) Open(id string) {
 		a.OpenEditor(id)
 		return
 	}
+	a.OpenPage(id)
+}
+
+// Edit replaces the page of a consultation, if it is on top, with its editor. An empty id starts a new draft.
+func (a *Area) Edit(id string) {
+	switch a.Shell.TopView().(type) {
+	case *shell.ConsoleView: // Open has chosen the editor
+		return
+	case *page:
+		a.Shell.Pop()
+	}
+	a.OpenEditor(id)
+}
+
+// OpenPage shows a consultation, even if the meeting list still has it as a draft.
+func (a *Area) OpenPage(id string) {
 	a.Device.OpenMeeting(id)
 	v := &page{Area: a, id: id, scroll: pane.NewScroll(), members: table.New(table.Column{})}
 	v.members.SetParentScroll(v.scroll)
@@ -75,7 +91,7 @@ func (v *page) Model() any {
 }
 
 func (v *page) Draw() fyne.CanvasObject {
-	h := widget.PageHeader{Title: v.Title(), Menu: v.menu(), Actions: v.approvalButtons()}
+	h := widget.PageHeader{Title: v.Title(), Menu: v.menu(), Actions: append(v.draftButtons(), v.approvalButtons()...)}
 	if c := v.view; c.IsSecretary && c.Stage == meeting.StageOpen && v.form == nil && v.Shell.ShowsTables() {
 		next := h.Menu[0]
 		h.Actions, h.Menu = append(h.Actions, widget.NewButton(next.Label, widget.ButtonFilled, next.Run).WithIcon(next.Icon)), h.Menu[1:]
@@ -156,6 +172,8 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 		return banner(widget.BannerOffline, "consultation.approval_unsent")
 	case c.IsUnsent:
 		return banner(widget.BannerOffline, "consultation.answer_unsent")
+	case c.Stage == meeting.StageSubmitted && c.IsSecretary && !c.IsLeader:
+		return banner(widget.BannerInfo, "consultation.submitted_help")
 	case len(c.LateAnswer.Ballots) > 0 && !c.AcceptsAnswers:
 		return banner(widget.BannerError, "consultation.answer_late", display.FormatDateTime(c.LateAnswer.At))
 	case len(c.Answer.Ballots) > 0:
@@ -248,9 +266,9 @@ func (v *page) buildMemberTable() fyne.CanvasObject {
 	return widget.Column(8, widget.NewText(v.membersTitle(), widget.StyleStrong), widget.NewTightPanel(v.members))
 }
 
-// answerOpener returns the function that shows a member's answers, or nil if the user has none of them.
+// answerOpener returns the function that opens a member's panel, or nil if that has neither answers nor actions.
 func (v *page) answerOpener(m consultations.Member) func() {
-	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 {
+	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 && !managesMembers(v.view) {
 		return nil
 	}
 	return func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }

@@ -160,3 +160,38 @@ func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
 		t.Error("the members were not reminded")
 	}
 }
+
+func TestRemovedLeaderCanRejoin(t *testing.T) {
+	f := fakeAt(consultationtest.Secretary, meeting.StageOpen)()
+	h := &f.Consultation
+	h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1600))
+	open(s)
+	s.Tap("Nguyễn Văn Hùng")
+	s.Tap(i18n.T("consultation.rejoin"))
+	if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
+		t.Errorf("%+v", p)
+	}
+}
+
+func TestSecretaryCancelsOnTheSamePage(t *testing.T) {
+	f := fakeAt(consultationtest.Secretary, meeting.StageOpen)()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
+	open(s)
+	s.TapInMenu(i18n.T("consultation.cancel"))
+	s.TopView().(*reasonForm).Field.SetText("Gửi nhầm")
+	s.Tap(i18n.T("consultation.cancel"))
+	expectText(t, s, i18n.T("consultation.cancelled_because", "Gửi nhầm"))
+}
+
+func TestWithdrawingReplacesThePageWithTheEditor(t *testing.T) {
+	f := fakeAt(consultationtest.Secretary, meeting.StageSubmitted)()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
+	edited := ""
+	screentest.ScreensOf[*Area](s).OpenEditor = func(id string) { edited = id }
+	open(s)
+	s.Tap(i18n.T("consultation.withdraw"))
+	if _, stays := s.TopView().(*page); stays || edited != f.Consultation.ID || f.Consultation.State.ConsultationStage() == meeting.StageSubmitted {
+		t.Errorf("the page stays: %t; edited %q", stays, edited)
+	}
+}

@@ -78,6 +78,10 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 		v.register.Set(meetinglist.Table(all))
 		return v.Shell.TablePage(h, v.view.Status, v.register)
 	}
+	if v.tab != listTab && v.tab != submissionsTab && v.Shell.ShowsTables() { // the calendar uses the whole width
+		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 12, widget.Column(theme.Gap, v.buildTab()...)))
+		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.scroll, v.view.Status), nil)
+	}
 	return v.Shell.ListPage(h, v.view.Status, v.scroll, v.buildTab()...)
 }
 

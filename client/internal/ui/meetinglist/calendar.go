@@ -20,10 +20,10 @@ import (
 
 // Lengths at 100 % scale.
 const (
-	minDayWidth       = 104 // below this, the calendar lists only the days that have meetings
-	minMonthRowHeight = 84
-	minWeekRowHeight  = 320
-	dayPadding        = 4
+	minDayWidth        = 104 // below this, the calendar lists only the days that have meetings
+	minGridHeight      = 500
+	minMouseGridHeight = 720
+	dayPadding         = 4
 )
 
 // calendar shows a period as a grid with one week per row.
@@ -81,11 +81,12 @@ func (c *calendar) arrange(width float32, place placeFunc) float32 {
 	for i, name := range c.weekdays {
 		place(name, float32(i)*dayWidth, 0, dayWidth, y-pad)
 	}
+	gridHeight := theme.Scaled(minGridHeight)
+	if theme.HasMouseDensity() {
+		gridHeight = theme.Scaled(minMouseGridHeight)
+	}
 	for week := range slices.Chunk(c.days, daysPerWeek) {
-		height := theme.Scaled(minMonthRowHeight)
-		if c.period.isWeek {
-			height = theme.Scaled(minWeekRowHeight)
-		}
+		height := gridHeight * daysPerWeek / float32(len(c.days))
 		for _, d := range week {
 			height = max(height, d.number.HeightFor(inner-pad)+widget.HeightFor(d.entries, inner)+3*pad)
 		}

@@ -3,6 +3,7 @@
 package reportscreen
 
 import (
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -10,8 +11,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -38,7 +41,7 @@ func newCorrectionForm(page *correctionsPage) correctionForm {
 }
 
 // footer returns the error and the save button. submit sends the correction with the given reason.
-func (f *correctionForm) footer(submit func(reason string) error, above ...fyne.CanvasObject) fyne.CanvasObject {
+func (f *correctionForm) footer(submit func(reason string) error) fyne.CanvasObject {
 	save := func() {
 		err := submit(f.reason.Text())
 		if err == nil {
@@ -49,6 +52,7 @@ func (f *correctionForm) footer(submit func(reason string) error, above ...fyne.
 		f.Shell.Redraw()
 	}
 	f.reason.OnSubmitted, f.reason.OnCancelled = func(string) { save() }, f.Shell.Pop
+	var above []fyne.CanvasObject
 	if f.errorText != "" {
 		above = append(above, widget.NewBanner(widget.BannerError, f.errorText, "", nil))
 	}
@@ -199,37 +203,24 @@ type speakerForm struct {
 	correctionForm
 	note    minutes.SpokenNote
 	speaker meeting.PersonID
-	list    *rowList
+	scroll  *widget.Scroll
 }
 
 func newSpeakerForm(page *correctionsPage, note minutes.SpokenNote) *speakerForm {
-	return &speakerForm{correctionForm: newCorrectionForm(page), note: note, speaker: note.SpeakerID, list: newRowList()}
+	return &speakerForm{correctionForm: newCorrectionForm(page), note: note, speaker: note.SpeakerID, scroll: pane.NewScroll()}
 }
 
 func (f *speakerForm) Title() string { return i18n.T("correct.speakers") }
 
-func (f *speakerForm) Model() any { return []any{f.speaker, pane.CurrentDisplaySettings()} }
+func (f *speakerForm) Model() any { return pane.CurrentDisplaySettings() }
 
 func (f *speakerForm) Draw() fyne.CanvasObject {
-	rows := []row{{key: "note", build: func() fyne.CanvasObject {
-		return widget.WithPadding(0, 6, widget.Column(4, widget.NewText(f.note.Text, widget.StyleStrong), widget.NewText(noteCaption(f.note), widget.StyleSecondary)))
-	}}}
-	add := func(id meeting.PersonID, name, position string) {
-		icon := icons.Circle
-		if id == f.speaker {
-			icon = icons.CircleCheck
-		}
-		rows = append(rows, cardRow("person "+string(id), icon, name, position, id == f.speaker, func() {
-			f.speaker, f.errorText = id, ""
-			f.Shell.Refresh()
-		}))
-	}
-	for _, p := range f.Corrections.PossibleSpeakers(f.meetingID, f.note.Item) {
-		add(p.ID, p.Name, p.Position)
-	}
-	add("", i18n.T("correct.nobody"), "")
-	f.list.setRows(rows, "")
-	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}), f.list.view, f.footer(f.submit, f.reason))
+	people := append([]device.PersonRow{{Name: i18n.T("correct.nobody")}}, f.Corrections.PossibleSpeakers(f.meetingID, f.note.Item)...)
+	selected := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == f.speaker })
+	speaker := dropdown.New(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) { f.speaker = people[i].ID })
+	note := widget.Column(4, pane.Paragraphs(f.note.Text, widget.StyleBody), widget.NewText(noteCaption(f.note), widget.StyleSecondary))
+	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}),
+		pane.FillScrollWithColumn(f.scroll, pane.ListWidth, widget.NewPanel(note), speaker, f.reason), f.footer(f.submit))
 }
 
 func (f *speakerForm) submit(reason string) error {

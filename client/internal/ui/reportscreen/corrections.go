@@ -8,13 +8,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/attendance"
@@ -29,13 +30,16 @@ type correctionsPage struct {
 	sitting   int // 1-based
 	showNotes bool
 	view      minutes.CorrectionsView
-	list      *rowList
-	drawnWith pane.DisplaySettings
+	table     *table.Table
+	scroll    *widget.Scroll
 }
 
 // openCorrections shows the facts that a secretary can correct. onClose is called when the user leaves the page.
 func (a *Area) openCorrections(meetingID string, onClose func()) {
-	a.Shell.Push(&correctionsPage{Area: a, meetingID: meetingID, onClose: onClose, sitting: 1})
+	v := &correctionsPage{Area: a, meetingID: meetingID, onClose: onClose, sitting: 1, table: table.New(table.Column{}), scroll: pane.NewScroll()}
+	v.table.SetParentScroll(v.scroll)
+	v.table.OnActivated = v.openForm
+	a.Shell.Push(v)
 }
 
 func (v *correctionsPage) Title() string { return i18n.T("correct.title") }
@@ -48,17 +52,47 @@ func (v *correctionsPage) Model() any {
 }
 
 func (v *correctionsPage) Draw() fyne.CanvasObject {
-	if v.list == nil || v.drawnWith != pane.CurrentDisplaySettings() {
-		v.list, v.drawnWith = newRowList(), pane.CurrentDisplaySettings()
+	var list fyne.CanvasObject = widget.NewTightPanel(v.table)
+	switch {
+	case !v.showNotes:
+		v.showAttendees()
+	case len(v.view.Notes) > 0:
+		v.showSpeakers()
+	default:
+		list = widget.NewText(i18n.T("correct.no_notes"), widget.StyleBody)
 	}
-	rows := []row{{key: "header", model: [2]any{v.sitting, len(v.view.Sittings)}, build: v.buildHeader}}
-	if v.showNotes {
-		rows = append(rows, v.noteRows()...)
-	} else {
-		rows = append(rows, v.attendeeRows()...)
+	body := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildHeader(), list)
+	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.Shell.WithStatus(body, v.view.Status), nil)
+}
+
+func (v *correctionsPage) showAttendees() {
+	rows := make([]table.Row, len(v.view.Attendees))
+	for i, a := range v.view.Attendees {
+		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.Name}, {Text: a.Position}, {Text: i18n.Join("\n", stayText(a), correctionText(a.Correction))}}}
 	}
-	v.list.setRows(rows, "")
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.Shell.WithStatus(v.list.view, v.view.Status), nil)
+	v.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 100, Stretch: 1}, table.Column{Title: i18n.T("attendance.title"), Width: 170, Stretch: 1, Wraps: true})
+	v.table.SetRows(rows)
+}
+
+func (v *correctionsPage) showSpeakers() {
+	rows := make([]table.Row, len(v.view.Notes))
+	for i, n := range v.view.Notes {
+		rows[i] = table.Row{ID: noteRowID(n), Cells: []table.Cell{{Text: n.Text}, {Text: i18n.Join("\n", noteCaption(n), correctionText(n.Correction))}}}
+	}
+	v.table.SetColumns(table.Column{Title: i18n.T("correct.note"), Width: 200, Stretch: 1},
+		table.Column{Title: i18n.T("correct.speakers"), Width: 240, Stretch: 1, Wraps: true})
+	v.table.SetRows(rows)
+}
+
+func noteRowID(n minutes.SpokenNote) string { return string(n.Item) + "/" + string(n.ID) }
+
+func (v *correctionsPage) openForm(rowID string) {
+	if at := slices.IndexFunc(v.view.Notes, func(n minutes.SpokenNote) bool { return noteRowID(n) == rowID }); at >= 0 {
+		v.Shell.Push(newSpeakerForm(v, v.view.Notes[at]))
+	} else if at := slices.IndexFunc(v.view.Attendees, func(a minutes.Attendee) bool { return string(a.ID) == rowID }); at >= 0 {
+		v.Shell.Push(newAttendanceForm(v, v.view.Sittings[v.sitting-1], v.view.Attendees[at]))
+	}
 }
 
 func (v *correctionsPage) buildHeader() fyne.CanvasObject {
@@ -68,7 +102,8 @@ func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{
 		input.NewChoice([]string{i18n.T("attendance.title"), i18n.T("correct.speakers")}, selected, func(i int) {
-			v.showNotes, v.list = i == 1, nil
+			v.showNotes = i == 1
+			v.scroll.ScrollToTop()
 			v.Shell.Refresh()
 		}),
 		widget.NewText(i18n.T("correct.help"), widget.StyleSecondary),
@@ -78,42 +113,12 @@ func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 		for _, x := range v.view.Sittings {
 			labels = append(labels, display.JoinWithDots(i18n.T("correct.sitting", x.Number), form.FormatDate(x.Started)))
 		}
-		objects = append(objects, input.NewChoice(labels, v.sitting-1, func(i int) {
+		objects = append(objects, dropdown.New("", dropdown.Labels(labels...), v.sitting-1, func(i int) {
 			v.sitting = i + 1
 			v.Shell.Refresh()
 		}))
 	}
-	return widget.WithPadding(0, 6, widget.Column(8, objects...))
-}
-
-// cardRow returns a row with a card that has an icon, a title and a subtitle.
-func cardRow(key string, icon icons.Name, title, subtitle string, selected bool, onTapped func()) row {
-	return row{key: key, model: [3]any{title, subtitle, selected}, build: func() fyne.CanvasObject {
-		return widget.WithPadding(0, 3, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true, Selected: selected}, onTapped))
-	}}
-}
-
-func (v *correctionsPage) attendeeRows() (out []row) {
-	for _, a := range v.view.Attendees {
-		out = append(out, cardRow("person "+string(a.ID), icons.User, a.Name, display.JoinWithDots(a.Position, stayText(a), correctionText(a.Correction)), false, func() {
-			// The row may be older than the view.
-			if at := slices.IndexFunc(v.view.Attendees, func(x minutes.Attendee) bool { return x.ID == a.ID }); at >= 0 {
-				v.Shell.Push(newAttendanceForm(v, v.view.Sittings[v.sitting-1], v.view.Attendees[at]))
-			}
-		}))
-	}
-	return out
-}
-
-func (v *correctionsPage) noteRows() (out []row) {
-	if len(v.view.Notes) == 0 {
-		return []row{{key: "none", build: func() fyne.CanvasObject { return widget.NewText(i18n.T("correct.no_notes"), widget.StyleBody) }}}
-	}
-	for _, n := range v.view.Notes {
-		out = append(out, cardRow(string(n.Item)+"/"+string(n.ID), icons.Pencil, n.Text, display.JoinWithDots(noteCaption(n), correctionText(n.Correction)), false,
-			func() { v.Shell.Push(newSpeakerForm(v, n)) }))
-	}
-	return out
+	return widget.Column(8, objects...)
 }
 
 func noteCaption(n minutes.SpokenNote) string {

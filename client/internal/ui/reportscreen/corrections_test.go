@@ -40,7 +40,6 @@ func openCorrections(s *screentest.Harness) {
 
 func openAttendanceForm(s *screentest.Harness) {
 	openCorrections(s)
-	s.TopView().(*correctionsPage).list.reveal("person ngan")
 	s.Tap("Lưu Thị Hoài Ngân")
 }
 
@@ -51,7 +50,6 @@ func chooseOption(s *screentest.Harness, index int) {
 func openSpeakerForm(s *screentest.Harness) {
 	openCorrections(s)
 	chooseOption(s, 1)
-	s.TopView().(*correctionsPage).list.reveal("i1/n1")
 	s.Tap("Đề nghị bổ sung số liệu")
 }
 
@@ -98,7 +96,7 @@ func TestCorrectSpeakerFromEditor(t *testing.T) {
 	openSpeakerForm(s)
 	f.RecordedCommands = nil
 	fillField(s, "correct.reason", "Nhầm")
-	s.Tap("Lê Quốc Bình")
+	s.Choose(i18n.T("correct.speakers"), "Lê Quốc Bình")
 	s.Tap(i18n.T("correct.save"))
 	s.ExpectCommands(meeting.CorrectSpeaker{Item: "i1", Note: "n1", Speaker: "binh", Reason: "Nhầm"})
 }

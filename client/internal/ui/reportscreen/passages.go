@@ -80,7 +80,7 @@ func (v *editor) editPassage(id string) {
 // editNeighbour moves the cursor to the next passage (step 1) or the previous one (step -1). It skips tables.
 func (v *editor) editNeighbour(step int) {
 	for at := v.indexOf(v.open.passageID()) + step; at >= 0 && at < len(v.passages); at += step {
-		if p := v.passages[at]; p.Style != "table" && !p.Orphaned {
+		if p := v.passages[at]; p.Style != "table" && !p.Orphaned && isInEditor(p) {
 			if v.editPassage(p.ID); step > 0 && v.open != nil {
 				v.open.field.MoveCursorTo(fyne.Position{})
 			}
@@ -140,12 +140,17 @@ func (o *openPassage) update(p minutes.Passage) {
 	o.controls.RebuildIfChanged([]any{shown, p.Text == ""}, func() fyne.CanvasObject { return o.editor.buildControls(p) })
 }
 
+// isInEditor is false for recorded data, which is chosen above the text or set by a later step.
+func isInEditor(p minutes.Passage) bool {
+	return !slices.Contains([]string{"issuer", "number", "place_and_date", "signature", "recipients"}, p.Style)
+}
+
 // textRows returns a row for each passage.
 func (v *editor) textRows() []row {
 	out := make([]row, 0, len(v.passages))
 	for _, p := range v.passages {
-		if p.Style == "issuer" || p.Style == "signature" || p.Style == "recipients" {
-			continue // recorded data, which is chosen above the text
+		if !isInEditor(p) {
+			continue
 		}
 		if o := v.open; p.ID == o.passageID() {
 			out = append(out, row{key: p.ID, model: o, live: true, build: func() fyne.CanvasObject {

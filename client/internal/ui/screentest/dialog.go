@@ -1,9 +1,11 @@
 package screentest
 
 import (
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -28,4 +30,28 @@ func (s *Harness) DialogFields() (out []*input.TextField) {
 		}
 	}
 	return out
+}
+
+// Choose opens the drop-down with the given label and taps each option. It closes a menu that stays open.
+func (s *Harness) Choose(label string, options ...string) {
+	s.T.Helper()
+	s.OpenDropDown(label)
+	for _, option := range options {
+		s.Tap(option)
+	}
+	if s.Window.Canvas().Overlays().Top() != nil {
+		s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	}
+}
+
+// OpenDropDown opens the drop-down with the given label.
+func (s *Harness) OpenDropDown(label string) {
+	s.T.Helper()
+	for _, d := range FindAll[*dropdown.DropDown](s) {
+		if d.Label() == label {
+			d.Tapped(nil)
+			return
+		}
+	}
+	s.T.Fatalf("no drop-down %q", label)
 }

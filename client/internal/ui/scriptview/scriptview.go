@@ -54,7 +54,15 @@ func (p *Panel) Close() {}
 func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	script, canEdit := p.service.Script(meetingID, item.ID)
 	return p.component.RebuildIfChanged([]any{meetingID, item.ID, item.Number, item.Title, script, canEdit}, func() fyne.CanvasObject {
-		return p.Build(meetingID, item, func() { p.Refresh(meetingID, item) })
+		onSaved := func() { p.Refresh(meetingID, item) }
+		if !canEdit {
+			return p.Build(meetingID, item, onSaved)
+		}
+		text := widget.CardData{Title: display.Truncate(script, maxPreviewRunes)}
+		if script == "" {
+			text.Title, text.Badge.Icon = i18n.T("script.write"), icons.Pencil
+		}
+		return widget.Column(4, widget.NewText(i18n.T("script.title"), widget.StyleCardTitle), widget.NewCard(text, func() { p.openEditor(meetingID, item, onSaved) }))
 	})
 }
 

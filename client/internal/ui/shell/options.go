@@ -93,6 +93,8 @@ type NavigationCallbacks struct {
 	OpenOfficial func(meetingID string, ref meeting.OfficialRef)
 	// OpenNewMeeting shows a meeting that the user has just created. err is set if a copy is incomplete.
 	OpenNewMeeting func(meetingID string, err error)
+	// ShowPoll replaces the editor of a poll with its page.
+	ShowPoll func(id string)
 	// Update redraws whatever has changed in the window.
 	Update func()
 	// Header and IsCompact are the methods of Shell.

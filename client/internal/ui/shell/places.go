@@ -46,6 +46,8 @@ type Place struct {
 	LabelKey string
 	// Count is the number of things that wait for the user there.
 	Count int
+	// HasAlert marks a place where something is wrong, without a number.
+	HasAlert bool
 	// Open pushes the place's view. It is nil for home.
 	Open func()
 }
@@ -161,7 +163,7 @@ func (s *Shell) navigationModel() *navigation.Model {
 	m.Account = navigation.Entry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
 	m.Help = navigation.Entry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
 	for _, p := range s.router.Places() {
-		e := navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count,
+		e := navigation.Entry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count, HasAlert: p.HasAlert,
 			IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks}
 		if p.ID != PlaceSearch {
 			m.Entries = append(m.Entries, e)

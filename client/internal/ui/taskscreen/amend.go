@@ -1,8 +1,6 @@
 package taskscreen
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -54,25 +52,23 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 	if v.Field != before {
 		v.Draft.Prefill(v.task.Description)
 	}
-	pick := func(then func(device.PersonRow)) { v.pickPerson("task.helpers", then) }
-	helpers := helperButtons(v.helpers, v.task.Assignee.Person, v.helperName, pick, func(to []meeting.PersonID) {
+	helpers := helpersField(v.possibleHelpers(), v.task.Assignee.Person, v.helpers, func(to []meeting.PersonID) {
 		v.helpers = to
 		v.Shell.Redraw()
 	})
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
-	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleSecondary), helpers}, save)
+	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, helpers}, save)
 }
 
-// helperName returns the name of a current or newly added helper.
-func (v *taskEditor) helperName(id meeting.PersonID) string {
-	if at := slices.IndexFunc(v.task.Helpers, func(p task.Party) bool { return p.Person == id }); at >= 0 {
-		return v.task.Helpers[at].Name
+// possibleHelpers includes the current helpers who can no longer be given a task.
+func (v *taskEditor) possibleHelpers() []device.PersonRow {
+	people := recentFirst(v.Assign.TaskAssignOptions())
+	for _, p := range v.task.Helpers {
+		if indexOfPerson(people, p.Person) < 0 {
+			people = append(people, device.PersonRow{ID: p.Person, Name: p.Name})
+		}
 	}
-	people := v.Assign.TaskAssignOptions().People
-	if at := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == id }); at >= 0 {
-		return people[at].Name
-	}
-	return string(id)
+	return people
 }
 
 func (v *taskEditor) save() {

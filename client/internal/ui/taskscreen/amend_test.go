@@ -61,11 +61,12 @@ func TestEditAssignedTask(t *testing.T) {
 		t.Errorf("initial text = %q", v.Field.Text())
 	}
 	v.Field.SetText("Lập danh mục dự án")
-	s.Tap("Nguyễn Hoài Nam")
-	s.Tap(i18n.T("task.add_helper"))
-	s.Tap("Lê Thu Hà") // the assignee cannot be a helper
-	s.Tap(i18n.T("task.add_helper"))
-	s.Tap("Trần Minh Khôi")
+	s.OpenDropDown(i18n.T("task.helpers"))
+	if s.DialogShowsText("Lê Thu Hà") || !s.DialogShowsText("Trần Minh Khôi") {
+		t.Error("the assignee is offered as a helper, or others are not")
+	}
+	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	s.Choose(i18n.T("task.helpers"), "Nguyễn Hoài Nam", "Trần Minh Khôi")
 	f.CommandErr = device.NewError("bad_state")
 	s.Tap(i18n.T("common.save"))
 	if s.TopView() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {

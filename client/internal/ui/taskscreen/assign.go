@@ -115,9 +115,11 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 func (v *assignTaskForm) parseDescription() {
 	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
 	if !v.fieldsSetByUser.lead {
-		if v.taskDraft.Assignee, v.taskDraft.Helpers = lead, helpers; !v.canAssignTo(lead) {
+		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
+		if v.taskDraft.Assignee = lead; !isCandidate(lead) {
 			v.taskDraft.Assignee = ""
 		}
+		v.taskDraft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
 	}
 	if !v.fieldsSetByUser.due {
 		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
@@ -133,88 +135,46 @@ func (v *assignTaskForm) refreshDetails() {
 	}
 }
 
-func (v *assignTaskForm) canAssignTo(id meeting.PersonID) bool {
-	return slices.ContainsFunc(v.candidates.People, func(p device.PersonRow) bool { return p.ID == id })
-}
-
-// pickAssignee opens a picker with the possible assignees.
-func (v *assignTaskForm) pickAssignee(labelKey string, onPicked func(device.PersonRow)) {
-	v.pickPersonFrom(labelKey, func() (all, recent []device.PersonRow) {
-		g := v.loadCandidates()
-		return g.People, g.RecentAssignees
-	}, onPicked)
-}
-
-// findCandidate returns the person with the given ID from the people that the form offers. If there is no such person,
-// it returns a row in which only the ID is set.
-func (v *assignTaskForm) findCandidate(id meeting.PersonID) device.PersonRow {
-	for _, p := range v.candidates.People {
-		if p.ID == id {
-			return p
-		}
-	}
-	return device.PersonRow{ID: id}
-}
-
-// buildDetails builds the controls for the assignee, due date, helpers and assigner.
+// buildDetails builds the fields for the assignee, helpers, due date and assigner.
 func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
-	lead := device.PersonRow{}
-	if v.taskDraft.Assignee != "" {
-		lead = v.findCandidate(v.taskDraft.Assignee)
-	}
-	choose := func(p device.PersonRow) {
-		v.taskDraft.Assignee, v.fieldsSetByUser.lead = p.ID, true
-		v.taskDraft.Helpers = slices.DeleteFunc(slices.Clone(v.taskDraft.Helpers), func(h meeting.PersonID) bool { return h == p.ID })
+	d, people := &v.taskDraft, recentFirst(v.candidates)
+	choose := func(id meeting.PersonID) {
+		d.Assignee, v.fieldsSetByUser.lead = id, true
+		d.Helpers = slices.DeleteFunc(slices.Clone(d.Helpers), func(h meeting.PersonID) bool { return h == id })
 		v.Shell.Redraw()
 	}
-	objects := []fyne.CanvasObject{v.selectedPersonCard("task.lead", lead, func() { v.pickAssignee("task.lead", choose) })}
-	if lead.ID == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the picker
-		var recent []fyne.CanvasObject
+	objects := []fyne.CanvasObject{personField("task.lead", people, d.Assignee, choose)}
+	if d.Assignee == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
+		recent := widget.NewWrappingRow(theme.Gap)
 		for _, p := range v.candidates.RecentAssignees {
-			recent = append(recent, widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p) }).WithIcon(icons.User))
+			recent.Add(widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p.ID) }).WithIcon(icons.User))
 		}
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, recent...))
+		objects = append(objects, recent)
 	}
-	objects = append(objects, v.dueDateCard(v.taskDraft.DueDate, func(due string) {
-		v.taskDraft.DueDate, v.fieldsSetByUser.due = due, true
+	objects = append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
+		d.Helpers, v.fieldsSetByUser.lead = helpers, true
 		v.Shell.Redraw()
-	}), v.buildHelperButtons())
+	}), v.dueDateField(d.DueDate, func(due string) {
+		d.DueDate, v.fieldsSetByUser.due = due, true
+		v.Shell.Redraw()
+	}))
 	if len(v.candidates.ChairsUserMayAssignFor) > 0 {
-		objects = append(objects, v.assignerCard())
+		objects = append(objects, v.assignerField())
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (v *assignTaskForm) buildHelperButtons() fyne.CanvasObject {
-	add := func(then func(device.PersonRow)) { v.pickAssignee("task.helpers", then) }
-	return helperButtons(v.taskDraft.Helpers, v.taskDraft.Assignee, func(id meeting.PersonID) string { return v.findCandidate(id).Name }, add, func(to []meeting.PersonID) {
-		v.taskDraft.Helpers, v.fieldsSetByUser.lead = to, true
-		v.Shell.Redraw()
-	})
-}
-
-// assignerCard lets a secretary choose on whose behalf the task is assigned.
-func (v *assignTaskForm) assignerCard() fyne.CanvasObject {
-	me := v.Agenda.Meetings().Me
-	now := me
-	for _, p := range v.candidates.ChairsUserMayAssignFor {
-		if p.ID == v.taskDraft.Assigner {
-			now = p
-		}
+// assignerField lets a secretary choose on whose behalf the task is assigned.
+func (v *assignTaskForm) assignerField() fyne.CanvasObject {
+	me, people := v.Agenda.Meetings().Me, v.candidates.ChairsUserMayAssignFor
+	if v.candidates.CanAssignInOwnName {
+		people = append([]device.PersonRow{me}, people...)
 	}
-	return v.selectedPersonCard("task.giver", now, func() {
-		v.pickPersonFrom("task.giver", func() (all, recent []device.PersonRow) {
-			all = v.candidates.ChairsUserMayAssignFor
-			if v.candidates.CanAssignInOwnName {
-				all = append([]device.PersonRow{me}, all...)
-			}
-			return all, nil
-		}, func(p device.PersonRow) {
-			if v.taskDraft.Assigner = p.ID; p.ID == me.ID {
-				v.taskDraft.Assigner = ""
-			}
-			v.Shell.Redraw()
-		})
+	return personField("task.giver", people, cmp.Or(v.taskDraft.Assigner, me.ID), func(id meeting.PersonID) {
+		if v.taskDraft.Assigner = id; id == me.ID {
+			v.taskDraft.Assigner = ""
+		}
+		v.Shell.Redraw()
 	})
 }
 
@@ -232,7 +192,10 @@ func (v *assignTaskForm) submit() {
 		return
 	}
 	v.Draft.Discard()
-	assignee := v.findCandidate(v.taskDraft.Assignee).Name
+	assignee := ""
+	if at := indexOfPerson(v.candidates.People, v.taskDraft.Assignee); at >= 0 {
+		assignee = v.candidates.People[at].Name
+	}
 	v.Shell.Pop()
 	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
 }

@@ -28,7 +28,6 @@ func taskReportScreens() map[string]struct {
 	dark := screentest.EnglishOptions(theme.Dark)
 	board := openAssignedTab
 	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }
-	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaUnderTest(s))) }
 	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaUnderTest(s))) }
 	withAddress := func(s *screentest.Harness) {
 		s.Fake.Send(protocol.ReplaceTaskCalendar.At().Call, new(protocol.TaskCalendar), func(error) {})
@@ -45,16 +44,6 @@ func taskReportScreens() map[string]struct {
 		"tasks-calendar-none":  {screentest.PhoneSize, screentest.VietnameseOptions(1), calendar},
 		"tasks-calendar":       {screentest.TabletSize, screentest.VietnameseOptions(1), withAddress},
 		"tasks-calendar-phone": {screentest.PhoneSize, dark, withAddress},
-		"tasks-figures":        {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), figures},
-		"tasks-figures-phone":  {screentest.PhoneSize, dark, figures},
-		"tasks-figures-200":    {screentest.TabletSize, screentest.VietnameseOptions(2), figures},
-		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnglishOptions(theme.Dark), func(s *screentest.Harness) {
-			figures(s)
-			s.RunQueuedWork()
-			v := s.TopView().(*taskStatsPage)
-			v.groupByMonth, v.year = true, "2026"
-			s.Redraw()
-		}},
 	}
 }
 
@@ -91,33 +80,6 @@ func TestExportTaskList(t *testing.T) {
 	s.ExpectCommands("GET /v1/tasks?format=pdf&finished=1")
 	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {
 		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
-	}
-}
-
-// Statistics can be grouped by unit or month and filtered by year. A network failure can be retried.
-func TestTaskStatistics(t *testing.T) {
-	f := fakeWithTasks()
-	f.CommandErr = device.NewError("network")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	openAssignedTab(s)
-	s.TapInMenu(i18n.T("task.figures"))
-	s.RunQueuedWork()
-	if !s.ShowsText(i18n.Refusal("network")) {
-		t.Fatal("the load error is not shown")
-	}
-	f.CommandErr = nil
-	s.Tap(i18n.T("common.retry"))
-	s.RunQueuedWork()
-	v := s.TopView().(*taskStatsPage)
-	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
-		if !s.ShowsText(want) {
-			t.Errorf("no %q", want)
-		}
-	}
-	v.groupByMonth, v.year = true, "2025"
-	v.refreshChart()
-	if !s.ShowsText(formatMonth("2025-12")) || s.ShowsText(formatMonth("2026-10")) || !s.ShowsText(i18n.N("task.given_count", 10)) {
-		t.Error("the months do not match the selected year")
 	}
 }
 

@@ -120,7 +120,6 @@ func (v *tasksPage) header() widget.PageHeader {
 		return h
 	}
 	h.Tabs = []string{i18n.T("task.mine"), i18n.T("task.given")}
-	addToMenu(icons.ChartColumn, "task.figures", func() shell.View { return newTaskStatsPage(v.Area) })
 	if v.Shell.Options.SaveFile != nil {
 		addToMenu(icons.Download, "task.save", func() shell.View {
 			showsFinished := v.assigned != nil && v.assigned.query.Status == tasks.FilterFinished

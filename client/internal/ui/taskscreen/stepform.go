@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/display"
@@ -17,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
 
@@ -86,7 +86,7 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 
 func reassignTaskAction(v *taskPage) taskFormAction {
 	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: f.person.ID}, Text: f.comment()})
+		return v.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: f.person}, Text: f.comment()})
 	}}
 	if v.data.Row.IsApprover {
 		s.labelTranslationKey, s.commentOptional = "task.do.change_lead", true
@@ -116,7 +116,7 @@ type taskForm struct {
 	action            taskFormAction
 	scroll            *widget.Scroll
 	dueDate           string
-	person            device.PersonRow
+	person            meeting.PersonID
 	attachments       *pane.Component
 	waitingForUploads bool // the step is sent automatically when its uploads finish
 }
@@ -162,13 +162,13 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleCardTitle))
 	}
 	if f.action.needsPerson {
-		objects = append(objects, f.personCard("task.lead", f.person, func(p device.PersonRow) {
-			f.person = p
+		objects = append(objects, personField("task.lead", recentFirst(f.Assign.TaskAssignOptions()), f.person, func(id meeting.PersonID) {
+			f.person = id
 			f.Shell.Redraw()
 		}))
 	}
 	if f.action.needsDate {
-		objects = append(objects, f.dueDateCard(f.dueDate, func(due string) {
+		objects = append(objects, f.dueDateField(f.dueDate, func(due string) {
 			f.dueDate = due
 			f.Shell.Redraw()
 		}))
@@ -226,7 +226,7 @@ func (f *taskForm) send() {
 	var why string
 	with := f.Steps.StepAttachments(f.draftStorageKey())
 	switch {
-	case f.action.needsPerson && f.person.ID == "":
+	case f.action.needsPerson && f.person == "":
 		f.Shell.ShowToast(i18n.T("task.choose_person"))
 		return
 	case f.action.needsDate && f.dueDate == f.page.data.Row.Due:

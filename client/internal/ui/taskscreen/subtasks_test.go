@@ -88,7 +88,7 @@ func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 	areaUnderTest(s).OpenTask("going")
 	s.TopView().(*taskPage).assignSubtask()
 	v := s.TopView().(*assignTaskForm)
-	if v.canAssignTo("khoi") || v.canAssignTo(screentest.SampleUser.ID) || !v.canAssignTo("nam") {
+	if p := v.candidates.People; indexOfPerson(p, "khoi") >= 0 || indexOfPerson(p, screentest.SampleUser.ID) >= 0 || indexOfPerson(p, "nam") < 0 {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
 	s.TypeText("Góp ý trước ngày 15/12")

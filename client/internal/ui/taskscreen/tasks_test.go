@@ -149,11 +149,6 @@ func taskScreenCases() map[string]taskScreenCase {
 			s.Redraw()
 		}},
 		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, openAssignedTab},
-		"task-day":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaUnderTest(s), "2026-11-27", func(string) {})) }},
-		"task-person": {screentest.TabletSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			areaUnderTest(s).pickPerson("task.lead", func(device.PersonRow) {})
-			s.Window.Canvas().Unfocus()
-		}},
 	}
 }
 
@@ -346,5 +341,23 @@ func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreen
 func assertNotClipped(t *testing.T, screens map[string]taskScreenCase) {
 	for name, c := range screens {
 		screentest.AssertNotClipped(t, []screentest.Case{{name, c.fake, c.options, c.size, c.setup}})
+	}
+}
+
+func TestDueDateCannotBeInThePast(t *testing.T) {
+	f := fakeWithTasks()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	setupThatOpensActionForm("late", changeDueDateAction)(s)
+	form, today := s.TopView().(*taskForm), f.TaskMonthCalendar(time.Time{}).TodayDate
+	before := form.dueDate
+	s.Choose(i18n.T("task.due_label"), "1")
+	if form.dueDate != before {
+		t.Errorf("picked %s on %s", form.dueDate, today)
+	}
+	if s.Choose(i18n.T("task.due_label"), "30"); form.dueDate != today[:8]+"30" {
+		t.Errorf("picked %s on %s", form.dueDate, today)
+	}
+	if s.Choose(i18n.T("task.due_label"), i18n.T("task.no_due")); form.dueDate != "" {
+		t.Errorf("the due date %s stays", form.dueDate)
 	}
 }

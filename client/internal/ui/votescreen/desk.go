@@ -85,8 +85,11 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ChipsBelow: true},
-			func() { d.openVotePage(r) }))
+		card := widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ChipsBelow: true}
+		if r.State == meeting.Prepared { // the usual state here
+			card.Chips = card.Chips[1:]
+		}
+		objects = append(objects, widget.NewCard(card, func() { d.openVotePage(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
 			buttons = append(buttons, widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil))

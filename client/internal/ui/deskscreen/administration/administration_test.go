@@ -116,7 +116,7 @@ func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 	f.MeetingList.Maintenance.PINGuessing, f.Mail = true, protocol.MailSettings{}
 	suite.RunWithFake(t, f, laptop, func(b harness) {
 		for button, text := range map[string]string{"backups.print_sheet": i18n.T("backups.sheet_step1"), "admin.advice": "812 MB",
-			"identity.set_up": i18n.T("mail.none"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
+			"identity.set_up": i18n.T("mail.host"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
 			b.UI.Show("overview")
 			if b.PressButton(i18n.T(button)); !b.ShowsText(text) || b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0 {
 				t.Errorf("%s does not lead to %q", button, text)

@@ -41,6 +41,7 @@ const (
 	pastePeople        remedy = "paste people"
 	setUpOffice        remedy = "set up office"
 	addMembers         remedy = "add members"
+	setUpMail          remedy = "set up mail"
 	printRecoverySheet remedy = "print recovery sheet"
 	backUpNow          remedy = "back up now"
 	printInstructions  remedy = "print instructions"
@@ -143,7 +144,7 @@ func (f facts) mailRows() []row {
 	case f.mail == nil:
 		return nil
 	case f.mail.Host == "":
-		return []row{step("mail.set_up", "admin.set_up_mail_help", "identity.set_up", "mail")}
+		return []row{step("mail.set_up", "admin.set_up_mail_help", "identity.set_up", setUpMail)}
 	case needsAttention(c):
 		return []row{{toDo, c.Summary, c.Advice, "mail.edit", "mail", ""}}
 	}

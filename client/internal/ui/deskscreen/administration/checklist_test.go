@@ -44,7 +44,7 @@ func TestNewRoomListsTheFirstSetupInOrder(t *testing.T) {
 	f := facts{isAdministrator: true, mail: &protocol.MailSettings{}, devices: &protocol.AllDevices{Devices: make([]protocol.DeviceState, 1)},
 		alerts: agenda.MaintenanceAlerts{RecoverySheet: true}, checks: []protocol.HealthCheck{check("recovery_sheet", protocol.HealthCheckWarning, "", "")},
 		room: roster.State{People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}}}}
-	if got, want := openCures(f), []remedy{pastePeople, setUpOffice, addMembers, "mail", printRecoverySheet, printInstructions}; !slices.Equal(got, want) {
+	if got, want := openCures(f), []remedy{pastePeople, setUpOffice, addMembers, setUpMail, printRecoverySheet, printInstructions}; !slices.Equal(got, want) {
 		t.Errorf("cures = %q, want %q", got, want)
 	}
 	f.isAdministrator = false

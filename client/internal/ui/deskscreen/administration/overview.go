@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/section"
+	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -149,6 +150,10 @@ func (o *overview) apply(r row) {
 		} else {
 			o.Show("bodies")
 		}
+	case setUpMail:
+		view, openForm := serverstatus.MailSetup(o.host)
+		o.showAs("mail", func(*Screen) *section.View { return view() })
+		openForm()
 	case printRecoverySheet:
 		o.backupSection().OpenRecoverySheet()
 	case backUpNow:

@@ -159,13 +159,14 @@ func (s *Screen) openMemberPicker(v consultations.View) {
 	s.host.Stack.Push(picker.Page(i18n.T("consultation.members"), s.host.Back, save, ""))
 }
 
-// openReasonForm asks for the reason of a command that ends the consultation, and then leaves the screen.
-func (s *Screen) openReasonForm(titleKey string, command func(reason string) meeting.Command) {
+// openDiscardForm asks why the draft is discarded, and then leaves the screen.
+func (s *Screen) openDiscardForm() {
+	const titleKey = "consultation.discard"
 	f := form.New(s.host, "consultation", titleKey, s.id)
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxScheduleReason)
 	f.DismissLabel = i18n.T("common.back")
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, command(reason.Value()))
+		err := s.Commands.Submit(s.id, meeting.Discard{Reason: reason.Value()})
 		if err == nil {
 			f.Close()
 			s.leave()

@@ -1,5 +1,5 @@
-// Package consultation is the secretary's screen for a request for written opinions (phiếu lấy ý kiến). [Screen] drafts
-// a request, submits it to a leader and manages its members. [Offers] proposes finished ones for a meeting's agenda.
+// Package consultation is the secretary's editor of a request for written opinions (phiếu lấy ý kiến). [Screen] drafts
+// a request and submits it to a leader. [Offers] proposes finished ones for a meeting's agenda.
 package consultation
 
 import (
@@ -61,10 +61,12 @@ type UploadService interface {
 	CancelUpload(uploadID string)
 }
 
-// Screen is the secretary's screen for one consultation. All methods must be called on the main goroutine.
+// Screen is the secretary's editor of one draft. All methods must be called on the main goroutine.
 type Screen struct {
 	// OpenDocument opens a document in the reader. It may be nil.
 	OpenDocument func(id string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnSubmitted is called once when the consultation is no longer a draft. It must close the screen. It may be nil.
+	OnSubmitted func(id string)
 
 	Services
 	host    *pane.Host
@@ -101,6 +103,10 @@ func (s *Screen) Close() { s.host.Close() }
 // Refresh shows the current state of the services.
 func (s *Screen) Refresh() {
 	v, draft, uploads := s.Desk.Consultation(s.id), s.Desk.Draft(s.id), s.Uploads.UploadsFor(s.id)
+	if onSubmitted := s.OnSubmitted; v.Loaded && !v.IsDraft() && onSubmitted != nil {
+		s.OnSubmitted = nil
+		s.host.Lifecycle.RunOnMainThread(func() { onSubmitted(s.id) })
+	}
 	for i := range uploads {
 		uploads[i].SentBytes = 0 // the row shows only the stage
 	}
@@ -128,9 +134,10 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
 	var body fyne.CanvasObject = main
-	if v.Loaded {
+	if v.Loaded && v.IsDraft() {
 		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
-		main.Objects, body = s.buildStage(&h, v, draft, uploads), pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
+		s.addActions(&h, uploads)
+		main.Objects, body = s.buildDraft(v, draft, uploads), pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
 	} else if s.id != "" {
 		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
 	}
@@ -142,29 +149,12 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 	})
 }
 
-// buildStage adds the actions of the consultation's stage to h, and returns the main column.
-func (s *Screen) buildStage(h *widget.PageHeader, v consultations.View, draft consultations.Draft, uploads []admin.Upload) []fyne.CanvasObject {
-	end := func(key string, command func(reason string) meeting.Command) {
-		h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T(key), Run: func() { s.openReasonForm(key, command) }})
-	}
-	help := i18n.T("consultation.finished_help")
-	switch v.Stage {
-	case meeting.StageDraft, meeting.StageReturned:
-		submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
-		// The submission freezes the documents.
-		submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }))
-		h.Actions = append(h.Actions, submit.WithIcon(icons.Send))
-		end("consultation.discard", func(reason string) meeting.Command { return meeting.Discard{Reason: reason} })
-		return s.buildDraft(v, draft, uploads)
-	case meeting.StageSubmitted:
-		withdraw := func() { s.send(meeting.ReturnConsultation{Submission: v.Submissions}) }
-		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, withdraw).WithIcon(icons.Undo2).IgnoringSecondTap())
-		help = i18n.T("consultation.submitted_help")
-	case meeting.StageOpen:
-		end("consultation.cancel", func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
-		help = i18n.T("consultation.leave_help")
-	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, help, "", nil), widget.NewCard(s.contentCard(draft), nil)}
+func (s *Screen) addActions(h *widget.PageHeader, uploads []admin.Upload) {
+	submit := widget.NewButton(i18n.T("consultation.submit"), widget.ButtonFilled, func() { s.send(meeting.SubmitConsultation{}) })
+	// The submission freezes the documents.
+	submit.SetEnabled(!slices.ContainsFunc(uploads, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }))
+	h.Actions = append(h.Actions, submit.WithIcon(icons.Send).IgnoringSecondTap())
+	h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("consultation.discard"), Run: s.openDiscardForm})
 }
 
 func (s *Screen) contentCard(draft consultations.Draft) widget.CardData {
@@ -225,46 +215,22 @@ func (s *Screen) buildUpload(u admin.Upload) fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerOffline, i18n.T("consultation.uploading", u.Name), i18n.T("common.cancel"), dismiss)
 }
 
-// buildMembers lists those who are asked. A draft has buttons to change them, and an open consultation lets each leave or return.
+// buildMembers lists those who are asked, with buttons to change them.
 func (s *Screen) buildMembers(v consultations.View) fyne.CanvasObject {
 	columns := []table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
 		{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}}
-	if v.Stage == meeting.StageOpen {
-		columns = append(columns, table.Column{Width: 150, Wraps: true})
-	}
 	var rows []table.Row
 	for _, m := range v.Members {
-		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{{Text: m.Name}, {Text: m.FullPosition()}, s.leaveCell(v, m)}[:len(columns)]})
+		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{{Text: m.Name}, {Text: m.FullPosition()}}})
 	}
 	s.members.SetColumns(columns...)
 	s.members.SetRows(rows)
 	out := widget.Column(8, widget.NewText(i18n.T("consultation.members_count", len(v.Members)), widget.StyleStrong))
-	if v.Stage == meeting.StageDraft || v.Stage == meeting.StageReturned {
-		choose := widget.NewButton(i18n.T("consultation.choose_members"), widget.ButtonTinted, func() { s.openMemberPicker(v) })
-		buttons := widget.NewWrappingRow(8, choose.WithIcon(icons.Users))
-		out.Objects = append(append(out.Objects, buttons), s.buildRecusals(v, buttons)...)
-	}
+	choose := widget.NewButton(i18n.T("consultation.choose_members"), widget.ButtonTinted, func() { s.openMemberPicker(v) })
+	buttons := widget.NewWrappingRow(8, choose.WithIcon(icons.Users))
+	out.Objects = append(append(out.Objects, buttons), s.buildRecusals(v, buttons)...)
 	if len(rows) > 0 {
 		out.Add(widget.NewTightPanel(s.members))
 	}
 	return out
-}
-
-// leaveCell removes a member from a consultation that has been sent, or adds them again.
-func (s *Screen) leaveCell(v consultations.View, m consultations.Member) table.Cell {
-	if !m.HasLeft {
-		ask := widget.Confirmation{Title: i18n.T("consultation.leave_ask", m.Name), HelpText: i18n.T("consultation.leave_help"),
-			YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}
-		return table.Cell{Text: ask.YesLabel, Color: theme.AccentColor, OnPress: func() {
-			s.host.Confirm(ask, func() { s.send(meeting.RemoveParticipant{Person: m.ID}) })
-		}}
-	}
-	if _, isOnRoster := s.People.People().Person(m.ID); !isOnRoster {
-		return table.Cell{Text: i18n.T("desk.not_in_roster"), Color: theme.SecondaryTextColor}
-	}
-	p := meeting.Participant{Person: m.ID, Name: m.Name, Member: true}
-	if m.ID == v.Sent.By {
-		p = p.WithRole(meeting.Chair)
-	}
-	return table.Cell{Text: i18n.T("consultation.rejoin"), Color: theme.AccentColor, OnPress: func() { s.send(meeting.SetParticipant{Participant: p}) }}
 }

@@ -42,7 +42,7 @@ func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Siz
 var light, desktop = theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768)
 
 func TestScreenshots(t *testing.T) {
-	for name, last := range map[string]meeting.Command{"new": nil, "returned": meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung dự toán"}, "open": meeting.SendConsultation{Submission: 1}} {
+	for name, last := range map[string]meeting.Command{"new": nil, "returned": meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung dự toán"}} {
 		uitest.AssertScreenshot(t, name, i18n.Vietnamese, light, desktop, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			h := consultationtest.Host{User: consultationtest.Secretary}
 			if last != nil {
@@ -88,18 +88,6 @@ func draftAndSubmit(t *testing.T) {
 		!slices.Equal(s.ConsultedMembers(), []meeting.PersonID{consultationtest.Leader, consultationtest.Member}) {
 		t.Errorf("%+v", s)
 	}
-}
-
-func TestRemovedLeaderCanBeAddedAgain(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		h := consultationtest.Submitted(consultationtest.Secretary)
-		h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1})
-		h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
-		show(t, &h, light, desktop).PressCell("Tham gia lại", 2)
-		if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
-			t.Errorf("%+v", p)
-		}
-	})
 }
 
 func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {

@@ -4,18 +4,10 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/shared/domain/meeting"
 )
-
-// PersonOptions returns a menu option for each person.
-func PersonOptions(people []device.PersonRow) []dropdown.Option {
-	options := make([]dropdown.Option, len(people))
-	for i, p := range people {
-		options[i] = dropdown.Option{Label: p.Name, Detail: p.FullPosition()}
-	}
-	return options
-}
 
 // PersonDropDown selects one person or nobody.
 type PersonDropDown struct {
@@ -31,7 +23,7 @@ type PersonDropDown struct {
 // NewPersonDropDown creates a drop-down whose first option, nobodyLabel, selects nobody.
 func NewPersonDropDown(label, nobodyLabel string, people []device.PersonRow, selected meeting.PersonID) *PersonDropDown {
 	d := &PersonDropDown{people: append([]device.PersonRow{{Name: nobodyLabel}}, people...)}
-	d.Field = dropdown.New(label, PersonOptions(d.people), 0, func(i int) {
+	d.Field = dropdown.New(label, display.PersonOptions(d.people), 0, func(i int) {
 		if d.selected = d.people[i].ID; d.OnChanged != nil {
 			d.OnChanged()
 		}

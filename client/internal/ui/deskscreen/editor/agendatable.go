@@ -9,9 +9,9 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/documents"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
@@ -134,7 +134,7 @@ type presenterChoices struct {
 
 func newPresenterChoices(people []device.PersonRow) presenterChoices {
 	c := presenterChoices{people: slices.Concat([]device.PersonRow{{Name: i18n.T("desk.no_reporter")}}, people)}
-	for _, o := range deskui.PersonOptions(c.people) {
+	for _, o := range display.PersonOptions(c.people) {
 		c.labels, c.details = append(c.labels, o.Label), append(c.details, o.Detail)
 	}
 	return c

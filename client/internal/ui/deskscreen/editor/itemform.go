@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/dropdown"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -157,7 +158,7 @@ func (x *itemFields) applyRemoteChanges() {
 // pickAudience opens a menu of the guests or, for a restricted item, of all participants.
 func (x *itemFields) pickAudience() {
 	people := x.editor.Meeting.PresenterOrAudienceCandidates(x.restrictedOption.SelectedIndex() < 0)
-	menu := dropdown.Menu{Options: deskui.PersonOptions(people), Multiple: true}
+	menu := dropdown.Menu{Options: display.PersonOptions(people), Multiple: true}
 	for n, p := range people {
 		if slices.Contains(x.audience, p.ID) {
 			menu.Selected = append(menu.Selected, n)

@@ -35,9 +35,16 @@ type mailPage struct {
 }
 
 // Mail returns the section with the mail settings.
-func Mail(h *pane.Host) *section.View {
+func Mail(h *pane.Host) *section.View { return (&mailPage{host: h}).view() }
+
+// MailSetup is like Mail for an office without a mail server. It also returns a function that opens the settings form.
+func MailSetup(h *pane.Host) (view func() *section.View, openForm func()) {
 	p := &mailPage{host: h}
-	p.settings.Load(h, protocol.GetMailSettings.At(), nil)
+	return p.view, p.openSettingsForm
+}
+
+func (p *mailPage) view() *section.View {
+	p.settings.Load(p.host, protocol.GetMailSettings.At(), nil)
 	view := section.NewColumn(func() any { return []int{p.settings.Revision, p.test.Revision} }, p.build)
 	view.Actions = p.actions
 	return view

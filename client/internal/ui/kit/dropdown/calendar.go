@@ -1,6 +1,7 @@
 package dropdown
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -12,60 +13,89 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// calendar is an open date picker.
-type calendar struct {
-	popup           *popup
-	title           *widget.Text
-	grid            *fyne.Container
-	today, selected time.Time
-	cursor          time.Time // the day that has the focus; its month is shown
-	onPicked        func(time.Time)
+// Calendar is a date picker that opens next to a control. The arrow keys move by a day or a week, and Page Up and Page
+// Down by a month.
+type Calendar struct {
+	// Selected may be the zero time.
+	Today, Selected time.Time
+	// DaysOff reports for each day of the month that starts on first whether it is a day off. If it is nil, the weekends are.
+	DaysOff func(first time.Time) []bool
+	// NoPast disables the days before Today.
+	NoPast bool
+	// NoneLabel, if set, adds a button that picks the zero time.
+	NoneLabel string
+	// OnPicked receives noon of the picked day, in the time zone of Today.
+	OnPicked func(day time.Time)
 }
 
-// ShowCalendar opens a date picker next to anchor. selected may be the zero time. onPicked receives noon of the picked
-// day, in the time zone of today. The arrow keys move by a day or a week, and Page Up and Page Down by a month.
-func ShowCalendar(anchor fyne.CanvasObject, today, selected time.Time, onPicked func(day time.Time)) {
-	c := &calendar{today: today, selected: selected, onPicked: onPicked, title: widget.NewText("", widget.StyleStrong.Centered()), grid: widget.Column(0)}
+// openCalendar is a Calendar that is on screen.
+type openCalendar struct {
+	Calendar
+	popup  *popup
+	title  *widget.Text
+	grid   *fyne.Container
+	cursor time.Time // the day that has the focus; its month is shown
+}
+
+// ShowBelow opens the calendar below anchor, or above it if there is no room.
+func (calendar Calendar) ShowBelow(anchor fyne.CanvasObject) {
+	c := &openCalendar{Calendar: calendar, title: widget.NewText("", widget.StyleStrong.Centered()), grid: widget.Column(0)}
 	header := widget.Row(0, 1, widget.NewIconButton(icons.ChevronLeft, "", func() { c.moveByMonths(-1) }), c.title,
 		widget.NewIconButton(icons.ChevronRight, "", func() { c.moveByMonths(1) }))
 	c.popup = newPopup(header, c.grid, 330)
 	c.popup.onKey = c.typedKey
-	if selected.IsZero() {
-		selected = today
-	}
 	if c.popup.show(anchor) {
-		c.moveTo(time.Date(selected.Year(), selected.Month(), selected.Day(), 12, 0, 0, 0, today.Location()))
+		c.moveTo(c.noonOf(cmp.Or(c.Selected, c.Today)))
 	}
+}
+
+func (c *openCalendar) noonOf(day time.Time) time.Time {
+	return time.Date(day.Year(), day.Month(), day.Day(), 12, 0, 0, 0, c.Today.Location())
+}
+
+func (c *openCalendar) pick(day time.Time) {
+	c.popup.close()
+	c.OnPicked(day)
 }
 
 func sameDay(a, b time.Time) bool { return a.Year() == b.Year() && a.YearDay() == b.YearDay() }
 
 // moveTo shows the month of day and focuses the day.
-func (c *calendar) moveTo(day time.Time) {
+func (c *openCalendar) moveTo(day time.Time) {
+	today := c.noonOf(c.Today)
+	if c.NoPast && day.Before(today) {
+		day = today
+	}
 	c.cursor = day
 	first := day.AddDate(0, 0, 1-day.Day())
 	days := make([]input.CalendarDayState, first.AddDate(0, 1, -1).Day())
 	for i := range days {
 		d := first.AddDate(0, 0, i)
-		days[i] = input.CalendarDayState{IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday, IsToday: sameDay(d, c.today), Selected: sameDay(d, c.selected)}
+		days[i] = input.CalendarDayState{IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday, IsToday: sameDay(d, today),
+			Selected: sameDay(d, c.Selected), Disabled: c.NoPast && d.Before(today)}
 	}
-	month := input.NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) {
-		c.popup.close()
-		c.onPicked(first.AddDate(0, 0, n-1))
-	})
+	if c.DaysOff != nil {
+		daysOff := c.DaysOff(first)
+		for i := range min(len(days), len(daysOff)) {
+			days[i].IsDayOff = daysOff[i]
+		}
+	}
+	month := input.NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) { c.pick(first.AddDate(0, 0, n-1)) })
 	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
-	c.grid.Objects = []fyne.CanvasObject{month}
+	if c.grid.Objects = []fyne.CanvasObject{month}; c.NoneLabel != "" {
+		c.grid.Objects = append(c.grid.Objects, widget.NewButton(c.NoneLabel, widget.ButtonPlain, func() { c.pick(time.Time{}) }))
+	}
 	c.popup.Refresh()
 	focus(c.popup.canvas, month.Day(day.Day()))
 }
 
 // moveByMonths keeps the day of the month, or uses the last day of a shorter month.
-func (c *calendar) moveByMonths(months int) {
+func (c *openCalendar) moveByMonths(months int) {
 	first := c.cursor.AddDate(0, 0, 1-c.cursor.Day()).AddDate(0, months, 0)
 	c.moveTo(first.AddDate(0, 0, min(c.cursor.Day(), first.AddDate(0, 1, -1).Day())-1))
 }
 
-func (c *calendar) typedKey(key fyne.KeyName) {
+func (c *openCalendar) typedKey(key fyne.KeyName) {
 	if days, ok := map[fyne.KeyName]int{fyne.KeyLeft: -1, fyne.KeyRight: 1, fyne.KeyUp: -7, fyne.KeyDown: 7}[key]; ok {
 		c.moveTo(c.cursor.AddDate(0, 0, days))
 	} else if months, ok := map[fyne.KeyName]int{fyne.KeyPageUp: -1, fyne.KeyPageDown: 1}[key]; ok {

@@ -21,6 +21,7 @@ type DropDown struct {
 	label    *widget.Text
 	options  []Option
 	selected int
+	popup    Popup // opens instead of the options; may be nil
 }
 
 // New creates a drop-down with a label above it. The label may be empty. selected is an index into options, or -1.
@@ -28,6 +29,21 @@ func New(label string, options []Option, selected int, onSelected func(index int
 	d := &DropDown{OnSelected: onSelected, options: options, selected: selected, label: widget.NewText(label, widget.StyleSecondary)}
 	d.OnPress = d.open
 	d.ExtendBaseWidget(d)
+	return d
+}
+
+// Popup is a Menu or a Calendar.
+type Popup interface {
+	ShowBelow(anchor fyne.CanvasObject)
+}
+
+// NewField creates a drop-down that shows text, or placeholder if text is empty, and opens popup. It does not change by
+// itself: create another one for a new value.
+func NewField(label, text, placeholder string, popup Popup) *DropDown {
+	d := New(label, Labels(text), 0, nil)
+	if d.Placeholder, d.popup = placeholder, popup; text == "" {
+		d.selected = -1
+	}
 	return d
 }
 
@@ -65,6 +81,10 @@ func (d *DropDown) TypedKey(e *fyne.KeyEvent) {
 
 func (d *DropDown) open() {
 	focus(fyne.CurrentApp().Driver().CanvasForObject(d), d) // Tab continues from here after the menu closes
+	if d.popup != nil {
+		d.popup.ShowBelow(d)
+		return
+	}
 	Menu{Options: d.options, Selected: []int{d.selected}, OnPicked: func(index int) {
 		if index == d.selected {
 			return

@@ -85,7 +85,7 @@ func TestCalendarWithKeyboard(t *testing.T) {
 	anchor := widget.NewText("Ngày họp", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var picked time.Time
-	dropdown.ShowCalendar(anchor, time.Date(2027, 1, 31, 8, 0, 0, 0, time.UTC), time.Time{}, func(day time.Time) { picked = day })
+	dropdown.Calendar{Today: time.Date(2027, 1, 31, 8, 0, 0, 0, time.UTC), OnPicked: func(day time.Time) { picked = day }}.ShowBelow(anchor)
 	press(c, fyne.KeyPageDown, fyne.KeyDown, fyne.KeyLeft, fyne.KeyReturn) // 28 February, 7 March, 6 March
 	if got := picked.Format(time.DateOnly); got != "2027-03-06" || c.Overlays().Top() != nil {
 		t.Errorf("picked %s, overlay %v", got, c.Overlays().Top())
@@ -98,7 +98,7 @@ func TestPopupsFitSmallWindows(t *testing.T) {
 		c := show(t, scale, fyne.NewSize(360, 640), d)
 		for name, open := range map[string]func(){
 			"menu":     func() { test.Tap(d) },
-			"calendar": func() { dropdown.ShowCalendar(d, time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC), time.Time{}, nil) },
+			"calendar": func() { dropdown.Calendar{Today: time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC)}.ShowBelow(d) },
 		} {
 			open()
 			for _, problem := range uitest.LayoutProblems(c) {

@@ -107,7 +107,9 @@ func (f *Form) ConfigureAsDateInput(in *Input) {
 		if d, ok := ParseDate(in.Value(), f.Now()); ok {
 			selected = d.AtMinuteOfDay(12 * 60)
 		}
-		dropdown.ShowCalendar(in.Field, f.Now().Local(), selected, func(day time.Time) { in.Field.SetTextAndMoveToEnd(FormatDate(day)) })
+		dropdown.Calendar{Today: f.Now().Local(), Selected: selected, OnPicked: func(day time.Time) {
+			in.Field.SetTextAndMoveToEnd(FormatDate(day))
+		}}.ShowBelow(in.Field)
 	})
 	in.Validate = func(text string) string {
 		if _, ok := ParseDate(text, f.Now()); !ok {

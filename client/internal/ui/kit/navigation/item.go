@@ -102,8 +102,12 @@ func (i *Item) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(circle, theme.CountBackground, "", 0, countSize/2)
 		icon.Set(i.entry.Icon, ink)
 		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.NavigationBackground}
-		widget.SetCanvasText(count, strconv.Itoa(min(i.entry.Count, 99)), style.Centered())
-		circle.Hidden, count.Hidden = i.entry.Count == 0, i.entry.Count == 0 && i.entry.Shortcut == ""
+		mark := strconv.Itoa(min(i.entry.Count, 99))
+		if i.entry.HasAlert {
+			mark = "!"
+		}
+		widget.SetCanvasText(count, mark, style.Centered())
+		circle.Hidden, count.Hidden = mark == "0", mark == "0" && i.entry.Shortcut == ""
 		if i.entry.Shortcut != "" {
 			widget.SetCanvasText(count, i.entry.Shortcut, widget.Style{Size: theme.SmallTextSize, Color: ink})
 		}

@@ -60,6 +60,8 @@ type Entry struct {
 	Label string
 	// Count is the number of things that wait for the user there.
 	Count int
+	// HasAlert shows an exclamation mark in place of Count.
+	HasAlert bool
 	// Shortcut names the keys that open the place. A sidebar shows it in place of Count.
 	Shortcut string
 	// IsFrequent puts the entry into the bottom bar. The others are in its menu.
