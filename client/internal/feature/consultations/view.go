@@ -117,7 +117,7 @@ type View struct {
 	AcceptsAnswers bool
 	// Answer and LateAnswer are the user's own; they have no ballots if there is none.
 	Answer, LateAnswer secretariat.Answer
-	// IsUnsent is true while the server has not acknowledged the user's answer or approval.
+	// IsUnsent is true while the server has not acknowledged the user's answer, submission or approval.
 	IsUnsent bool
 	// CanClose is true if the user may end it before the deadline.
 	CanClose bool
@@ -194,7 +194,7 @@ func hasUnsentCommand(c agenda.MeetingContext) bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		name, _ := protocol.ParseStream(p.Stream)
 		switch p.Command.(type) {
-		case meeting.AnswerConsultation, meeting.SendConsultation:
+		case meeting.AnswerConsultation, meeting.SubmitConsultation, meeting.SendConsultation:
 			return name.Meeting == c.ID && !p.Acknowledged
 		}
 		return false

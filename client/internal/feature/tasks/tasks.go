@@ -246,45 +246,14 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 	}
 	var out []TaskDraft
 	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
-		out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
-	}
-	return withoutAssigned(out, slices.DeleteFunc(assigned, func(t task.Task) bool { return t.Source.Meeting != meetingID || t.Source.Item != item }))
-}
-
-// withoutAssigned removes one draft for each task: the draft with the same text or, if the sentence was edited since, one
-// for the same assignee with nearly the same words.
-func withoutAssigned(drafts []TaskDraft, assigned []task.Task) []TaskDraft {
-	var reworded []task.Task
-	for _, t := range assigned {
-		before := len(drafts)
-		drafts = slices.DeleteFunc(drafts, func(d TaskDraft) bool {
-			return strings.TrimSuffix(d.Description, ".") == strings.TrimSuffix(t.Description, ".")
+		given := slices.ContainsFunc(assigned, func(x task.Task) bool {
+			return x.Source.Meeting == meetingID && x.Source.Item == item && strings.TrimSuffix(x.Description, ".") == strings.TrimSuffix(p.Description, ".")
 		})
-		if len(drafts) == before && t.State != task.Withdrawn && t.Parent == "" {
-			reworded = append(reworded, t)
+		if !given {
+			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
 		}
 	}
-	for _, t := range reworded {
-		if at := slices.IndexFunc(drafts, func(d TaskDraft) bool {
-			return d.Assignee == t.Assignee.Person && sharesMostWords(d.Description, t.Description)
-		}); at >= 0 {
-			drafts = slices.Delete(drafts, at, at+1)
-		}
-	}
-	return drafts
-}
-
-// sharesMostWords reports whether at least three quarters of the words of the shorter text are in the other.
-func sharesMostWords(a, b string) bool {
-	words := func(s string) []string {
-		return strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(" \n.,;", r) })
-	}
-	short, long := words(a), words(b)
-	if len(short) > len(long) {
-		short, long = long, short
-	}
-	count := len(short)
-	return 4*len(slices.DeleteFunc(short, func(w string) bool { return slices.Contains(long, w) })) <= count
+	return out
 }
 
 // presidingChair returns the current or last presiding chair, or else the most senior chair.

@@ -3,7 +3,6 @@
 package tasks
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -132,14 +131,5 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	}
 	if lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source); lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
 		t.Errorf("%q, %q", lead, helpers)
-	}
-}
-
-func TestEditedSentenceIsNotSuggestedAgain(t *testing.T) {
-	given := task.Task{Description: "Giao Sở Tài chính hoàn thiện phương án phân bổ trước ngày 15/12/2026.", Assignee: task.Party{Person: "tc"}}
-	drafts := []TaskDraft{{Description: "Giao Sở Tài chính rà soát các khoản nợ tiền sử dụng đất trước ngày 15/12/2026", Assignee: "tc"},
-		{Description: "Giao Sở Tài chính khẩn trương hoàn thiện phương án phân bổ trước ngày 20/12/2026", Assignee: "tc"}}
-	if left := withoutAssigned(slices.Clone(drafts), []task.Task{given}); len(left) != 1 || left[0].Description != drafts[0].Description {
-		t.Errorf("%+v", left)
 	}
 }

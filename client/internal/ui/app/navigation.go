@@ -97,8 +97,8 @@ func (a *App) hasDocumentsTab(meetingID string) bool {
 		(a.agenda.Meeting(meetingID).IsSecretary || slices.Contains(a.agenda.ListedMeeting(meetingID).Roles, meeting.Secretary))
 }
 
-func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string) {
-	a.Signing.Open(signing.Document{MeetingID: t.Meeting, Ref: t.Ref, SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role}}, title)
+func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string, onPaper func()) {
+	a.Signing.Open(signing.Document{MeetingID: t.Meeting, Ref: t.Ref, SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role}}, title, onPaper)
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.

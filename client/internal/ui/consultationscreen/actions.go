@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/consultations"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -60,6 +61,10 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil)}
 	case c.Stage == meeting.StageSubmitted:
 		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() {
+			if v.view.Status.ConnState != session.ConnLive && !c.IsUnsent { // the leader could approve the old text meanwhile
+				v.Shell.ShowToast(i18n.T("consultation.withdraw_offline"))
+				return
+			}
 			if err := v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: c.Submissions}); err != nil {
 				v.Shell.ShowCommandResult(err)
 				return

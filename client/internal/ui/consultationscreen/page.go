@@ -149,6 +149,9 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	if c.TakenOverBy != "" {
 		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
 	}
+	if c.IsSecretary && c.Stage == meeting.StageOpen {
+		out = append(out, secondaryText(i18n.T("consultation.letter_help")))
+	}
 	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" {
 		out = append(out, secondaryText(i18n.T("consultation.report_help")))
 	}
@@ -168,6 +171,8 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 		return banner(widget.BannerInfo, "consultation.cancelled_because", c.CancelReason)
 	case c.Stage == meeting.StageReturned:
 		return banner(widget.BannerNotice, "consultation.returned_because", c.ReturnReason)
+	case c.IsUnsent && c.Stage == meeting.StageSubmitted && !c.IsLeader:
+		return banner(widget.BannerOffline, "consultation.submission_unsent")
 	case c.IsUnsent && c.Sent.At.IsZero():
 		return banner(widget.BannerOffline, "consultation.approval_unsent")
 	case c.IsUnsent:

@@ -195,3 +195,19 @@ func TestWithdrawingReplacesThePageWithTheEditor(t *testing.T) {
 		t.Errorf("the page stays: %t; edited %q", stays, edited)
 	}
 }
+
+func TestOfflineSecretaryIsNotToldThatTheLeaderHasIt(t *testing.T) {
+	f := fakeAt(consultationtest.Secretary, meeting.StageSubmitted)()
+	h := &f.Consultation
+	h.Offline = true
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
+	screentest.ScreensOf[*Area](s).OpenEditor = func(string) { t.Error("the draft was withdrawn without the server") }
+	open(s)
+	s.Tap(i18n.T("consultation.withdraw"))
+	h.MustExecute(consultationtest.Leader, meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung"})
+	if err := h.Submit(h.ID, meeting.SubmitConsultation{}); err != nil {
+		t.Fatal(err)
+	}
+	s.Update()
+	expectText(t, s, i18n.T("consultation.submission_unsent"))
+}

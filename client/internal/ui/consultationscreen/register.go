@@ -134,6 +134,9 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		h.Tabs = h.Tabs[:len(h.Tabs)-1]
 	}
 	objects, rows := []fyne.CanvasObject{v.search}, v.register.Rows
+	if v.Shell.ShowsTables() {
+		objects = nil // the table has its own search
+	}
 	if v.Shell.ShowsTables() && len(rows) > 0 {
 		v.table.Set(pollTable(rows))
 		return v.Shell.TablePage(h, v.register.Status, v.table)

@@ -15,7 +15,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 )
@@ -66,14 +67,14 @@ type fileBrowserPage struct {
 	loadFailed                 bool
 	selectedFileIndexes        map[int]bool // by index in listing.Files
 	latestFolderRequestNumber  int          // incremented for each folder opened
-	list                       *sortable.List
+	list                       *table.Table
 	addButton, selectAllButton *widget.Button
 }
 
 func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.picker = fp
-	x.list = sortable.NewList(fp.host.Lifecycle, nil)
-	x.list.OnTap = x.onTap
+	x.list = newFileTable()
+	x.list.OnActivated = x.onTap
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
 	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonTinted, x.toggleSelectAll)
 	folder := fp.LastFolder
@@ -81,10 +82,18 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 		folder = places[0].Path
 	}
 	x.loading = true
-	fp.host.Push(func() (any, bool) {
+	push := fp.host.PushPanel
+	if x.onCancel != nil { // it fills a dialog
+		push = fp.host.Push
+	}
+	push(func() (any, bool) {
 		return []any{x.latestFolderRequestNumber, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
 	}, x.build)
 	x.openFolder(folder)
+}
+
+func newFileTable() *table.Table {
+	return table.New(table.Column{Title: i18n.T("files.name"), Width: 200, Stretch: 1, Wraps: true}, table.Column{Width: 90}, table.Column{Width: 115})
 }
 
 // openFolder reads a folder's contents in the background. Until the read finishes, the previous folder stays on screen
@@ -129,7 +138,7 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("files.failed"), "", nil))
 		fallthrough
 	default:
-		objects = append(objects, widget.NewText(displayPath(x.browser.Roots(), x.listing.Path, maxDisplayedFolders), widget.StyleStrong), x.list)
+		objects = append(objects, widget.NewText(displayPath(x.browser.Roots(), x.listing.Path, maxDisplayedFolders), widget.StyleStrong), widget.NewTightPanel(x.list))
 		if len(x.listing.Files) == 0 && x.confirmButton == nil {
 			objects = append(objects, widget.NewText(i18n.T("files.none"), widget.StyleSecondary))
 		}
@@ -179,27 +188,19 @@ func displayPath(roots []Folder, path string, maxLevels int) string {
 
 // refresh updates the rows and the add button.
 func (x *fileBrowserPage) refresh() {
-	var rows []sortable.Row
-	row := func(id string, card widget.CardData) {
-		card.Compact = true
-		rows = append(rows, sortable.Row{ID: id, Card: card})
-	}
+	var rows []table.Row
 	if x.listing.ParentPath != "" {
-		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: i18n.T("files.up"), ShowChevron: true})
+		rows = append(rows, table.Row{ID: "up", Cells: []table.Cell{{Text: i18n.T("files.up"), Icon: icons.ArrowUp, Color: theme.AccentColor}}})
 	}
 	for n, p := range x.listing.Folders {
-		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, ShowChevron: true})
+		rows = append(rows, table.Row{ID: "d" + strconv.Itoa(n), Cells: []table.Cell{{Text: p.Name, Icon: icons.FolderOpen, Color: theme.AccentColor}}})
 	}
 	for n, f := range x.listing.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), datefmt.Date(f.ModifiedAt)), Selected: x.selectedFileIndexes[n]}
-		if x.selectedFileIndexes[n] {
-			card.Badge = widget.Badge{ShowsCheckMark: true}
-		} else if x.multiSelect {
-			card.Badge.Icon = icons.Square
-		}
-		row("f"+strconv.Itoa(n), card)
+		name := table.Cell{Text: f.File.Name, Icon: icons.FileText, Checkbox: x.multiSelect, Checked: x.selectedFileIndexes[n]}
+		rows = append(rows, table.Row{ID: "f" + strconv.Itoa(n), Highlighted: name.Checked,
+			Cells: []table.Cell{name, {Text: i18n.FormatFileSize(f.File.Size)}, {Text: datefmt.Date(f.ModifiedAt)}}})
 	}
-	x.list.SetRows(rows, false, false)
+	x.list.SetRows(rows)
 	count := min(len(x.selectedFiles()), MaxFiles)
 	x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	x.addButton.SetEnabled(count > 0)

@@ -2,7 +2,6 @@ package filepicker
 
 import (
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -10,7 +9,7 @@ import (
 // chooser, it does not read the folder in the background.
 func (fp *Picker) ShowFolder(folder string, selected map[int]bool) {
 	x := &fileBrowserPage{picker: fp, browser: fp.Chooser.Browser(), multiSelect: true, selectedFileIndexes: selected}
-	x.list = sortable.NewList(fp.host.Lifecycle, nil)
+	x.list = newFileTable()
 	x.addButton = widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Check)
 	x.selectAllButton = widget.NewButton("", widget.ButtonTinted, nil)
 	x.listing, _ = x.browser.List(folder)

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -61,7 +62,10 @@ func (a *Area) Open(shelfID string) {
 
 // OpenFolder shows the documents of a folder.
 func (a *Area) OpenFolder(shelfID string, folder meeting.ItemID) {
-	a.Shell.Push(&folderPage{Area: a, place: library.Place{MeetingID: shelfID, Item: folder}, scroll: pane.NewScroll()})
+	v := &folderPage{Area: a, place: library.Place{MeetingID: shelfID, Item: folder}, scroll: pane.NewScroll()}
+	v.register = a.Shell.NewRegister(display.ShelfTitle(a.shelf(shelfID).IsPrivate), v.openRow)
+	v.register.Empty, v.register.Table.Menu = emptyFolderState, v.rowMenu
+	a.Shell.Push(v)
 }
 
 // shelf returns the shelf with the given ID.

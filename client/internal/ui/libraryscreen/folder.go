@@ -13,19 +13,21 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
-// folderPage lists the subfolders and documents of a folder. In edit mode it also has the buttons that change them.
+// folderPage lists the subfolders and documents of a folder. A table has menus that change them; a list has buttons in edit mode.
 type folderPage struct {
 	shell.BaseView
 	*Area
-	place  library.Place
-	data   folderModel
-	scroll *widget.Scroll
+	place    library.Place
+	data     folderModel
+	scroll   *widget.Scroll
+	register *table.Register
 }
 
 type folderModel struct {
@@ -49,29 +51,44 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	if !ok {
 		return v.layout(v.Title(), s.Status, v.scroll, widget.EmptyState(icons.Lock, i18n.T("library.folder_gone"), "", nil))
 	}
+	if v.Shell.ShowsTables() {
+		return v.drawTable(f)
+	}
 	var objects []fyne.CanvasObject
 	if f.Audience.Restricted {
 		objects = append(objects, widget.NewWrappingRow(8, audienceChip(f.Audience)))
 	}
-	objects = append(objects, v.controls(f)...)
-	if v.data.Problem != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, v.data.Problem, "", nil))
-	}
-	for _, u := range f.Uploads {
-		objects = append(objects, display.UploadRow(v.Shell, u, v.Documents.CancelUpload, v.Documents.RetryUpload))
-	}
+	objects = slices.Concat(objects, v.controls(f), v.uploadRows(f))
 	subfolders := v.folderCards(s, f.ID)
 	objects = append(objects, subfolders...)
 	for _, d := range f.Documents {
 		objects = append(objects, display.DocumentCard(d, f.KeptOffline, func() { v.OpenDocument(s.ID, d) }))
 		if v.data.IsEditing && s.CanEdit {
-			objects = append(objects, v.documentActions(d))
+			buttons := widget.NewWrappingRow(8)
+			for _, a := range v.documentActions(d) {
+				buttons.Add(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
+			}
+			objects = append(objects, buttons)
 		}
 	}
 	if len(subfolders)+len(f.Documents)+len(f.Uploads) == 0 {
-		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
+		objects = append(objects, emptyFolderState())
 	}
 	return v.Shell.ListPage(widget.PageHeader{Title: s.Path(f), Subtitle: v.Title(), Actions: v.headerActions()}, s.Status, v.scroll, objects...)
+}
+
+func emptyFolderState() fyne.CanvasObject {
+	return widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil)
+}
+
+func (v *folderPage) uploadRows(f library.Folder) (out []fyne.CanvasObject) {
+	if v.data.Problem != "" {
+		out = append(out, widget.NewBanner(widget.BannerError, v.data.Problem, "", nil))
+	}
+	for _, u := range f.Uploads {
+		out = append(out, display.UploadRow(v.Shell, u, v.Documents.CancelUpload, v.Documents.RetryUpload))
+	}
+	return out
 }
 
 func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
@@ -81,7 +98,7 @@ func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 		add.SetEnabled(s.CanUpload)
 		buttons = append(buttons, add)
 	}
-	if s.CanEdit {
+	if s.CanEdit && !v.Shell.ShowsTables() {
 		label, icon := "common.edit", icons.Pencil
 		if v.data.IsEditing {
 			label, icon = "common.done", icons.Check
@@ -99,58 +116,67 @@ func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 	s := v.data.Shelf
 	if f.Parent == "" {
-		keep := form.NewOptionGroup(true, []string{i18n.T("library.keep")})
-		keep.Set(0, f.KeptOffline)
-		keep.OnChange = func() { v.Shell.ShowCommandResult(v.Library.KeepOffline(s.ID, f.ID, keep.Selected[0])) }
-		rows = append(rows, widget.NewWrappingRow(theme.Gap, keep.Buttons[0]))
+		rows = append(rows, widget.NewWrappingRow(theme.Gap, v.keepCheckbox(f)))
 	}
 	if v.data.IsEditing && s.CanEdit {
-		rows = append(rows, v.folderActions(f))
+		buttons := widget.NewWrappingRow(theme.Gap)
+		for _, a := range v.folderActions(f) {
+			buttons.Add(widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon))
+		}
+		rows = append(rows, buttons)
 	}
 	return rows
 }
 
-func (v *folderPage) folderActions(f library.Folder) fyne.CanvasObject {
+func (v *folderPage) keepCheckbox(f library.Folder) fyne.CanvasObject {
+	keep := form.NewOptionGroup(true, []string{i18n.T("library.keep")})
+	keep.Set(0, f.KeptOffline)
+	keep.OnChange = func() { v.Shell.ShowCommandResult(v.Library.KeepOffline(v.place.MeetingID, f.ID, keep.Selected[0])) }
+	return keep.Buttons[0]
+}
+
+func action(icon icons.Name, labelKey string, run func()) widget.MenuItem {
+	return widget.MenuItem{Icon: icon, Label: i18n.T(labelKey), Run: run}
+}
+
+func (v *folderPage) folderActions(f library.Folder) []widget.MenuItem {
 	s := v.data.Shelf
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("library.edit_folder"), widget.ButtonTinted, func() { v.openFolderForm(s, f) }).WithIcon(icons.Settings)}
+	actions := []widget.MenuItem{action(icons.Settings, "library.edit_folder", func() { v.openFolderForm(s, f) })}
 	if f.Parent == "" {
-		buttons = append(buttons, v.newFolderButton(s, f.ID))
+		actions = append(actions, action(icons.Plus, "library.new_folder", func() { v.openFolderForm(s, library.Folder{Parent: f.ID}) }))
 	}
-	return widget.NewWrappingRow(theme.Gap, append(buttons, widget.NewButton(i18n.T("library.remove_folder"), widget.ButtonTinted, func() {
+	return append(actions, action(icons.Trash2, "library.remove_folder", func() {
 		err := v.Commands.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
 		if err == nil {
 			v.Shell.Pop()
 		}
 		v.Shell.ShowCommandResult(err)
-	}).WithIcon(icons.Trash2))...)
+	}))
 }
 
-func (v *folderPage) documentActions(d agenda.DocumentRow) fyne.CanvasObject {
-	button := func(icon icons.Name, labelKey string, onTap func()) fyne.CanvasObject {
-		return widget.NewIconButton(icon, i18n.T(labelKey), onTap).WithLabelBeside()
-	}
+func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 	shelfID := v.place.MeetingID
-	buttons := []fyne.CanvasObject{
-		button(icons.Pencil, "library.rename", func() {
+	actions := []widget.MenuItem{
+		action(icons.Pencil, "library.rename", func() {
 			v.Shell.Push(newTitleForm(v.Area, "library.rename", d.Title, func(title string) error {
 				return v.Commands.Submit(shelfID, meeting.RetitleDocument{Item: d.Item, Document: d.ID, Title: title, Type: d.Kind})
 			}))
 		}),
-		button(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
-		button(icons.FolderOpen, "library.move", func() {
+		action(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
+		action(icons.FolderOpen, "library.move", func() {
 			v.Shell.Push(&copyPage{Area: v.Area, source: library.Source{Place: v.place, Document: d.ID}, isMove: true, scroll: pane.NewScroll()})
 		}),
 	}
 	if v.data.Shelf.CanUpload && v.Shell.Options.PickFiles != nil {
-		buttons = append(buttons, button(icons.Upload, "library.replace", func() { v.upload(d.ID) }))
+		actions = append(actions, action(icons.Upload, "library.replace", func() { v.upload(d.ID) }))
 	}
-	return widget.NewWrappingRow(8, append(buttons, button(icons.Trash2, "common.delete", func() {
+	return append(actions, action(icons.Trash2, "common.delete", func() {
 		v.Shell.Confirm(widget.Confirmation{Title: i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)), HelpText: i18n.T("library.remove_help"),
 			YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(shelfID, meeting.RemoveDocument{Item: d.Item, Document: d.ID}))
 			})
-	}))...)
+	}))
 }
 
 // upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the first file

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -43,6 +44,9 @@ func taps(labels ...string) func(*screentest.Harness) {
 func tap(s *screentest.Harness, labels ...string) {
 	s.T.Helper()
 	for _, label := range labels {
+		if label == "common.edit" && s.ShowsTables() { // a table has a menu instead of the edit mode
+			label = "common.more_actions"
+		}
 		if i18n.HasTranslation(label) {
 			label = i18n.T(label)
 		}
@@ -145,4 +149,15 @@ func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
 	}
 	s.TapDialogButton(i18n.T("library.add_anyway"))
 	expectActions(s, "copy plan to laws")
+}
+
+func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
+	s := screentest.New(t, sampleFake(), screentest.DeskOptions(), screentest.DeskSize)
+	taps(lawsFolder)(s)
+	s.AssertScreenshot("folder-desk")
+	uitest.TapText(s.Window.Canvas(), i18n.T("common.more_actions"))
+	tap(s, "library.rename")
+	if form, ok := s.TopView().(*titleForm); !ok || form.Field.Text() == "" {
+		t.Errorf("%s is open", s.TopViewTypeName())
+	}
 }

@@ -36,8 +36,8 @@ type Area struct {
 	// LoadDesk restarts at a meeting's documents in the program that has the secretary's forms. It is nil in that program.
 	LoadDesk func(meetingID string)
 	// OpenSignDialog signs a file in a role with a key on this device. It is nil if the device cannot sign. The
-	// document's screen updates itself when the signature is recorded.
-	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string)
+	// document's screen updates itself when the signature is recorded. onPaper is nil if signing on paper is not an option.
+	OpenSignDialog func(t officialdocs.Target, role official.SignerRole, title string, onPaper func())
 
 	// requested is the document that a tab selects as soon as it lists it. A zero ref stands for the most urgent one.
 	requested  documentKey

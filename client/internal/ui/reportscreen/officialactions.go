@@ -1,6 +1,7 @@
 package reportscreen
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -162,7 +163,11 @@ func (v *document) approve() {
 
 func (v *document) sign() {
 	v.failure = ""
-	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle))
+	var onPaper func()
+	if slices.Contains(v.view.MainActions, officialdocs.ActionNumber) && v.view.Number == "" {
+		onPaper = v.openNumberForm
+	}
+	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle), onPaper)
 }
 
 func (v *document) download() {

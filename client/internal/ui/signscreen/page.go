@@ -33,6 +33,7 @@ type signPage struct {
 	*Area
 	document signing.Document
 	title    string
+	onPaper  func() // may be nil
 	state    pageState
 	secret   *input.TextField
 	scroll   *widget.Scroll
@@ -99,8 +100,14 @@ func (v *signPage) Draw() fyne.CanvasObject {
 	}
 	sign := widget.NewButton(label, widget.ButtonFilled, v.sign).WithIcon(icons.ShieldCheck)
 	sign.SetEnabled(v.canSign())
-	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{sign}},
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
+	h := widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{sign}}
+	if v.onPaper != nil && !v.state.signing {
+		h.Actions = slices.Insert(h.Actions, 0, fyne.CanvasObject(widget.NewButton(i18n.T("issuing.sign_on_paper"), widget.ButtonTinted, func() {
+			v.Shell.Pop()
+			v.onPaper()
+		})))
+	}
+	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
 
 func helpText(text string) fyne.CanvasObject {

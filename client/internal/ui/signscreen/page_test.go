@@ -51,7 +51,7 @@ var chairChoice = signing.Choice{Method: signing.Token, Certificate: chairCertif
 
 func openAs(role official.SignerRole) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		screentest.ScreensOf[*Area](s).Open(signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}}, "Biên bản")
+		screentest.ScreensOf[*Area](s).Open(signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}}, "Biên bản", nil)
 		s.RunQueuedWork()
 	}
 }
@@ -214,4 +214,14 @@ func TestRevokeABinding(t *testing.T) {
 		s.TapDialogButton(i18n.T("bindings.revoke"))
 		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:a7c2 Subject:UBND xã Unit:committee Revoked:true}")
 	})
+}
+
+func TestSigningOnPaperClosesThePage(t *testing.T) {
+	s := screentest.New(t, browser(), screentest.VietnameseOptions(1), desktopSize)
+	isOnPaper := false
+	screentest.ScreensOf[*Area](s).Open(signing.Document{}, "Biên bản", func() { isOnPaper = true })
+	s.Tap(i18n.T("issuing.sign_on_paper"))
+	if _, stays := s.TopView().(*signPage); stays || !isOnPaper {
+		t.Errorf("the page stays: %t; on paper: %t", stays, isOnPaper)
+	}
 }

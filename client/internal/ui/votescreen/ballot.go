@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -75,8 +76,8 @@ type Ballot struct {
 	drafts                          ballotDrafts
 	storedOpinionDraft              string // draft of the shown opinion as stored on the device
 	reminderCount                   int
-	voterList                       *nameList // voters in the shown result
-	opinionFormSaved                bool      // the user's opinion form was saved
+	voterList                       *namelist.List // voters in the shown result
+	opinionFormSaved                bool           // the user's opinion form was saved
 
 	lastDrawnModel any
 	timeLeftChip   *widget.Chip
@@ -89,7 +90,7 @@ type Ballot struct {
 // NewBallot creates the overlay. It stays empty until Refresh finds a vote.
 func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
 	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
-		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
+		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: namelist.New(8)}
 	b.overlay = newOverlay()
 	return b
 }

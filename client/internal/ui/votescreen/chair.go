@@ -16,7 +16,10 @@ import (
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/client/internal/ui/votescreen/resultview"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -56,7 +59,7 @@ type ChairPanel struct {
 	lastErr                      error
 	successMessageTranslationKey string // i18n key of the last success message
 	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
-	voterList, eligibleList, notVotedList *nameList
+	voterList, eligibleList, notVotedList *namelist.List
 	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
 	cachedNextStepButton *widget.Button
 	timeLeftChip         *widget.Chip
@@ -67,7 +70,7 @@ type ChairPanel struct {
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
 func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
 	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(),
-		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
+		voterList: namelist.New(8), eligibleList: namelist.New(4), notVotedList: namelist.New(4)}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -203,9 +206,12 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 		return ok
 	}
 	c.lastErr, c.successMessageTranslationKey = nil, ""
-	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithHeight(widget.ButtonHeightExtraLarge).WithDoubleTapGuard()
+	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithDoubleTapGuard()
+	if !theme.HasMouseDensity() {
+		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
+	}
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
-	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
+	c.voterList, c.eligibleList, c.notVotedList = namelist.New(8), namelist.New(4), namelist.New(4)
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
@@ -229,21 +235,50 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
-	if vote.State == meeting.AcceptingBallots || vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed {
-		objects = append(objects, c.secondaryButtons(vote)) // above the list, which may be long
-		objects = append(objects, c.buildSectionForVoteState(vote)...)
-	} else {
-		objects = append(objects, c.buildSectionForVoteState(vote)...)
-		objects = append(objects, c.secondaryButtons(vote))
+	state, people, buttons := c.buildSectionForVoteState(vote), c.buildPeople(vote), []fyne.CanvasObject{c.secondaryButtons(vote)}
+	switch {
+	case theme.HasMouseDensity():
+		return c.buildDeskPage(vote, slices.Concat(objects, state, buttons), people)
+	case vote.State == meeting.AcceptingBallots || vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
+		objects = slices.Concat(objects, buttons, state, people)
+	default:
+		objects = slices.Concat(objects, state, people, buttons)
 	}
 	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...), objects...)
 }
 
-// buildSectionForVoteState shows the voters' readiness, the turnout or the result, depending on the vote's state.
+// buildDeskPage puts the people beside the facts, and the next step at the top right.
+func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.CanvasObject) fyne.CanvasObject {
+	const minFactsWidth, peopleWidth = 440, 700
+	h := widget.PageHeader{Title: i18n.T("vote.title"), OnBack: func() { c.stack.Back() }}
+	if next := c.nextStepButton(vote); next != nil {
+		h.Actions = append(h.Actions, next)
+	}
+	body := pane.ScrollColumn(pane.WithSideColumn(widget.Column(theme.Gap, facts...), widget.Column(8, people...), minFactsWidth, peopleWidth))
+	return widget.NewTopMiddleBottomLayout(h.Build(nil), widget.WithNotices(body, pane.BannerStack(c.statusBanners())), nil)
+}
+
+// buildPeople lists who is ready, who has not voted or how each voted, depending on the vote's state.
+func (c *ChairPanel) buildPeople(vote votes.VoteRow) []fyne.CanvasObject {
+	switch {
+	case vote.State == meeting.Prepared, vote.State == meeting.QuestionDisplayed:
+		return c.buildVoterConnectionList(vote)
+	case vote.State == meeting.AcceptingBallots:
+		return c.buildNotYetVoted(vote)
+	case vote.State == meeting.PollClosed, vote.State == meeting.Cancelled, vote.Result == nil:
+		return nil
+	}
+	return buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))
+}
+
+// buildSectionForVoteState shows an obstacle, the turnout or the result, depending on the vote's state.
 func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasObject {
 	switch vote.State {
 	case meeting.Prepared, meeting.QuestionDisplayed:
-		return c.buildVoterConnectionList(vote)
+		if vote.IsWrittenOpinion || vote.CannotPassReason.Empty() {
+			return nil
+		}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}
 	case meeting.AcceptingBallots:
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
@@ -266,11 +301,10 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.only_you"), "", nil))
 	}
-	out = append(out, resultview.Build(*vote.Result, false, false)...)
-	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)
+	return append(out, resultview.Build(*vote.Result, false, false)...)
 }
 
-// buildTurnout shows how many have voted and who has not, but never their choices.
+// buildTurnout shows how many have voted, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
@@ -280,6 +314,10 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	if len(vote.DisconnectedVoterNames) > 0 {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
+	return out
+}
+
+func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	if len(vote.NotYetVoted) == 0 {
 		return append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
 	}
@@ -287,21 +325,21 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
-	rows := make([]nameRow, len(vote.NotYetVoted))
+	rows := make([]namelist.Row, len(vote.NotYetVoted))
 	for i, e := range vote.NotYetVoted {
-		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
+		var voteFor func()
+		if vote.CanVoteOnBehalf {
+			voteFor = func() { c.openVoteOnBehalf(vote, e) }
+		}
+		rows[i] = namelist.Row{Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
-			if vote.CanVoteOnBehalf {
-				data.ShowChevron = true
-				return []fyne.CanvasObject{widget.NewCard(data, func() { c.openVoteOnBehalf(vote, e) })}
-			}
-			return []fyne.CanvasObject{widget.NewCard(data, nil)}
+			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}
 	}
-	return append(out, c.notVotedList.object(rows))
+	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 140}))
 }
 
 func (c *ChairPanel) extendVote(vote votes.VoteRow) {

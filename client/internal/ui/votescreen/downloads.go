@@ -8,8 +8,10 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -58,28 +60,36 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 
 // buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
 // it to download that person's opinion form.
-func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
+func buildBallotListByVoter(list *namelist.List, result votes.VoteResult, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
 	if len(result.NamedBallots) == 0 {
 		return nil
 	}
-	rows := make([]nameRow, len(result.NamedBallots))
+	rows := make([]namelist.Row, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
-		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
+		rows[i] = namelist.Row{Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
+			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
+		if downloadForm != nil {
+			rows[i].OnPress = func() { downloadForm(v) }
+		}
 	}
 	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if downloadForm != nil {
 		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
-	return append(head, list.object(rows))
+	return append(head, list.TableOrList(rows, table.Column{Title: i18n.T("vote.column_choice"), Width: 170, Stretch: 2, Wraps: true}))
 }
 
-// buildVoterBallotRow shows one person's ballot, as a line or as a card that downloads their form.
-func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
+func choiceText(v votes.VoterWithChoice) string {
 	parts := make([]string, len(v.Choice))
 	for i, p := range v.Choice {
 		parts[i] = translatePhrase(p)
 	}
-	choice := strings.Join(parts, "; ")
+	return strings.Join(parts, "; ")
+}
+
+// buildVoterBallotRow shows one person's ballot, as a line or as a card that downloads their form.
+func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterWithChoice)) []fyne.CanvasObject {
+	choice := choiceText(v)
 	if downloadForm != nil {
 		below := choice
 		if v.Remark != "" {

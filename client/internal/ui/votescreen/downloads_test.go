@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -220,8 +221,8 @@ func BenchmarkThousandNames(b *testing.B) {
 		show = append(show, time.Since(at))
 		for range 5 {
 			at = time.Now()
-			c.voterList.firstShownRowIndex += namesPerPage
-			c.voterList.show()
+			buttons := findAll[*widget.Button](w.Canvas())
+			buttons[slices.IndexFunc(buttons, func(b *widget.Button) bool { return b.Label() == i18n.T("list.next") })].OnTapped()
 			turn = append(turn, time.Since(at))
 		}
 		c.Close()
@@ -232,5 +233,19 @@ func BenchmarkThousandNames(b *testing.B) {
 		b.ReportMetric(median, name+"-ms")
 		b.ReportMetric(median/50, name+"/limit")
 		b.ReportMetric(float64(all[len(all)-1].Microseconds())/1000, name+"-max-ms")
+	}
+}
+
+func TestDeskListsVotersInASearchableTable(t *testing.T) {
+	mouse := lightTheme
+	mouse.Mouse = true
+	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(largeResultRow(1000))}, mouse, fyne.NewSize(1366, 768), nil)
+	c.OpenVotePage(largeResultRow(1).VoteRef)
+	if n := uitest.CountWholeTableRows(canvas); n < 16 {
+		t.Errorf("%d rows", n)
+	}
+	findAll[*input.TextField](canvas)[0].SetText("do van hung 1000")
+	if rows := findAll[*table.Table](canvas)[0].Rows(); len(rows) != 1 {
+		t.Errorf("%d rows match", len(rows))
 	}
 }

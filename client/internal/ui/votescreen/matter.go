@@ -12,7 +12,9 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
@@ -87,9 +89,9 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 	for _, p := range vote.Tellers {
 		isChosen[p.ID] = true
 	}
-	rows := make([]nameRow, len(people))
+	rows := make([]namelist.Row, len(people))
 	for i, p := range people {
-		rows[i] = nameRow{p.Name, func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen)} }}
+		rows[i] = namelist.Row{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen)} }}
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote}
@@ -101,8 +103,8 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		c.stack.Back()
 		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
 	})
-	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.DialogButtons(save),
-		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), newNameList(4).object(rows))})
+	c.stack.Push(pane.Page{IsPanel: theme.HasMouseDensity(), Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.DialogButtons(save),
+		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), namelist.New(4).Object(rows))})
 }
 
 // tellerCard returns a card that toggles the person's entry in isChosen.

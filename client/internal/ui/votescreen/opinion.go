@@ -10,8 +10,10 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -71,14 +73,14 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 }
 
 // buildOpinionRecipientList lists the people who are asked for a written opinion. They need not be present.
-func buildOpinionRecipientList(list *nameList, vote votes.VoteRow) []fyne.CanvasObject {
-	rows := make([]nameRow, len(vote.Electors))
+func buildOpinionRecipientList(list *namelist.List, vote votes.VoteRow) []fyne.CanvasObject {
+	rows := make([]namelist.Row, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
+		rows[i] = namelist.Row{Name: e.Name, Cells: []table.Cell{{Text: e.Position}}, Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.object(rows)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.TableOrList(rows, namelist.PositionColumn())}
 }
 
 // buildOpinionDeadlineText shows the deadline of a written opinion. It returns nil for other votes or without a
@@ -101,7 +103,7 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	}
 	b.isShown, b.minimized, b.lastErr = true, false, nil
 	b.resumeDraft(v)
-	b.opinionFormSaved, b.voterList = false, newNameList(8)
+	b.opinionFormSaved, b.voterList = false, namelist.New(8)
 	if !v.MayVote {
 		b.step = stepBallotSent
 	}

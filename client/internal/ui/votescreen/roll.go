@@ -7,8 +7,10 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
@@ -24,23 +26,36 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
-	if !vote.CannotPassReason.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}, out...)
-	}
 	if vote.CanRecordAttendance {
 		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
 	}
-	rows := make([]nameRow, len(vote.Electors))
+	rows := make([]namelist.Row, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
+		rows[i] = namelist.Row{Name: e.Name, Cells: voterCells(e), OnPress: c.presenceToggle(vote, e), Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
 		}}
 	}
-	out = append(out, c.eligibleList.object(rows))
+	out = append(out, c.eligibleList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 100}, table.Column{Width: 140}))
 	if len(vote.StandIns) > 0 {
 		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
 	}
 	return out
+}
+
+func voterCells(voter votes.VoterRow) []table.Cell {
+	presence := table.ChipCell(i18n.T("vote.chair.present"), widget.ChipPositive)
+	if voter.Absent {
+		presence = table.ChipCell(i18n.T("vote.chair.absent"), widget.ChipNeutral)
+	}
+	return []table.Cell{{Text: voter.Position}, presence, connectionCell(voter)}
+}
+
+// connectionCell is empty unless the voter's device is known to be offline.
+func connectionCell(voter votes.VoterRow) table.Cell {
+	if !voter.ConnectionKnown || voter.Connected {
+		return table.Cell{}
+	}
+	return table.Cell{Text: i18n.T("vote.chair.not_here"), Color: theme.SecondaryTextColor}
 }
 
 func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {

@@ -148,5 +148,5 @@ func didNotPass(vote votes.VoteRow) bool {
 // voteCard returns the list card of a vote with its status.
 func voteCard(vote votes.VoteRow, open func()) *widget.Card {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
-		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
+		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), ChipsBelow: theme.HasMouseDensity(), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
 }

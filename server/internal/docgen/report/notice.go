@@ -12,7 +12,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/task"
 )
 
 // ConclusionNotice returns the official notice of the meeting's conclusions. The notice omits restricted items.
@@ -53,7 +52,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 		}
 	}
 	if s.Item == "" {
-		add("other tasks", "Nội dung khác", s.taskBlocks("", ""))
+		add("other tasks", "Nội dung khác", s.taskBlocks(""))
 	}
 	if len(parts) > 0 {
 		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
@@ -90,7 +89,7 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 			out = append(out, s.matterPart(v))
 		}
 	}
-	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
+	out = append(out, s.taskBlocks(item.ID)...)
 	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
 		out = append(out, paragraphPart("outcome", text))
 	}
@@ -117,11 +116,10 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	return part
 }
 
-// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits
-// the tasks that the conclusion already states in full.
-func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
+// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole.
+func (s MeetingData) taskBlocks(item meeting.ItemID) (out []decree30.Block) {
 	for _, t := range s.Tasks {
-		if t.Source.Item != item || isStatedIn(conclusion, t) {
+		if t.Source.Item != item {
 			continue
 		}
 		if len(out) == 0 {
@@ -141,15 +139,4 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 		out = append(out, paragraphPart("task "+string(t.ID), text))
 	}
 	return out
-}
-
-// isStatedIn reports whether a conclusion contains the text of a task, and that text names its parties and its due date.
-func isStatedIn(conclusion string, t task.Task) bool {
-	oneLine := func(s string) string { return strings.Join(strings.Fields(s), " ") }
-	text := strings.TrimRight(oneLine(t.Description), ".;")
-	isUnnamed := func(p task.Party) bool {
-		return !strings.Contains(text, p.Name) && (p.Unit == "" || !strings.Contains(text, p.Unit))
-	}
-	return strings.Contains(oneLine(conclusion), text) && !isUnnamed(t.Assignee) && !slices.ContainsFunc(t.Helpers, isUnnamed) &&
-		(t.Due == "" || strings.Contains(text, datefmt.Day(t.Due)))
 }

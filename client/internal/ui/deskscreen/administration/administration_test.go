@@ -145,7 +145,7 @@ func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
 func TestRoomNameIsSavedOnClose(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(administrator), laptop, func(b harness) {
 		b.TapCard(i18n.T("admin.office"))
-		b.TapCard(i18n.T("desk.room_name") + ": UBND xã Tân Minh")
+		b.PressButton(i18n.T("library.rename"))
 		b.TextFieldAt(0).SetText("")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.TextFieldAt(0).SetText("Phòng họp B")

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -157,15 +156,18 @@ func (s *Screen) addActions(h *widget.PageHeader, uploads []admin.Upload) {
 	h.Menu = append(h.Menu, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("consultation.discard"), Run: s.openDiscardForm})
 }
 
-func (s *Screen) contentCard(draft consultations.Draft) widget.CardData {
-	lines := []string{i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)}
+func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
+	edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, s.openContentForm).WithIcon(icons.Pencil)
+	out := widget.Column(8, widget.Row(theme.Gap, 0, widget.NewText(i18n.T("consultation.content"), widget.StyleStrong), edit))
 	for n, question := range draft.Questions {
-		lines = append(lines, fmt.Sprintf("%d. %s", n+1, question))
+		out.Add(widget.NewText(fmt.Sprintf("%d. %s", n+1, question), widget.StyleBody))
 	}
+	summary := i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)
 	if leader, ok := s.People.People().Person(draft.Leader); ok {
-		lines = append(lines, i18n.Join(": ", i18n.T("consultation.leader"), leader.Name))
+		summary += "\n" + i18n.Join(": ", i18n.T("consultation.leader"), leader.Name)
 	}
-	return widget.CardData{Title: i18n.T("consultation.content"), Subtitle: strings.Join(lines, "\n")}
+	out.Add(widget.NewText(summary, widget.StyleSecondary))
+	return widget.NewPanel(out)
 }
 
 func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []admin.Upload) (out []fyne.CanvasObject) {
@@ -178,9 +180,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	if v.DiffersFromBody {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.differs_from_body"), i18n.T("consultation.use_body"), func() { s.showResult(s.Desk.UseBodyMembers(s.id)) }))
 	}
-	content := s.contentCard(draft)
-	content.Badge.Icon, content.ShowChevron = icons.Pencil, true
-	out = append(out, widget.NewCard(content, s.openContentForm), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
+	out = append(out, s.buildContent(draft), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
 	for _, d := range v.Documents {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), Compact: true}, func() {
 			if s.OpenDocument != nil {

@@ -114,7 +114,7 @@ func TestReplaceDocumentPicksOneFile(t *testing.T) {
 		b.UI.openDocument("i2", "b")
 		b.PressButton(i18n.T("desk.replace"))
 		synctest.Wait()
-		b.TapCard("Giấy mời.pdf")
+		b.PressCell("Giấy mời.pdf", 0)
 		b.AssertCalls("replace b of i2 by Giấy mời.pdf")
 		if b.Host.Stack.Depth() != 1 {
 			t.Errorf("%d pages are left", b.Host.Stack.Depth())

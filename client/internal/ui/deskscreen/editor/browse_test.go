@@ -15,12 +15,12 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		b.TapCard("Đề án chuyển đổi số")
 		addDocuments(b, "desk.add_documents")
 		synctest.Wait()
-		b.TapCard("Kỳ họp tháng 11")
+		b.PressCell("Kỳ họp tháng 11", 0)
 		synctest.Wait()
-		b.TapCard("1. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // deselect it again
-		b.TapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.PressCell("1. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
+		b.PressCell("3. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
+		b.PressCell("3. Tờ trình về dự toán ngân sách năm 2027.pdf", 0) // deselect it again
+		b.PressCell("4. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
 		b.PressButton(i18n.N("desk.files_send", 2))
 		b.AssertCalls() // the first name points to another item, so the user reviews the assignment
 		b.PressButton(i18n.N("desk.files_send", 2))
@@ -34,7 +34,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		if !b.ShowsText(i18n.T("files.failed")) {
 			t.Error("no error for an unreadable folder")
 		}
-		b.TapCard(i18n.T("files.up"))
+		b.PressCell(i18n.T("files.up"), 0)
 		synctest.Wait()
 		if !b.ShowsText("Giấy mời.pdf") {
 			t.Error("the parent folder is not listed")

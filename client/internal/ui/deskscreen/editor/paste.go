@@ -174,6 +174,8 @@ func (p *pastePage) rows() []table.Row {
 		})
 		if person, ok := p.Meeting.Participant(item.presenterID); ok {
 			presenter.Text = person.Name
+		} else if item.Doubtful && item.Minutes > 0 {
+			presenter.Text, presenter.Color = i18n.T("desk.paste_break", item.Minutes), theme.NoticeColor
 		} else if item.Doubtful {
 			presenter.Text, presenter.Color = i18n.T("desk.paste_doubtful"), theme.SecondaryTextColor
 		} else if item.Presenter != "" {

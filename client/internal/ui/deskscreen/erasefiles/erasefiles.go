@@ -4,6 +4,7 @@ package erasefiles
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -172,10 +173,17 @@ func (p *pages) openFileChoice() {
 	field.OnSubmitted = func(string) { search() }
 	search()
 	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")), field,
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
-		for _, f := range p.found.Value.Files {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: describeFile(f), ShowChevron: true}, func() { p.openForm(f) }))
+		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
+			widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
+		files, l := p.found.Value.Files, section.Listing{Columns: []table.Column{section.Column("erase.find", 200, 2), section.Column("schedule.meeting", 110, 1), section.Column("sign_ins.when", 115, 0)}}
+		for i, f := range files {
+			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, {Text: strings.Join(f.Meetings, "; ")}, table.DateCell(f.At)}})
+		}
+		if len(files) > 0 {
+			objects = append(objects, l.Inline(func(id string) {
+				i, _ := strconv.Atoi(id)
+				p.openForm(files[i])
+			}))
 		}
 		if len(p.found.Value.Files) == 0 && p.found.IsLoaded {
 			objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("erase.no_files"), "", nil))

@@ -74,7 +74,7 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 
 func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
 	run(t, func(b harness, f *desktest.Fake) {
-		b.TapCard("Dự thảo.docx")
+		b.PressCell("Dự thảo.docx", 0)
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.approve")) {
 			t.Error("the requester is offered to approve")
 		}

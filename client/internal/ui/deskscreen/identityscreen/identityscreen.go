@@ -70,15 +70,16 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 	ldap := provider{"identity.ldap", "identity.ldap_help", now.LDAP.URL, p.state.Value.LDAPCheck, p.openLDAPForm, now, protocol.IdentitySettings{OIDC: now.OIDC}}
 	oidc := provider{"identity.oidc", "identity.oidc_help", now.OIDC.Issuer, p.state.Value.OIDCCheck, p.openOIDCForm, now, protocol.IdentitySettings{LDAP: now.LDAP}}
 	ldap.trusting.LDAP.Certificate, oidc.trusting.OIDC.Certificate = ldap.check.Certificate, oidc.check.Certificate
-	return slices.Concat([]fyne.CanvasObject{section.Note(i18n.T("identity.help"))}, p.buildProvider(ldap), p.buildProvider(oidc))
+	providers := slices.Concat(p.buildProvider(ldap), []fyne.CanvasObject{widget.Divider()}, p.buildProvider(oidc))
+	return []fyne.CanvasObject{section.Note(i18n.T("identity.help")), widget.NewPanel(widget.Column(8, providers...))}
 }
 
 func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.Divider(), section.Heading(i18n.T(v.titleKey)), section.Note(i18n.T(v.helpKey))}
+	about := widget.Column(0, widget.NewText(i18n.T(v.titleKey), widget.StyleBody), section.Note(i18n.T(v.helpKey)))
 	if v.address == "" {
-		return append(out, section.Row(section.Button("identity.set_up", icons.Plus, v.edit)))
+		return []fyne.CanvasObject{pane.WithSideColumn(about, widget.DialogButtons(section.Button("identity.set_up", icons.Plus, v.edit)), 300, 180)}
 	}
-	out = append(out, widget.NewText(v.address, widget.StyleBody))
+	out := []fyne.CanvasObject{about, widget.NewText(v.address, widget.StyleBody)}
 	switch key, known := textKeyByProblem[v.check.Problem]; {
 	case v.check.At.IsZero():
 	case v.check.Problem == "":

@@ -47,7 +47,8 @@ func (up *Pages) Office(rename func()) *section.View {
 				l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: u.Name}, {Text: strings.ReplaceAll(letterheadText(u.Letterhead), "\n", " · ")}}})
 			}
 		}
-		name := widget.NewCard(widget.CardData{Title: i18n.Join(": ", i18n.T("desk.room_name"), room.Name), ShowChevron: true}, rename)
+		name := widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.Join(": ", i18n.T("desk.room_name"), room.Name), widget.StyleBody),
+			widget.NewButton(i18n.T("library.rename"), widget.ButtonPlain, rename).WithIcon(icons.Pencil))
 		return []fyne.CanvasObject{name, l.Inline(func(id string) { up.editLetterhead(room.Org.Units[org.UnitID(id)]) })}
 	})
 	view.Actions = up.setupActions

@@ -3,6 +3,7 @@ package dropdown_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -106,5 +108,14 @@ func TestPopupsFitSmallWindows(t *testing.T) {
 			}
 			c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 		}
+	}
+}
+
+func TestCalendarKeepsItsHeightAcrossMonths(t *testing.T) {
+	uitest.App(theme.Options{})
+	week := strings.Fields("T2 T3 T4 T5 T6 T7 CN")
+	short, long := input.NewMonthCalendar(week, 0, make([]input.CalendarDayState, 28), nil), input.NewMonthCalendar(week, 6, make([]input.CalendarDayState, 31), nil)
+	if a, b := short.HeightFor(330), long.HeightFor(330); a != b {
+		t.Errorf("heights %v and %v", a, b)
 	}
 }

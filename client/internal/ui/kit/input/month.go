@@ -83,7 +83,12 @@ func (m *MonthCalendar) arrange(width float32, place func(o fyne.CanvasObject, x
 		at := first + i
 		place(d, float32(at%columns)*w, y+float32(at/columns)*h, w, h)
 	}
-	return y + float32((first+len(m.days)+columns-1)/columns)*h
+	// All months have the same height, so that the controls around the grid stay in place.
+	cells := 31
+	if columns == len(m.weekdayNames) {
+		cells += columns - 1
+	}
+	return y + float32((cells+columns-1)/columns)*h
 }
 
 // HeightFor implements widget.HeightForWidthProvider.

@@ -1,0 +1,147 @@
+// Package namelist shows a long list of people with a search field: in pages for a finger, or as a table for a mouse.
+package namelist
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/text"
+)
+
+// namesPerPage is the page size of a list of people. Paging keeps a list of a thousand responsive; the search covers
+// all pages.
+const namesPerPage = 50
+
+// Row is a person in a list. Objects builds the row's widgets. A table shows Cells after the name, and
+// calls OnPress, which may be nil.
+type Row struct {
+	Name    string
+	Objects func() []fyne.CanvasObject
+	Cells   []table.Cell
+	OnPress func()
+}
+
+// List is a paged, searchable list of people. It keeps its position and query when the surrounding page is
+// rebuilt.
+type List struct {
+	rows               []Row
+	searchField        *input.TextField
+	component          *pane.Component
+	gap                float32
+	firstShownRowIndex int
+	rebuildCounter     int
+	table              *table.Table // nil until TableOrList needs it
+}
+
+// New creates a list with a gap between its rows, at 100 % scale.
+func New(gap float32) *List { return &List{gap: gap} }
+
+// Object returns the list with the given rows. A short list has no search field or pager.
+func (l *List) Object(rows []Row) fyne.CanvasObject {
+	if len(rows) <= namesPerPage {
+		l.searchField, l.firstShownRowIndex = nil, 0
+		return widget.Column(l.gap, canvasObjectsOfRows(rows)...)
+	}
+	l.rows = rows
+	if l.searchField == nil || l.table != nil {
+		l.table = nil // the density has changed
+		l.searchField, l.component = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
+		l.searchField.OnChanged = func(string) { l.firstShownRowIndex = 0; l.show() }
+	}
+	l.show()
+	return widget.Column(theme.Gap, l.searchField, l.component.Object())
+}
+
+// TableOrList is like Object, but with a mouse it returns a table, which has the given columns after the name.
+func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObject {
+	if !theme.HasMouseDensity() {
+		return l.Object(rows)
+	}
+	if l.table == nil || l.searchField == nil {
+		l.table, l.searchField = table.New(table.Column{}), input.NewTextField("", i18n.T("desk.find_name"))
+		l.searchField.OnChanged = func(string) { l.fillTable(); refreshPageOf(l.table) }
+	}
+	l.rows = rows
+	l.table.SetColumns(append([]table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true}}, columns...)...)
+	if l.fillTable(); len(rows) <= namesPerPage && l.searchField.Text() == "" {
+		return widget.NewTightPanel(l.table)
+	}
+	return widget.Column(8, l.searchField, widget.NewTightPanel(l.table))
+}
+
+func (l *List) fillTable() {
+	found := l.matchingRows()
+	rows := make([]table.Row, len(found))
+	for i, r := range found {
+		rows[i] = table.Row{ID: strconv.Itoa(i), Cells: append([]table.Cell{{Text: r.Name}}, r.Cells...)}
+	}
+	l.table.SetRows(rows)
+	l.table.OnActivated = func(id string) {
+		i, _ := strconv.Atoi(id)
+		render.CallIfSet(found[i].OnPress)
+	}
+}
+
+// refreshPageOf lays out the page again, because the content below the list shifts.
+func refreshPageOf(list fyne.CanvasObject) {
+	if c := pane.CanvasOf(list); c != nil {
+		c.Content().Refresh()
+	}
+}
+
+// PositionColumn returns the column for positions.
+func PositionColumn() table.Column {
+	return table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2}
+}
+
+func canvasObjectsOfRows(rows []Row) (out []fyne.CanvasObject) {
+	for _, r := range rows {
+		out = append(out, r.Objects()...)
+	}
+	return out
+}
+
+// matchingRows returns the rows that match the query.
+func (l *List) matchingRows() []Row {
+	return text.FilterByName(l.rows, l.searchField.Text(), func(r Row) string { return r.Name })
+}
+
+// show builds the current page.
+func (l *List) show() {
+	found := l.matchingRows()
+	if l.firstShownRowIndex >= len(found) {
+		l.firstShownRowIndex = 0
+	}
+	l.rebuildCounter++
+	l.component.RebuildIfChanged(l.rebuildCounter, func() fyne.CanvasObject {
+		if len(found) == 0 {
+			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
+		}
+		to := min(l.firstShownRowIndex+namesPerPage, len(found))
+		objects := []fyne.CanvasObject{widget.Column(l.gap, canvasObjectsOfRows(found[l.firstShownRowIndex:to])...)}
+		if len(found) > namesPerPage {
+			objects = append([]fyne.CanvasObject{l.buildPaginationButtons(to, len(found))}, append(objects, l.buildPaginationButtons(to, len(found)))...)
+		}
+		return widget.Column(theme.Gap, objects...)
+	})
+	refreshPageOf(l.component.Object())
+}
+
+// buildPaginationButtons returns the page indicator and the previous and next buttons.
+func (l *List) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
+	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
+	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).WithIcon(icons.ChevronLeft)
+	before.SetEnabled(l.firstShownRowIndex > 0)
+	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight)
+	next.SetEnabled(endIndex < total)
+	return widget.NewWrappingRow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.firstShownRowIndex+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
+}
