@@ -170,7 +170,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
-	here := status.view.Connected
+	here, isKnown := status.view.Connected, status.loaded && out.UserManagesVote // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.CannotPassReason = p.WhyCannotPass(roll)
@@ -178,9 +178,9 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 			out.StandIns = c.eligibleVoters(item).StandIns
 		}
 	}
-	out.Electors = c.voterRows(v, roll.Electors(), here, status.loaded, absent)
+	out.Electors = c.voterRows(v, roll.Electors(), here, isKnown, absent)
 	if v.State == meeting.AcceptingBallots {
-		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
+		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, isKnown, absent)
 	}
 	for _, who := range v.OfflineVoters {
 		out.DisconnectedVoterNames = append(out.DisconnectedVoterNames, c.PersonName(who))

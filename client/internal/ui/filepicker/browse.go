@@ -74,7 +74,7 @@ type fileBrowserPage struct {
 func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.picker = fp
 	x.list = newFileTable()
-	x.list.OnActivated = x.onTap
+	x.list.OnActivated, x.list.OnDoubleClick = x.onTap, func(string) {} // a double click counts once
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
 	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonTinted, x.toggleSelectAll)
 	folder := fp.LastFolder
@@ -99,6 +99,7 @@ func newFileTable() *table.Table {
 // openFolder reads a folder's contents in the background. Until the read finishes, the previous folder stays on screen
 // and taps on its entries are ignored.
 func (x *fileBrowserPage) openFolder(folder string) {
+	widget.IgnoreSecondTap()
 	x.loading, x.loadFailed = true, false
 	x.latestFolderRequestNumber++
 	seq := x.latestFolderRequestNumber

@@ -179,14 +179,13 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 	}))
 }
 
-// upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the first file
+// upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the only file
 // becomes a new version of that document.
 func (v *folderPage) upload(replaced meeting.DocumentID) {
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
-		if replaced != "" {
-			files = files[:min(len(files), 1)]
+		if v.data.Problem = ""; replaced != "" && len(files) > 1 {
+			v.data.Problem, files = i18n.T("library.one_file"), nil
 		}
-		v.data.Problem = ""
 		for _, f := range files {
 			switch s := v.shelf(v.place.MeetingID); {
 			case f.Size > s.FreeBytes():

@@ -5,12 +5,15 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -20,8 +23,8 @@ import (
 // subfolderPrefix starts the ID of a subfolder's row. A document's row has the document's ID.
 const subfolderPrefix = "/"
 
-// maxShownUploads keeps room for the table while many files are uploaded.
-const maxShownUploads = 3
+// maxUploadsHeight, at 100 % scale, keeps room for the table while many files are uploaded.
+const maxUploadsHeight = 280
 
 // drawTable is the page for a mouse.
 func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
@@ -42,7 +45,16 @@ func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
 	if len(uploads) == 0 {
 		return page
 	}
-	return widget.NewTopMiddleBottomLayout(nil, page, widget.WithPadding(12, 8, widget.Column(4, uploads[:min(len(uploads), maxShownUploads)]...)))
+	list := widget.WithPadding(12, 8, widget.Column(4, uploads...))
+	pane.SetScrollContent(v.scroll, list)
+	height := min(widget.HeightFor(list, v.Shell.Host.Stack.Object().Size().Width), theme.Scaled(maxUploadsHeight))
+	return widget.NewTopMiddleBottomLayout(nil, page, container.NewStack(fixedHeight(height), v.scroll))
+}
+
+func fixedHeight(height float32) fyne.CanvasObject {
+	space := canvas.NewRectangle(nil)
+	space.SetMinSize(fyne.NewSize(0, height))
+	return space
 }
 
 func (v *folderPage) tableRows(f library.Folder) (rows []table.Row) {

@@ -161,3 +161,13 @@ func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
 		t.Errorf("%s is open", s.TopViewTypeName())
 	}
 }
+
+func TestReplacingRefusesSeveralFiles(t *testing.T) {
+	s := screentest.New(t, sampleFake(), withPickedFiles(), screentest.TabletSize)
+	taps(lawsFolder, "common.edit")(s)
+	s.Fake.RecordedCommands = nil
+	if tap(s, "library.replace"); !s.ShowsText(i18n.T("library.one_file")) {
+		t.Error("the user is not told")
+	}
+	s.ExpectCommands()
+}

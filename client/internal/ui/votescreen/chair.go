@@ -58,6 +58,7 @@ type ChairPanel struct {
 	view                         votes.VoteListView
 	lastErr                      error
 	successMessageTranslationKey string // i18n key of the last success message
+	isAtDesk                     bool   // it belongs to a SecretaryPanel
 	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
 	voterList, eligibleList, notVotedList *namelist.List
 	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
@@ -207,11 +208,12 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	}
 	c.lastErr, c.successMessageTranslationKey = nil, ""
 	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithDoubleTapGuard()
-	if !theme.HasMouseDensity() {
+	if !c.showsTables() {
 		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
 	}
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 	c.voterList, c.eligibleList, c.notVotedList = namelist.New(8), namelist.New(4), namelist.New(4)
+	c.voterList.AllowsTable, c.eligibleList.AllowsTable, c.notVotedList.AllowsTable = c.isAtDesk, c.isAtDesk, c.isAtDesk
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
@@ -237,7 +239,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	state, people, buttons := c.buildSectionForVoteState(vote), c.buildPeople(vote), []fyne.CanvasObject{c.secondaryButtons(vote)}
 	switch {
-	case theme.HasMouseDensity():
+	case c.showsTables():
 		return c.buildDeskPage(vote, slices.Concat(objects, state, buttons), people)
 	case vote.State == meeting.AcceptingBallots || vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
 		objects = slices.Concat(objects, buttons, state, people)
@@ -246,6 +248,9 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 	}
 	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...), objects...)
 }
+
+// showsTables is false in the chair's console, where the page is a narrow side panel.
+func (c *ChairPanel) showsTables() bool { return c.isAtDesk && theme.HasMouseDensity() }
 
 // buildDeskPage puts the people beside the facts, and the next step at the top right.
 func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.CanvasObject) fyne.CanvasObject {
@@ -331,7 +336,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 		if vote.CanVoteOnBehalf {
 			voteFor = func() { c.openVoteOnBehalf(vote, e) }
 		}
-		rows[i] = namelist.Row{Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
+		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
 			if e.ConnectionKnown && !e.Connected {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}

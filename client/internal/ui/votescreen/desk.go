@@ -44,6 +44,7 @@ type SecretaryPanel struct {
 // voting rules of a meeting's body.
 func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(meetingID string) admin.RulesView) *SecretaryPanel {
 	d := &SecretaryPanel{actions: actions, chairPanel: chair, component: pane.NewComponent()}
+	chair.isAtDesk = true
 	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
 	return d
 }

@@ -66,7 +66,7 @@ func buildBallotListByVoter(list *namelist.List, result votes.VoteResult, downlo
 	}
 	rows := make([]namelist.Row, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
-		rows[i] = namelist.Row{Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
+		rows[i] = namelist.Row{ID: string(v.ID), Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
 			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
 		if downloadForm != nil {
 			rows[i].OnPress = func() { downloadForm(v) }

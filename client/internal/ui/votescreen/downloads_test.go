@@ -240,6 +240,7 @@ func TestDeskListsVotersInASearchableTable(t *testing.T) {
 	mouse := lightTheme
 	mouse.Mouse = true
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(largeResultRow(1000))}, mouse, fyne.NewSize(1366, 768), nil)
+	c.isAtDesk = true
 	c.OpenVotePage(largeResultRow(1).VoteRef)
 	if n := uitest.CountWholeTableRows(canvas); n < 16 {
 		t.Errorf("%d rows", n)

@@ -77,7 +77,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(c.draftStore, "figures/"+opinionDraftStorageKey(vote), f.allFields()...)
 	f.onChanged()
-	page := pane.Page{Object: f.page, OnBack: f.closeForm}
+	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: c.isAtDesk}
 	if !fyne.CurrentDevice().IsMobile() {
 		page.InitialFocus = f.firstField().Focusable()
 	}

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen/namelist"
 	"phonghop/shared/domain/meeting"
@@ -103,7 +102,7 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		c.stack.Back()
 		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
 	})
-	c.stack.Push(pane.Page{IsPanel: theme.HasMouseDensity(), Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.DialogButtons(save),
+	c.stack.Push(pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, widget.DialogButtons(save),
 		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), namelist.New(4).Object(rows))})
 }
 
@@ -167,5 +166,5 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 	field.OnCancelled = leave
 	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }), widget.NewButton(title, widget.ButtonDestructive, submit))
 	sheet := pane.FormLayout(title, leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
-	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
+	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable(), IsPanel: c.isAtDesk})
 }

@@ -76,7 +76,7 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 func buildOpinionRecipientList(list *namelist.List, vote votes.VoteRow) []fyne.CanvasObject {
 	rows := make([]namelist.Row, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = namelist.Row{Name: e.Name, Cells: []table.Cell{{Text: e.Position}}, Objects: func() []fyne.CanvasObject {
+		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}}, Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}

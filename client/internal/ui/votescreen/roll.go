@@ -21,17 +21,21 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 		return buildOpinionRecipientList(c.eligibleList, vote)
 	}
 	n, known := countConnectedVoters(vote)
-	title := i18n.T("vote.chair.ready_title")
+	title := i18n.T("vote.desk.electors")
 	if known {
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
 	if vote.CanRecordAttendance {
-		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
+		helpKey := "vote.chair.tap_absent"
+		if c.showsTables() {
+			helpKey = "vote.desk.click_absent"
+		}
+		out = append(out, widget.NewText(i18n.T(helpKey), widget.StyleSecondary))
 	}
 	rows := make([]namelist.Row, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = namelist.Row{Name: e.Name, Cells: voterCells(e), OnPress: c.presenceToggle(vote, e), Objects: func() []fyne.CanvasObject {
+		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: voterCells(e, c.presenceToggle(vote, e)), Objects: func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
 		}}
 	}
@@ -42,11 +46,13 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 	return out
 }
 
-func voterCells(voter votes.VoterRow) []table.Cell {
+// voterCells lets only the presence cell change the presence, because that goes into the minutes.
+func voterCells(voter votes.VoterRow, togglePresence func()) []table.Cell {
 	presence := table.ChipCell(i18n.T("vote.chair.present"), widget.ChipPositive)
 	if voter.Absent {
 		presence = table.ChipCell(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
+	presence.OnPress = togglePresence
 	return []table.Cell{{Text: voter.Position}, presence, connectionCell(voter)}
 }
 

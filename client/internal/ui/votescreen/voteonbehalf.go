@@ -44,5 +44,5 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
 	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }))
-	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...)})
+	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...), IsPanel: c.isAtDesk})
 }

@@ -3,6 +3,7 @@ package editor
 import (
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/filepicker"
@@ -19,6 +20,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		synctest.Wait()
 		b.PressCell("1. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
 		b.PressCell("3. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
+		time.Sleep(time.Second)                                         // not a double click
 		b.PressCell("3. Tờ trình về dự toán ngân sách năm 2027.pdf", 0) // deselect it again
 		b.PressCell("4. Tờ trình về dự toán ngân sách năm 2027.pdf", 0)
 		b.PressButton(i18n.N("desk.files_send", 2))

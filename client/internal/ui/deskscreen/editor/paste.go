@@ -100,15 +100,15 @@ type pastePage struct {
 
 // openPastePage opens the page, filled from the clipboard if that seems to hold an agenda.
 func (ed *Editor) openPastePage() {
-	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 5), problems: pane.NewComponent(),
+	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 3), problems: pane.NewComponent(),
 		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4, Wraps: true}, table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Stretch: 1, Wraps: true},
 			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{Title: i18n.T("desk.item_unit"), Width: 150, Stretch: 1})}
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
 	p.text.OnChanged, p.text.OnCancelled, p.text.OnSubmitted = p.parse, ed.host.Back, func(string) { p.add() }
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton)
-	p.page = pane.WideLayout(i18n.T("desk.paste_agenda"), ed.host.Back, widget.Column(8, p.problems.Object(), buttons),
-		widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary), p.text, p.preview)
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton}
+	p.page = pane.ActionLayout(i18n.T("desk.paste_agenda"), ed.host.Back, buttons,
+		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
 	p.refreshPreview()
 	page := pane.Page{Object: p.page, Refresh: func() bool { return ed.Meeting.View.CanEdit }}
 	if !fyne.CurrentDevice().IsMobile() {
@@ -164,7 +164,7 @@ func (p *pastePage) rows() []table.Row {
 	rows := make([]table.Row, len(p.items))
 	for n := range p.items {
 		item := &p.items[n]
-		title := table.Cell{Text: item.Title, Bold: !item.IsSubItem, OnEdit: edit(func(s string) string { return cleanInto(&item.Title, s, 1, meeting.MaxTitle) })}
+		title := table.Cell{Text: item.Title, OnEdit: edit(func(s string) string { return cleanInto(&item.Title, s, 1, meeting.MaxTitle) })}
 		if item.IsSubItem {
 			title.Icon = icons.ListIndent
 		}

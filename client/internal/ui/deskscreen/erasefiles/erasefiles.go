@@ -175,9 +175,9 @@ func (p *pages) openFileChoice() {
 	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
 			widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
-		files, l := p.found.Value.Files, section.Listing{Columns: []table.Column{section.Column("erase.find", 200, 2), section.Column("schedule.meeting", 110, 1), section.Column("sign_ins.when", 115, 0)}}
+		files, l := p.found.Value.Files, section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
 		for i, f := range files {
-			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, {Text: strings.Join(f.Meetings, "; ")}, table.DateCell(f.At)}})
+			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, section.TimeCell(f.At)}})
 		}
 		if len(files) > 0 {
 			objects = append(objects, l.Inline(func(id string) {

@@ -11,7 +11,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -24,11 +23,13 @@ import (
 // pastePage turns a pasted table into people. The user can correct the preview before adding them.
 type pastePage struct {
 	*Pages
-	entry        *fynewidget.Entry
-	preview      *table.Table
-	list, footer *pane.Component // list only tracks the preview's model
-	object       fyne.CanvasObject
-	rows         []importRow
+	entry     *fynewidget.Entry
+	preview   *table.Table
+	list      *pane.Component // only tracks the preview's model
+	addButton *widget.Button
+	skipped   *widget.Text
+	object    fyne.CanvasObject
+	rows      []importRow
 	// The user's decisions: whom a row names, by importRow.key, and which rows they have ticked or unticked, by index.
 	choices map[string]roster.PersonID
 	ticks   map[int]bool
@@ -36,16 +37,17 @@ type pastePage struct {
 
 // OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
 func (rp *Pages) OpenPeopleImportPage() {
-	p := &pastePage{Pages: rp, entry: fynewidget.NewMultiLineEntry(), list: pane.NewComponent(), footer: pane.NewComponent(),
+	p := &pastePage{Pages: rp, entry: fynewidget.NewMultiLineEntry(), list: pane.NewComponent(), addButton: widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Plus),
+		skipped: widget.NewText("", widget.StyleSecondary),
 		choices: map[string]roster.PersonID{}, ticks: map[int]bool{}}
-	p.entry.SetMinRowsVisible(4)
+	p.entry.SetMinRowsVisible(3)
 	p.entry.Wrapping, p.entry.OnChanged = fyne.TextWrapOff, func(string) { clear(p.ticks); p.refresh() }
 	p.preview = table.New(section.Whole("desk.column_name", 180, 1), section.Column("desk.column_position", 180, 2),
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
 		section.Whole("desk.column_notes", 180, 2))
 	p.preview.OnSelectionChanged = p.readTicks
-	p.object = pane.WideLayout(i18n.T("desk.paste_people"), rp.host.Back, p.footer.Object(), section.Note(i18n.T("desk.paste_help")),
-		widget.Column(4, form.NewControlLabel(i18n.T("desk.paste_label")), p.entry), p.preview)
+	buttons := []fyne.CanvasObject{p.skipped, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), p.addButton}
+	p.object = pane.ActionLayout(i18n.T("desk.paste_people"), rp.host.Back, buttons, widget.Column(4, section.Note(i18n.T("desk.paste_help")), p.entry), p.preview)
 	p.refresh()
 	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
@@ -90,13 +92,14 @@ func (p *pastePage) refresh() bool {
 	if !slices.Equal(ids, p.preview.Selection()) {
 		p.preview.SetSelection(ids...)
 	}
-	if p.footer.RebuildIfChanged([]any{ticked, len(p.rows)}, func() fyne.CanvasObject { return p.buildFooter(ticked) }) || changed {
+	if p.updateButton(ticked) || changed {
 		p.object.Refresh()
 	}
 	return true
 }
 
-func (p *pastePage) buildFooter(ticked []importRow) fyne.CanvasObject {
+// updateButton reports whether a text has changed.
+func (p *pastePage) updateButton(ticked []importRow) bool {
 	label, skipped := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked)), ""
 	if n := countUpdates(ticked); n > 0 && n == len(ticked) {
 		label = i18n.N("desk.paste_reach", n)
@@ -104,9 +107,12 @@ func (p *pastePage) buildFooter(ticked []importRow) fyne.CanvasObject {
 	if n := len(p.rows) - len(ticked); n > 0 {
 		skipped = i18n.T("desk.paste_skipped", i18n.FormatNumber(n))
 	}
-	add := widget.NewButton(label, widget.ButtonFilled, func() { p.confirmAndImport(label, ticked) }).WithIcon(icons.Plus)
-	add.SetEnabled(len(ticked) > 0)
-	return widget.Column(4, section.Note(skipped), widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.host.Back), add))
+	changed := label != p.addButton.Label() || skipped != p.skipped.Text()
+	p.addButton.OnTapped = func() { p.confirmAndImport(label, ticked) }
+	p.addButton.SetLabel(label)
+	p.addButton.SetEnabled(len(ticked) > 0)
+	p.skipped.SetText(skipped)
+	return changed
 }
 
 // confirmAndImport asks first if a namesake, for whom the user has not chosen, would be left out.

@@ -335,6 +335,15 @@ func WideLayout(title string, onBack func(), footer fyne.CanvasObject, objects .
 	return PageLayout(title, onBack, footer, ScrollColumn(objects...))
 }
 
+// ActionLayout is like WideLayout, but with a mouse the buttons are in the header, which leaves the height to a table.
+func ActionLayout(title string, onBack func(), buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	if !theme.HasMouseDensity() {
+		return WideLayout(title, onBack, widget.DialogButtons(buttons...), objects...)
+	}
+	header := widget.PageHeader{Title: title, OnBack: onBack, Actions: buttons}
+	return widget.NewTopMiddleBottomLayout(header.Build(nil), ScrollColumn(objects...), nil)
+}
+
 // PageLayout gives body all the space between a header with a back button and footer, which may be nil. Use it for a
 // body that scrolls by itself, such as a table.
 func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyne.CanvasObject {

@@ -80,7 +80,9 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 	render.NoteInput()
 	widget.HideTooltip()
 	t, modifier, column := v.table, v.modifier, 0
-	v.modifier = 0
+	if v.modifier = 0; widget.IsStrayTap(e, t, doubleClickDelay) {
+		return
+	}
 	if i := v.cellAt(e.Position); i >= 0 {
 		column = v.cells[i].column
 	} else if e.Position.X < v.geometry.checkWidth {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
@@ -168,4 +170,21 @@ func TestScreenshots(t *testing.T) {
 			return f.screen
 		})
 	}
+}
+
+func TestDoubleClickThatOpensATableDoesNotPressIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture(t, theme.Options{Mouse: true}, fyne.NewSize(1000, 600), 5)
+		pressed := 0
+		f.OnActivated = func(string) { pressed++ }
+		click := &fyne.PointEvent{AbsolutePosition: fyne.NewPos(120, 90), Position: fyne.NewPos(100, 10)}
+		widget.NewButton("Mở", widget.ButtonTinted, func() {}).Tapped(click)
+		if f.views["2"].Tapped(click); pressed != 0 {
+			t.Error("the second half of the double click pressed a row")
+		}
+		time.Sleep(doubleClickDelay)
+		if f.views["2"].Tapped(click); pressed != 1 {
+			t.Error("a later click is ignored")
+		}
+	})
 }

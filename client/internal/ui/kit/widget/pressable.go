@@ -43,6 +43,7 @@ var lastTap struct {
 	at               fyne.Position
 	time             time.Time
 	replacedControls bool
+	list             any // the argument of IsStrayTap; nil for a Pressable
 }
 
 // IgnoreSecondTap makes every control ignore a repetition of the latest tap, which has put other controls in its place.
@@ -56,7 +57,17 @@ func noteTap(e *fyne.PointEvent) (isSecond bool) {
 	d := e.AbsolutePosition.Subtract(lastTap.at)
 	isSecond = time.Since(lastTap.time).Abs() < DoubleTapGuardDelay && max(d.X, -d.X, d.Y, -d.Y) < theme.MinTouchTarget/2
 	lastTap.at, lastTap.time, lastTap.replacedControls = e.AbsolutePosition, time.Now(), false
+	lastTap.list = nil
 	return isSecond
+}
+
+// IsStrayTap records a tap on a list that is not made of Pressables. It reports whether the tap ends a double click, of at
+// most maxDelay, whose first half put this list or its rows under the pointer.
+func IsStrayTap(e *fyne.PointEvent, list any, maxDelay time.Duration) bool {
+	previous := lastTap
+	isSecond := noteTap(e) && time.Since(previous.time) < maxDelay
+	lastTap.list = list
+	return isSecond && (previous.replacedControls || previous.list != list)
 }
 
 // Tapped implements fyne.Tappable.

@@ -2,7 +2,7 @@
 package namelist
 
 import (
-	"strconv"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -24,6 +24,7 @@ const namesPerPage = 50
 // Row is a person in a list. Objects builds the row's widgets. A table shows Cells after the name, and
 // calls OnPress, which may be nil.
 type Row struct {
+	ID      string // unique; only a table needs it
 	Name    string
 	Objects func() []fyne.CanvasObject
 	Cells   []table.Cell
@@ -33,6 +34,9 @@ type Row struct {
 // List is a paged, searchable list of people. It keeps its position and query when the surrounding page is
 // rebuilt.
 type List struct {
+	// AllowsTable is set where there is enough width for a table.
+	AllowsTable bool
+
 	rows               []Row
 	searchField        *input.TextField
 	component          *pane.Component
@@ -61,9 +65,9 @@ func (l *List) Object(rows []Row) fyne.CanvasObject {
 	return widget.Column(theme.Gap, l.searchField, l.component.Object())
 }
 
-// TableOrList is like Object, but with a mouse it returns a table, which has the given columns after the name.
+// TableOrList is like Object, but with a mouse and AllowsTable it returns a table, which has the given columns after the name.
 func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObject {
-	if !theme.HasMouseDensity() {
+	if !l.AllowsTable || !theme.HasMouseDensity() {
 		return l.Object(rows)
 	}
 	if l.table == nil || l.searchField == nil {
@@ -82,12 +86,13 @@ func (l *List) fillTable() {
 	found := l.matchingRows()
 	rows := make([]table.Row, len(found))
 	for i, r := range found {
-		rows[i] = table.Row{ID: strconv.Itoa(i), Cells: append([]table.Cell{{Text: r.Name}}, r.Cells...)}
+		rows[i] = table.Row{ID: r.ID, Cells: append([]table.Cell{{Text: r.Name}}, r.Cells...)}
 	}
 	l.table.SetRows(rows)
 	l.table.OnActivated = func(id string) {
-		i, _ := strconv.Atoi(id)
-		render.CallIfSet(found[i].OnPress)
+		if at := slices.IndexFunc(found, func(r Row) bool { return r.ID == id }); at >= 0 {
+			render.CallIfSet(found[at].OnPress)
+		}
 	}
 }
 
