@@ -344,6 +344,9 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}
 	}
+	if c.showsTables() {
+		rows = c.notVotedList.KeepRows(rows, table.Cell{Text: i18n.T("vote.desk.no_longer_awaited"), Color: theme.PositiveColor})
+	}
 	return append(out, c.notVotedList.TableOrList(rows, namelist.PositionColumn(), table.Column{Width: 140}))
 }
 

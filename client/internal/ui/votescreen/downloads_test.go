@@ -250,3 +250,19 @@ func TestDeskListsVotersInASearchableTable(t *testing.T) {
 		t.Errorf("%d rows match", len(rows))
 	}
 }
+
+func TestDeskKeepsAVotersRowAfterTheirBallot(t *testing.T) {
+	mouse, row := lightTheme, openVoteRow()
+	mouse.Mouse = true
+	actions := &fakeVotePanelActions{view: votesView(row)}
+	c, canvas := showChairPanel(t, actions, mouse, fyne.NewSize(1366, 768), nil)
+	c.isAtDesk = true
+	c.OpenVotePage(row.VoteRef)
+	second := row.NotYetVoted[1].Name
+	row.NotYetVoted = row.NotYetVoted[1:]
+	actions.view = votesView(row)
+	c.showCommandResult(nil)
+	if rows := findAll[*table.Table](canvas)[0].Rows(); rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.no_longer_awaited") {
+		t.Errorf("%+v", rows)
+	}
+}

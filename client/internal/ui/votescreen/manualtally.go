@@ -107,7 +107,7 @@ func (f *manualTallyForm) firstField() *input.TextField {
 
 // newCountField creates a count field, prefilled if there is an earlier tally.
 func (f *manualTallyForm) newCountField(label string, number int) *input.TextField {
-	field := input.NewTextField(label, "0")
+	field := input.NewTextField(label, "")
 	if f.view.CurrentTally != nil {
 		field.SetText(strconv.Itoa(number))
 	}

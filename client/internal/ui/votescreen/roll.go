@@ -90,7 +90,10 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	if voter.Absent {
 		mark.As = attendance.Present
 	}
-	return func() { c.showCommandResult(c.commands.Submit(vote.Meeting, mark)) }
+	return func() {
+		widget.IgnoreSecondTap() // it would record the opposite
+		c.showCommandResult(c.commands.Submit(vote.Meeting, mark))
+	}
 }
 
 // obstaclePage tells the user why they cannot vote, and offers to check in if that is the reason.
