@@ -49,14 +49,14 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	t.Helper()
 	uitest.App(theme.Options{Mode: o.Preferences.Mode}) // the Shell applies the other theme options
 	queue := make(chan func(), 4096)
-	restore := mainthread.ReplaceRunner(func(f func()) { queue <- f })
+	// Registered first, so that it runs after the cleanups that cancel background work.
+	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
 	w := test.NewTempWindow(t, nil)
 	w.SetPadded(false)
 	w.Resize(size)
 	s := (&Harness{T: t, Fake: f, mainQueue: queue}).start(w, o)
 	t.Cleanup(func() {
 		s.Close()
-		restore()
 		i18n.SetLanguage(i18n.Vietnamese)
 	})
 	return s
