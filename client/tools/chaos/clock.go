@@ -40,7 +40,7 @@ func skewed(now func() time.Time) func() time.Time {
 `
 
 // clockUsePattern matches the places where the server passes time.Now to its components.
-var clockUsePattern = regexp.MustCompile(`(Now: |, )time\.Now(,)`)
+var clockUsePattern = regexp.MustCompile(`(Now: |, |\.Now = )time\.Now([,\n])`)
 
 // buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
 func buildServer(ctx context.Context, dir string) (binaryPath string, clock *skewedClock, err error) {
