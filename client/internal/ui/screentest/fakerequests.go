@@ -28,8 +28,6 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 		}
 	case *protocol.ConnectedPeople:
 		request.Respond(protocol.ConnectedPeople{People: f.ConnectedPeople}, nil)
-	case *protocol.TaskStats:
-		request.Respond(protocol.TaskStats{Stats: SampleTaskStats}, f.CommandErr)
 	case *protocol.TaskCalendar:
 		if request.Is(protocol.ReplaceTaskCalendar) && f.CommandErr == nil {
 			f.calendarRenewalCount++

@@ -18,7 +18,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
-	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -243,16 +242,6 @@ func FakeWithSubmissions() *Fake {
 			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: SampleMeetingTime, State: "accepted"}}}},
 	}
 	return f
-}
-
-// SampleTaskStats holds task statistics for two years.
-var SampleTaskStats = []task.Stats{
-	{Unit: "", Month: "2026-11", OpenCount: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2025-12", CompletedOnTimeCount: 9, CompletedLateCount: 1},
-	{Unit: "Sở Nông nghiệp và Môi trường", Month: "2026-10", CompletedOnTimeCount: 12, CompletedLateCount: 3, OpenCount: 4},
-	{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 21, CompletedLateCount: 2, OverdueCount: 1},
-	{Unit: "Sở Tài chính", Month: "2026-11", CompletedOnTimeCount: 4, OpenCount: 9, OverdueCount: 1},
-	{Unit: "Sở Xây dựng", Month: "2026-11", CompletedOnTimeCount: 2, CompletedLateCount: 4, OpenCount: 3, OverdueCount: 5},
 }
 
 // SampleReadingList returns the recent changes and the documents to read for two meetings.
