@@ -24,10 +24,9 @@ import (
 	"phonghop/assets/fonts/pdffonts"
 )
 
-// maxWasmBytes limits the uncompressed size of the members' program, because a tablet must load and compile all of it. If
-// you raise the limit, write the reason here. The client grew beyond 35 MB through new features, not new libraries: e-mail,
-// search across meetings, editing documents in place, and tasks.
-const maxWasmBytes = 39e6
+// maxProgramBytes limits the download of the members' program. It applies to the gzip file, whose size does not depend on
+// -quality. If you raise the limit, write the reason here.
+const maxProgramBytes = 8.9e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
@@ -66,9 +65,6 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 	if err != nil {
 		return err
 	}
-	if len(data) > maxWasmBytes {
-		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", bytesToMegabytes(len(data)), bytesToMegabytes(maxWasmBytes))
-	}
 	exec, err := os.ReadFile(wasmExecPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
@@ -82,6 +78,9 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 		return err
 	}
 	if built.fileInfo, err = writeCompressed(filepath.Join(outputDir, "phonghop.wasm"), data, quality, previous.fileInfo); err != nil {
+		return err
+	}
+	if err := checkDownloadSize(filepath.Join(outputDir, "phonghop.wasm.gz")); err != nil {
 		return err
 	}
 	if deskPath != "" {
@@ -102,6 +101,15 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 		return err
 	}
 	return writePublicFile(described, append(description, '\n'))
+}
+
+func checkDownloadSize(path string) error {
+	file, err := os.Stat(path)
+	if err == nil && file.Size() > maxProgramBytes {
+		err = fmt.Errorf("the client is %.2f MB with gzip, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go",
+			bytesToMegabytes(int(file.Size())), bytesToMegabytes(maxProgramBytes))
+	}
+	return err
 }
 
 func writePDFEngine(pdfiumPath, outputDir string, quality int, previous buildInfo) (pdfium, fonts fileInfo, err error) {
