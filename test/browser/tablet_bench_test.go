@@ -3,6 +3,7 @@ package browser
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -54,6 +55,17 @@ var (
 
 	browserRows = []string{"pack", "jump", "scan", "turn", "pen", "memory", "idle", "scroll"}
 )
+
+// separateRows returns the measurements that start their own server and browser, and measure their own reference. They
+// use the first selected device.
+func separateRows() map[string]func(tb *tabletBench, b *testing.B, binDir string) {
+	return map[string]func(*tabletBench, *testing.B, string){}
+}
+
+func init() {
+	rowsFlag.all = append(rowsFlag.all, slices.Sorted(maps.Keys(separateRows()))...)
+	rowsFlag.selected = rowsFlag.all
+}
 
 var benchDevices = map[string]device{
 	"landscape": landscapeTablet,
@@ -118,8 +130,17 @@ func BenchmarkTablet(b *testing.B) {
 		}
 	}
 	load := strings.Fields(readProc("/proc/loadavg"))[0]
+	binDir, err := filepath.Abs(*programsFlag)
+	check(b, err)
 	for _, s := range subjectsFlag.selected {
-		b.Run(s, func(b *testing.B) { tb.measureSubject(b, subject(s)) })
+		if rowsFlag.has(browserRows...) || rowsFlag.has("native", "room") {
+			b.Run(s, func(b *testing.B) { tb.measureSubject(b, subject(s), binDir) })
+		}
+	}
+	for _, name := range rowsFlag.selected {
+		if measure := separateRows()[name]; measure != nil {
+			b.Run(name, func(b *testing.B) { measure(tb, b, binDir) })
+		}
 	}
 	fmt.Printf("\nMeasured on %s in %.0f minutes, on %d cores with a load of %s at the start, with %s and pdf.js %s.\n",
 		time.Now().Format(time.DateOnly), time.Since(processStart).Minutes(), runtime.NumCPU(), load,
@@ -131,10 +152,8 @@ func BenchmarkTablet(b *testing.B) {
 	}
 }
 
-func (tb *tabletBench) measureSubject(b *testing.B, s subject) {
+func (tb *tabletBench) measureSubject(b *testing.B, s subject, binDir string) {
 	var srv *testServer
-	binDir, err := filepath.Abs(*programsFlag)
-	check(b, err)
 	if s != pdfjs {
 		srv = startPackServer(b, binDir, tb.files)
 	}

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -8,7 +9,7 @@ import (
 	"testing"
 )
 
-// subject is a program that BenchmarkTablet measures.
+// subject is a program that BenchmarkTablet measures, or the name of another reference for a row.
 type subject string
 
 const (
@@ -17,7 +18,7 @@ const (
 )
 
 func (s subject) title() string {
-	return map[subject]string{ours: "phonghop", pdfjs: "pdf.js"}[s]
+	return cmp.Or(map[subject]string{ours: "phonghop", pdfjs: "pdf.js"}[s], string(s))
 }
 
 // values holds one result. It is either a single number, or two or three times that end with the CPU time of the main
@@ -70,11 +71,6 @@ var (
 	rowNativeIdle   = &row{"CPU of all threads per idle minute, ms", "", false, 0, 0}
 	rowRoom         = &row{"Until all have the whole pack, s", "", false, 0, 0}
 	rowRoomTurn     = &row{"Until a page turn has reached all, median, ms", "", false, 0, 0}
-
-	rowOrder = []*row{
-		rowPackBytes, rowPackRequests, rowTurnRequests, rowTurn, rowTurnTotal, rowJump, rowJumpTotal, rowScan, rowScroll, rowScrollTask,
-		rowMemory, rowMemoryAtRest, rowGPUMemory, rowIdle, rowIdleTimers, rowFirstPen, rowPen, rowNativeMemory, rowNativeIdle, rowRoom, rowRoomTurn,
-	}
 )
 
 // table holds the results for one device at one speed.
@@ -83,6 +79,7 @@ type table struct {
 	isPhone   bool
 	throttled bool // limits in ms do not apply
 	results   map[*row]map[subject]values
+	measured  []*row // in the order of their first results
 }
 
 func (t *table) set(r *row, s subject, v ...float64) {
@@ -90,7 +87,7 @@ func (t *table) set(r *row, s subject, v ...float64) {
 		t.results = map[*row]map[subject]values{}
 	}
 	if t.results[r] == nil {
-		t.results[r] = map[subject]values{}
+		t.results[r], t.measured = map[subject]values{}, append(t.measured, r)
 	}
 	t.results[r][s] = v
 	progress("%s; %s; %s: %v", t.title, s.title(), r.label, values(v))
@@ -102,11 +99,11 @@ func (t *table) markdown() string {
 		return ""
 	}
 	var out strings.Builder
-	fmt.Fprintf(&out, "\n### %s\n\n| Work | %s | %s | Ratio | Target |\n|---|---|---|---|---|\n", t.title, ours.title(), pdfjs.title())
-	for _, r := range rowOrder {
+	fmt.Fprintf(&out, "\n### %s\n\n| Work | %s | Reference | Ratio | Target |\n|---|---|---|---|---|\n", t.title, ours.title())
+	for _, r := range t.measured {
 		if got := t.results[r]; got != nil {
 			ratio, verdict := t.judge(r)
-			fmt.Fprintf(&out, "| %s | %v | %v | %v | %s |\n", r.label, got[ours], got[pdfjs], ratio, verdict)
+			fmt.Fprintf(&out, "| %s | %v | %v | %v | %s |\n", r.label, got[ours], got[cmp.Or(r.reference, pdfjs)], ratio, verdict)
 		}
 	}
 	return out.String()
@@ -130,7 +127,7 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 	switch {
 	case !r.hasTarget && ratio != nil:
 		return ratio, "none; ratio to " + r.reference.title()
-	case !r.hasTarget, t.throttled && r == rowScrollTask:
+	case !r.hasTarget, t.throttled && r.reference == "" && target > 0:
 		return ratio, "none"
 	case judged == nil:
 		return ratio, verdict + ": not measured"
@@ -144,8 +141,9 @@ func TestTableJudgesTheMainThread(t *testing.T) {
 	results := map[*row]map[subject]values{
 		rowTurn: {ours: {100, 80, 900}, pdfjs: {100, 40, 90}}, rowTurnRequests: {ours: {0}}, rowJump: {ours: {1, 2, 3}},
 	}
+	measured := []*row{rowTurn, rowTurnRequests, rowJump}
 	for isPhone, turn := range map[bool]string{false: "at most 1.5x pdf.js: **no**", true: "at most 2.5x pdf.js: yes"} {
-		got := (&table{isPhone: isPhone, results: results}).markdown()
+		got := (&table{isPhone: isPhone, results: results, measured: measured}).markdown()
 		for _, want := range []string{"| 1 / 2 / 10 | " + turn, "at most 0: yes", "at most 3x pdf.js: not measured"} {
 			if !strings.Contains(got, want) {
 				t.Errorf("the table lacks %q:%s", want, got)
