@@ -253,9 +253,7 @@ func (s Stroke) Bounds() Box {
 	}
 	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
 	for _, path := range s.Paths(DrawTolerance) {
-		for _, v := range path.Vertices {
-			box = Box{min(box.MinX, v.X-v.R), min(box.MinY, v.Y-v.R), max(box.MaxX, v.X+v.R), max(box.MaxY, v.Y+v.R)}
-		}
+		box = box.Union(path.Bounds())
 	}
 	if box.MinX > box.MaxX {
 		return Box{}

@@ -50,12 +50,22 @@ func (s Stroke) Paths(tolerance float64) []Path {
 }
 
 // SmoothPolyline returns a polyline that follows the smooth curve through the given pen points, with an error of at
-// most tolerance. It is used to draw a stroke that the user has not finished yet.
+// most tolerance.
 func SmoothPolyline(points []Point, tolerance float64) []Point {
 	if len(points) == 0 {
 		return nil
 	}
 	return splineToPolyline(points, tolerance)
+}
+
+// CurveBetween returns the part of a pen or highlighter stroke that leads from points[from] to points[to], within tolerance.
+// The result is final once points[to+1] is known. It is used to draw a stroke that has no Ink yet.
+func (s Stroke) CurveBetween(points []Point, from, to int, tolerance float64) Path {
+	line := []Point{points[from]}
+	for i := from; i < to; i++ {
+		line = appendCurveSegment(line, points, i, tolerance)
+	}
+	return Path{Vertices: toVertices(line, s.Thickness()/2, points[to].Pressure > 0)}
 }
 
 func splineToPolyline(points []Point, tolerance float64) []Point {
@@ -157,6 +167,47 @@ func (p Path) Outline(tolerance float64) []Polygon {
 	out = appendRoundCap(out, v, tolerance)
 	out = appendLeftEdge(out, back, tolerance)
 	return []Polygon{appendRoundCap(out, back, tolerance)}
+}
+
+// OutlineIn is like Outline, but exact only inside clip. It leaves out the segments that do not reach clip.
+func (p Path) OutlineIn(clip Box, tolerance float64) (out []Polygon) {
+	v := p.Vertices
+	if p.Filled || len(v) < 2 {
+		return p.Outline(tolerance)
+	}
+	if p.Closed {
+		v = append(v[:len(v):len(v)], v[0])
+	}
+	for from, to := 0, 0; from < len(v)-1; from = to + 1 {
+		for to = from; to < len(v)-1 && mayReach(v[to], v[to+1], clip); {
+			to++
+		}
+		if to > from {
+			out = append(out, Path{Vertices: v[from : to+1]}.Outline(tolerance)...)
+		}
+	}
+	return out
+}
+
+// mayReach reports false only if the segment from a to b, with its width, lies outside box.
+func mayReach(a, b Vertex, box Box) bool {
+	box = box.Grow(max(a.R, b.R))
+	if !box.Overlaps(Box{min(a.X, b.X), min(a.Y, b.Y), max(a.X, b.X), max(a.Y, b.Y)}) {
+		return false
+	}
+	// The separating axis test, with the segment's normal.
+	nx, ny := a.Y-b.Y, b.X-a.X
+	distance := nx*((box.MinX+box.MaxX)/2-a.X) + ny*((box.MinY+box.MaxY)/2-a.Y)
+	return 2*math.Abs(distance) <= math.Abs(nx)*(box.MaxX-box.MinX)+math.Abs(ny)*(box.MaxY-box.MinY)
+}
+
+// Bounds returns the bounding box of the drawn path, which must have a vertex.
+func (p Path) Bounds() Box {
+	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
+	for _, v := range p.Vertices {
+		box = box.Union(Box{v.X, v.Y, v.X, v.Y}.Grow(v.R))
+	}
+	return box
 }
 
 func directionAngle(a, b Vertex) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) }

@@ -262,7 +262,7 @@ func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGB
 		return nil, err
 	}
 	defer bitmap.Release()
-	return bitmap.Pixels(), nil
+	return bitmap.Read(bitmap.Bounds()), nil
 }
 
 // PageImage returns a page at width 200, 800, 1600 or 2400 pixels. It downloads the image only if the device can

@@ -17,7 +17,6 @@ type bitmap struct {
 	size    image.Point
 	array   js.Value // a Uint8Array in RGBA order
 	texture js.Value // a WebGLTexture
-	copied  *image.RGBA
 }
 
 // newBitmap takes the array or the texture from a reply of the worker.
@@ -32,7 +31,12 @@ func (b *bitmap) ColorModel() color.Model { return color.RGBAModel }
 func (b *bitmap) Bounds() image.Rectangle { return image.Rectangle{Max: b.size} }
 
 // At implements image.Image.
-func (b *bitmap) At(x, y int) color.Color { return b.Pixels().At(x, y) }
+func (b *bitmap) At(x, y int) color.Color {
+	if img := b.Read(image.Rect(x, y, x+1, y+1)); img != nil {
+		return img.At(x, y)
+	}
+	return color.RGBA{}
+}
 
 // WebGLTexture returns the texture to draw. Fyne's painter calls it; see packaging/patches/fyne/bitmaps.patch.
 func (b *bitmap) WebGLTexture() js.Value {
@@ -57,32 +61,26 @@ func (b *bitmap) Upload() {
 	b.array = js.Undefined()
 }
 
-// Pixels implements Bitmap.
-func (b *bitmap) Pixels() *image.RGBA {
-	if b.copied != nil {
-		return b.copied
+// Read implements Bitmap.
+func (b *bitmap) Read(area image.Rectangle) *image.RGBA {
+	out := image.NewRGBA(area)
+	if b.array.Truthy() && area == b.Bounds() {
+		js.CopyBytesToGo(out.Pix, b.array)
+		return out
 	}
-	b.copied = image.NewRGBA(b.Bounds())
-	switch {
-	case b.array.Truthy():
-		js.CopyBytesToGo(b.copied.Pix, b.array)
-	case b.texture.Truthy():
-		array := b.readTexture()
-		js.CopyBytesToGo(b.copied.Pix, array)
-		freeArray(array)
+	if b.Upload(); !b.texture.Truthy() {
+		return nil
 	}
-	return b.copied
-}
-
-func (b *bitmap) readTexture() js.Value {
-	gl, array := webGL(), js.Global().Get("Uint8Array").New(4*b.size.X*b.size.Y)
+	gl, array := webGL(), js.Global().Get("Uint8Array").New(len(out.Pix))
 	target, framebuffer := gl.Get("FRAMEBUFFER"), gl.Call("createFramebuffer")
 	gl.Call("bindFramebuffer", target, framebuffer)
 	gl.Call("framebufferTexture2D", target, gl.Get("COLOR_ATTACHMENT0"), gl.Get("TEXTURE_2D"), b.texture, 0)
-	gl.Call("readPixels", 0, 0, b.size.X, b.size.Y, gl.Get("RGBA"), gl.Get("UNSIGNED_BYTE"), array)
+	gl.Call("readPixels", area.Min.X, area.Min.Y, area.Dx(), area.Dy(), gl.Get("RGBA"), gl.Get("UNSIGNED_BYTE"), array)
 	gl.Call("bindFramebuffer", target, js.Null())
 	gl.Call("deleteFramebuffer", framebuffer)
-	return array
+	js.CopyBytesToGo(out.Pix, array)
+	freeArray(array)
+	return out
 }
 
 // Release implements Bitmap.
@@ -91,7 +89,7 @@ func (b *bitmap) Release() {
 	if b.texture.Truthy() {
 		webGL().Call("deleteTexture", b.texture)
 	}
-	b.array, b.texture, b.copied = js.Undefined(), js.Undefined(), nil
+	b.array, b.texture = js.Undefined(), js.Undefined()
 }
 
 // freeArray frees the memory of a typed array, if there is one. The browser would otherwise keep it until Go has

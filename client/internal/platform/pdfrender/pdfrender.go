@@ -78,8 +78,8 @@ type Bitmap interface {
 	image.Image
 	// Upload moves the pixels to the GPU, which otherwise happens when the bitmap is first drawn.
 	Upload()
-	// Pixels returns a copy of the pixels in the Go heap. The copy is made once and must not be modified.
-	Pixels() *image.RGBA
-	// Release frees the bitmap, which must not be drawn afterwards. An earlier result of Pixels stays valid.
+	// Read returns a copy of an area, which must lie within the bounds. It returns nil after Release.
+	Read(area image.Rectangle) *image.RGBA
+	// Release frees the bitmap, which must not be drawn afterwards.
 	Release()
 }

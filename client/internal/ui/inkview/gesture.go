@@ -158,10 +158,7 @@ func (v *View) newStroke() ink.Stroke {
 
 // startLiveStroke starts displaying a new stroke.
 func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
-	v.readPageImageFor(s)
-	w := newLiveStroke(s, v.placement, v.pageView.Repaint)
-	v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
-	return w
+	return newLiveStroke(s, newOwnSurface(v), v.placement)
 }
 
 // commitStroke passes a finished stroke to the OnStroke callback. The stroke's temporary drawing stays visible until
@@ -174,7 +171,7 @@ func (v *View) commitStroke(target annotations.StrokeDestination, s ink.Stroke, 
 	if left := v.liveStrokes[s.ID]; left != nil && !v.hasStroke(s.ID) {
 		// The stroke was rejected, or its page is no longer shown.
 		delete(v.liveStrokes, s.ID)
-		v.removeLiveStroke(left)
+		left.surface.remove()
 	}
 }
 
@@ -263,7 +260,7 @@ func (g *freehandGesture) finish() {
 	g.view.commitStroke(g.target, s, g.liveStroke)
 }
 
-func (g *freehandGesture) cancel()     { g.view.removeLiveStroke(g.liveStroke) }
+func (g *freehandGesture) cancel()     { g.liveStroke.surface.remove() }
 func (g *freehandGesture) reposition() { g.liveStroke.setPlacement(g.view.placement) }
 
 // shapeGesture draws a line, arrow, rectangle, ellipse or text highlight.
@@ -312,7 +309,7 @@ func (s *shapeGesture) end(p ink.Point) {
 	s.view.commitStroke(s.target, stroke, s.liveStroke)
 }
 
-func (s *shapeGesture) cancel()     { s.view.removeLiveStroke(s.liveStroke) }
+func (s *shapeGesture) cancel()     { s.liveStroke.surface.remove() }
 func (s *shapeGesture) reposition() { s.liveStroke.setPlacement(s.view.placement) }
 
 // laserGesture moves the laser pointer.

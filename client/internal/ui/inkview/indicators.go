@@ -72,6 +72,7 @@ func (v *View) ShowChange(change annotations.InkChange) {
 }
 
 func (v *View) drawChange() {
+	const maxLines = 400
 	v.clearIndicator(changeIndicator)
 	all := slices.Concat(v.shownChange.Removed, v.shownChange.Added)
 	if len(all) == 0 || all[0].Page != v.pageNumber {
@@ -84,7 +85,7 @@ func (v *View) drawChange() {
 	v.addBox(changeIndicator, box.Grow(6))
 	for _, s := range v.shownChange.Removed {
 		for _, path := range s.Paths(1) {
-			for i := 1; i < len(path.Vertices) && len(v.indicatorLayers[changeIndicator].Objects) < maxLiveStrokeCanvasObjects; i++ {
+			for i := 1; i < len(path.Vertices) && len(v.indicatorLayers[changeIndicator].Objects) < maxLines; i++ {
 				a, b := path.Vertices[i-1], path.Vertices[i]
 				v.addLine(changeIndicator, v.placement.ToView(a.X, a.Y), v.placement.ToView(b.X, b.Y), grey)
 			}

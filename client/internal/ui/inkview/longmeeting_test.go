@@ -84,7 +84,7 @@ func percentile99[T cmp.Ordered](all []T) T {
 // grow.
 func (f *fixture) assertMemoryIsBounded(stage string) {
 	f.t.Helper()
-	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pageBoundsInPixels(f.View.placement))))
+	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pageBoundsInPixels(f.View.placement)), tileSize))
 	if n := len(f.tiles.tiles); n > maxOffscreenTiles+inView {
 		f.t.Errorf("%s: %d tiles, %d in view", stage, n, inView)
 	}
@@ -181,7 +181,7 @@ func TestTileCountIsLimitedOnEnlargedPage(t *testing.T) {
 			d.tiles.requestTiles(10, page, area.Add(at))
 			d.runUntil("tiles in view", func() bool { return !d.tiles.jobRunning })
 		}
-		inView := tilesOverlapping(area.Add(at).Intersect(page))
+		inView := tilesOverlapping(area.Add(at).Intersect(page), tileSize)
 		if n := len(d.tiles.tiles); n > maxOffscreenTiles+len(inView) {
 			t.Fatalf("%d tiles at %v", n, at)
 		}

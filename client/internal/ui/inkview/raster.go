@@ -5,6 +5,7 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
+	"slices"
 
 	"golang.org/x/image/vector"
 
@@ -32,11 +33,24 @@ func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *i
 		b.drawNote(dst, scale, s)
 		return
 	}
-	var edges []ink.Polygon
+	var outlines []ink.Polygon
 	for _, p := range s.Paths(curveTolerancePixels / scale) {
-		edges = append(edges, p.Outline(curveTolerancePixels/scale)...)
+		outlines = append(outlines, p.OutlineIn(boxOfPixels(dst.Rect, scale), curveTolerancePixels/scale)...)
 	}
-	mask := b.coverageMask(edges, scale, dst.Rect)
+	b.fill(dst, scale, s, outlines, background)
+}
+
+// backgroundFor returns an area of the page if one of the strokes is blended with it, and otherwise nil.
+func backgroundFor(page pageview.PagePixels, area image.Rectangle, strokes ...ink.Stroke) *image.RGBA {
+	if !slices.ContainsFunc(strokes, func(s ink.Stroke) bool { return s.Tool.UsesMultiplyBlend() }) {
+		return nil
+	}
+	return page.Read(area)
+}
+
+// fill is like draw, with the tool and colour of s and the given outlines.
+func (b *brush) fill(dst *image.RGBA, scale float64, s ink.Stroke, outlines []ink.Polygon, background *image.RGBA) {
+	mask := b.coverageMask(outlines, scale, dst.Rect)
 	c := b.colour(s)
 	switch {
 	case mask == nil:
@@ -186,6 +200,11 @@ func pixelBounds(box ink.Box, scale float64) image.Rectangle {
 	return image.Rect(toPixelCoordinate(box.MinX*scale)-1, toPixelCoordinate(box.MinY*scale)-1, toPixelCoordinate(box.MaxX*scale)+2, toPixelCoordinate(box.MaxY*scale)+2)
 }
 
+// boxOfPixels converts pixels to a box in points.
+func boxOfPixels(r image.Rectangle, scale float64) ink.Box {
+	return ink.Box{MinX: float64(r.Min.X) / scale, MinY: float64(r.Min.Y) / scale, MaxX: float64(r.Max.X) / scale, MaxY: float64(r.Max.Y) / scale}
+}
+
 // boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve.
 func boundingBox(s ink.Stroke) ink.Box {
 	if s.Tool == ink.Note {
@@ -194,9 +213,7 @@ func boundingBox(s ink.Stroke) ink.Box {
 	const coarse = 1.0 // in points
 	box := ink.Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, p := range s.Paths(coarse) {
-		for _, v := range p.Vertices {
-			box = ink.Box{MinX: min(box.MinX, v.X-v.R), MinY: min(box.MinY, v.Y-v.R), MaxX: max(box.MaxX, v.X+v.R), MaxY: max(box.MaxY, v.Y+v.R)}
-		}
+		box = box.Union(p.Bounds())
 	}
 	if box.MinX > box.MaxX {
 		return ink.Box{}

@@ -60,8 +60,8 @@ func TestTilesMatchFullRendering(t *testing.T) {
 	for _, s := range strokes {
 		tip.draw(whole, scale, s, background)
 	}
-	for _, at := range tilesOverlapping(whole.Rect) {
-		part := image.NewRGBA(tileArea(at).Intersect(whole.Rect))
+	for _, at := range tilesOverlapping(whole.Rect, tileSize) {
+		part := image.NewRGBA(tileArea(at, tileSize).Intersect(whole.Rect))
 		for _, s := range strokes {
 			if pixelBounds(boundingBox(s), scale).Overlaps(part.Rect) {
 				tip.draw(part, scale, s, background)
@@ -174,7 +174,7 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 				close(done)
 			}
 		})
-		bk.submit(rasterJob{sequenceNumber: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page)})
+		bk.submit(rasterJob{sequenceNumber: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page, tileSize)})
 		<-done
 		bk.close()
 	}

@@ -4,7 +4,9 @@ import (
 	"image"
 	"slices"
 	"sync"
+	"time"
 
+	"phonghop/client/internal/platform/jsyield"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
@@ -17,7 +19,7 @@ type rasterJob struct {
 	sequenceNumber int // used to drop the results of outdated jobs
 	pixelsPerPoint float64
 	strokes        []ink.Stroke
-	background     *image.RGBA
+	page           pageview.PagePixels
 	colorMode      pageview.ColorMode
 	pageBounds     image.Rectangle // drawing is clipped to the page
 	tiles          []image.Point   // columns and rows, in priority order
@@ -120,62 +122,76 @@ func (r *rasterizer) isJobSuperseded() bool {
 	return r.nextJob != nil
 }
 
+// maxBlockingTime is how long the rasterizer may block a browser's only thread.
+const maxBlockingTime = 8 * time.Millisecond
+
 func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 	b.colorMode = job.colorMode
+	var sliceStart time.Time // zero, because the caller has used the first time slice
+	mustStop := func() bool {
+		if time.Since(sliceStart) >= maxBlockingTime {
+			jsyield.Yield()
+			sliceStart = time.Now()
+		}
+		return r.isJobSuperseded()
+	}
 	boxes := make([]image.Rectangle, len(job.strokes))
 	for i, s := range job.strokes {
-		if i%256 == 0 && r.isJobSuperseded() {
+		if i%16 == 0 && mustStop() {
 			return
 		}
 		boxes[i] = pixelBounds(r.strokeBounds(s), job.pixelsPerPoint)
 	}
 	for n, at := range job.tiles {
-		if r.isJobSuperseded() {
-			return
-		}
-		area := tileArea(at).Intersect(job.pageBounds)
-		var img *image.RGBA
+		area := tileArea(at, tileSize).Intersect(job.pageBounds)
+		var img, background *image.RGBA
 		for i, s := range job.strokes {
 			if !boxes[i].Overlaps(area) {
 				continue
 			}
+			if mustStop() {
+				return
+			}
 			if img == nil {
 				img = image.NewRGBA(area)
 			}
-			b.draw(img, job.pixelsPerPoint, s, job.background)
+			if background == nil {
+				background = backgroundFor(job.page, area, s)
+			}
+			b.draw(img, job.pixelsPerPoint, s, background)
 		}
 		r.onTile(tileResult{job.sequenceNumber, at, img, n == len(job.tiles)-1})
 	}
 }
 
-func tileArea(tileCoord image.Point) image.Rectangle {
-	return image.Rect(tileCoord.X*tileSize, tileCoord.Y*tileSize, (tileCoord.X+1)*tileSize, (tileCoord.Y+1)*tileSize)
+func tileArea(tileCoord image.Point, size int) image.Rectangle {
+	return image.Rect(tileCoord.X*size, tileCoord.Y*size, (tileCoord.X+1)*size, (tileCoord.Y+1)*size)
 }
 
-// tilesOverlapping returns the tiles that overlap area. The tiles are sorted by their distance from the centre of area,
+// tilesOverlapping returns the tiles of size pixels that overlap area. The tiles are sorted by their distance from the centre of area,
 // closest first.
-func tilesOverlapping(area image.Rectangle) []image.Point {
+func tilesOverlapping(area image.Rectangle, size int) []image.Point {
 	if area.Empty() {
 		return nil
 	}
 	var out []image.Point
-	for y := tileIndex(area.Min.Y); y <= tileIndex(area.Max.Y-1); y++ {
-		for x := tileIndex(area.Min.X); x <= tileIndex(area.Max.X-1); x++ {
+	for y := tileIndex(area.Min.Y, size); y <= tileIndex(area.Max.Y-1, size); y++ {
+		for x := tileIndex(area.Min.X, size); x <= tileIndex(area.Max.X-1, size); x++ {
 			out = append(out, image.Pt(x, y))
 		}
 	}
 	middle := area.Min.Add(area.Max).Div(2)
 	far := func(p image.Point) int {
-		d := p.Mul(tileSize).Add(image.Pt(tileSize/2, tileSize/2)).Sub(middle)
+		d := p.Mul(size).Add(image.Pt(size/2, size/2)).Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
 	slices.SortStableFunc(out, func(a, b image.Point) int { return far(a) - far(b) })
 	return out
 }
 
-func tileIndex(v int) int {
+func tileIndex(v, size int) int {
 	if v < 0 {
-		return (v - tileSize + 1) / tileSize
+		return (v - size + 1) / size
 	}
-	return v / tileSize
+	return v / size
 }

@@ -2,13 +2,14 @@ package inkview
 
 import (
 	"image"
+	"maps"
 	"slices"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -24,10 +25,10 @@ type tileCache struct {
 	nextScale               float64         // scale of the tiles being drawn
 	tilesAtNextScale        map[image.Point]*tile
 	tiles                   map[image.Point]*tile
-	timer                   *time.Timer
+	tilesOfJob              []image.Point // what the latest job draws
 
 	strokes         []ink.Stroke
-	background      *image.RGBA
+	page            pageview.PagePixels
 	pendingRemovals []pendingLiveStrokeRemoval
 	onChanged       func()                        // called when the visible content changes
 	rotateImage     func(*image.RGBA) *image.RGBA // rotates images for display
@@ -54,20 +55,31 @@ func newTileCache(holder *fyne.Container, onChanged func()) *tileCache {
 }
 
 func (t *tileCache) close() {
-	if t.timer != nil {
-		t.timer.Stop()
-	}
 	t.rasterizer.close()
 	t.clear()
 	t.strokes = nil
 }
 
 func (t *tileCache) clear() {
+	t.discardTiles()
 	t.tiles, t.tilesAtNextScale, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
-	t.container.Objects = nil
-	t.latestJobSequenceNumber++
-	t.jobRunning = false
+	t.cancelJob()
 	t.runPendingRemovals(t.latestJobSequenceNumber)
+}
+
+// cancelJob stops the rasterizer, and ignores the tiles that it has not delivered yet.
+func (t *tileCache) cancelJob() {
+	if t.latestJobSequenceNumber++; t.jobRunning {
+		t.rasterizer.submit(rasterJob{})
+	}
+	t.jobRunning = false
+}
+
+func (t *tileCache) discardTiles() {
+	for _, tl := range t.tiles {
+		tl.discard()
+	}
+	t.container.Objects = nil
 }
 
 // runPendingRemovals removes the temporary drawing of each finished stroke that the image tiles now contain.
@@ -98,7 +110,7 @@ func (t *tileCache) appendStrokes(added []ink.Stroke, onDrawn func()) {
 }
 
 func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
-	if !t.jobRunning && changed == nil && t.scale > 0 && len(added) <= 64 {
+	if !t.jobRunning && changed == nil && t.scale > 0 && t.tilesAtNextScale == nil && t.isQuickToDraw(added) {
 		for _, s := range added {
 			t.drawStrokeOnTiles(s)
 		}
@@ -108,10 +120,19 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 		onDrawn()
 		return
 	}
-	for _, s := range append(changed, added...) {
-		t.invalidate(s)
-	}
+	t.invalidate(append(changed, added...))
 	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.latestJobSequenceNumber + 1, onDrawn})
+}
+
+// isQuickToDraw reports whether the strokes may be drawn on the main goroutine.
+func (t *tileCache) isQuickToDraw(strokes []ink.Stroke) bool {
+	const maxStrokes, maxPixels = 16, tileSize * tileSize
+	pixels := 0
+	for _, s := range strokes[:min(len(strokes), maxStrokes)] {
+		size := pixelBounds(t.rasterizer.strokeBounds(s), t.scale).Size()
+		pixels += size.X * size.Y
+	}
+	return len(strokes) <= maxStrokes && pixels <= maxPixels
 }
 
 // diffStrokes compares two stroke lists. If current is old with more strokes at the end, the result added contains the
@@ -146,52 +167,70 @@ func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 // drawStrokeOnTiles draws a stroke directly onto the existing tiles.
 func (t *tileCache) drawStrokeOnTiles(s ink.Stroke) {
 	box := pixelBounds(t.rasterizer.strokeBounds(s), t.scale)
-	for _, at := range tilesOverlapping(box) {
+	for _, at := range tilesOverlapping(box, tileSize) {
 		tl := t.tiles[at]
 		if tl == nil {
 			continue
 		}
-		area := tileArea(at)
+		area := tileArea(at, tileSize)
 		if tl.pixels == nil {
 			tl.pixels = image.NewRGBA(area)
 		}
-		t.brush.draw(tl.pixels, t.scale, s, t.background)
-		t.showTile(tl)
+		t.brush.draw(tl.pixels, t.scale, s, backgroundFor(t.page, box.Intersect(area), s))
+		tl.show(t.container, t.rotateImage)
 	}
 }
 
-// invalidate marks the tiles that stroke s overlaps, so that they are drawn again. It is called when s was added or
-// removed.
-func (t *tileCache) invalidate(s ink.Stroke) {
-	box := t.rasterizer.strokeBounds(s)
+// invalidate marks the tiles that the strokes overlap, so that they are drawn again.
+func (t *tileCache) invalidate(strokes []ink.Stroke) {
+	const maxCompared = 64 // the bounds of more strokes are left to the rasterizer
+	if len(strokes) == 0 {
+		return
+	}
+	t.cancelJob()
+	isTouched := func(at image.Point, scale float64) bool {
+		return len(strokes) > maxCompared || slices.ContainsFunc(strokes, func(s ink.Stroke) bool {
+			return pixelBounds(t.rasterizer.strokeBounds(s), scale).Overlaps(tileArea(at, tileSize))
+		})
+	}
 	for at, tl := range t.tiles {
-		if pixelBounds(box, t.scale).Overlaps(tileArea(at)) {
-			tl.stale = true
-		}
+		tl.stale = tl.stale || isTouched(at, t.scale)
 	}
-	for at := range t.tilesAtNextScale {
-		if pixelBounds(box, t.nextScale).Overlaps(tileArea(at)) {
-			delete(t.tilesAtNextScale, at)
-		}
-	}
+	maps.DeleteFunc(t.tilesAtNextScale, func(at image.Point, _ *tile) bool { return isTouched(at, t.nextScale) })
 }
 
-func (t *tileCache) showTile(tl *tile) {
+// show adds the tile's image to a container, or updates it there.
+func (tl *tile) show(in *fyne.Container, rotate func(*image.RGBA) *image.RGBA) {
 	if tl.pixels == nil {
-		if tl.canvasImage != nil {
-			tl.canvasImage.Hide()
-		}
+		tl.discard()
 		return
 	}
 	r := tl.pixels.Rect
-	whole := t.rotateImage(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
+	whole := rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
 	if tl.canvasImage == nil {
 		tl.canvasImage = canvas.NewImageFromImage(whole)
 		tl.canvasImage.ScaleMode = fastScaleMode()
-		t.container.Objects = append(t.container.Objects, tl.canvasImage)
+		in.Objects = append(in.Objects, tl.canvasImage)
 	}
 	tl.canvasImage.Image, tl.canvasImage.Hidden = whole, false
 	tl.canvasImage.Refresh()
+}
+
+// place moves the image of a tile with scale pixels per point to its place on the page.
+func (tl *tile) place(placement pageview.Placement, scale float64) {
+	if tl.canvasImage != nil && tl.pixels != nil {
+		at, size := placement.ViewRect(tl.pixels.Rect, scale)
+		tl.canvasImage.Move(at)
+		tl.canvasImage.Resize(size)
+	}
+}
+
+// discard frees the tile's pixels and texture. Fyne would keep both for a minute.
+func (tl *tile) discard() {
+	if tl.pixels = nil; tl.canvasImage != nil {
+		tl.canvasImage.Image, tl.canvasImage.Hidden = nil, true
+		canvas.Refresh(tl.canvasImage)
+	}
 }
 
 // fastScaleMode returns a scale mode in which the GPU stretches images, where the driver supports it.
@@ -215,21 +254,23 @@ func (t *tileCache) onTile(result tileResult) {
 			tl.canvasImage = old.canvasImage
 		}
 		t.tiles[result.tileCoord] = tl
-		t.showTile(tl)
+		tl.show(t.container, t.rotateImage)
 	}
 	if result.isLastOfJob {
 		t.finishRasterJob()
 	}
-	t.onChanged()
+	if result.isLastOfJob || t.tilesAtNextScale == nil && tl.canvasImage != nil {
+		t.onChanged()
+	}
 }
 
 func (t *tileCache) finishRasterJob() {
 	t.jobRunning = false
 	if t.tilesAtNextScale != nil {
-		t.container.Objects = nil
+		t.discardTiles()
 		t.tiles, t.tilesAtNextScale, t.scale = t.tilesAtNextScale, nil, t.nextScale
 		for _, tl := range t.tiles {
-			t.showTile(tl)
+			tl.show(t.container, t.rotateImage)
 		}
 	}
 	t.runPendingRemovals(t.latestJobSequenceNumber)
@@ -241,14 +282,16 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		t.scale, t.nextScale = scale, scale // there are no old tiles to keep showing, so show each new one as it arrives
 	} else if scale != t.scale && scale != t.nextScale {
 		t.tilesAtNextScale, t.nextScale = map[image.Point]*tile{}, scale
+		t.cancelJob()
 	} else if scale == t.scale && t.tilesAtNextScale != nil {
-		t.tilesAtNextScale = nil // back to the previous scale
+		t.tilesAtNextScale, t.nextScale = nil, scale // back to the previous scale
+		t.cancelJob()
 	}
 	have := t.tiles
 	if t.tilesAtNextScale != nil {
 		have = t.tilesAtNextScale
 	}
-	inView := tilesOverlapping(visible.Intersect(pageBounds))
+	inView := tilesOverlapping(visible.Intersect(pageBounds), tileSize)
 	t.evictOffscreenTiles(inView)
 	var missing []image.Point
 	for _, at := range inView {
@@ -265,13 +308,16 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		}
 		return
 	}
+	if t.jobRunning && !slices.ContainsFunc(missing, func(at image.Point) bool { return !slices.Contains(t.tilesOfJob, at) }) {
+		return
+	}
 	t.latestJobSequenceNumber++
-	t.jobRunning = true
-	t.rasterizer.submit(rasterJob{sequenceNumber: t.latestJobSequenceNumber, pixelsPerPoint: scale, strokes: t.strokes, background: t.background, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
+	t.jobRunning, t.tilesOfJob = true, missing
+	t.rasterizer.submit(rasterJob{sequenceNumber: t.latestJobSequenceNumber, pixelsPerPoint: scale, strokes: t.strokes, page: t.page, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
 }
 
 // maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.
-const maxOffscreenTiles = 48
+const maxOffscreenTiles = 24
 
 // evictOffscreenTiles drops the tiles farthest from the view until at most maxOffscreenTiles remain outside it. A
 // large page at high zoom has hundreds of tiles.
@@ -295,30 +341,17 @@ func (t *tileCache) evictOffscreenTiles(inView []image.Point) {
 		if p := t.tiles[at].canvasImage; p != nil {
 			t.container.Objects = slices.DeleteFunc(t.container.Objects, func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(p) })
 		}
+		t.tiles[at].discard()
 		delete(t.tiles, at)
 	}
 }
 
-// sameImage reports whether two images share the same pixel buffer and bounds.
-func sameImage(a, b *image.RGBA) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return &a.Pix[0] == &b.Pix[0] && a.Rect == b.Rect
-}
-
-// setBackground sets the page image and invalidates the tiles with highlighter strokes.
-func (t *tileCache) setBackground(background *image.RGBA) {
-	if sameImage(t.background, background) {
+// setPage sets the rendered page and invalidates the tiles with highlighter strokes.
+func (t *tileCache) setPage(page pageview.PagePixels) {
+	if page == t.page {
 		return
 	}
-	t.background = background
-	if background == nil {
-		return
-	}
-	for _, s := range t.strokes {
-		if s.Tool.UsesMultiplyBlend() {
-			t.invalidate(s)
-		}
+	if t.page = page; page != (pageview.PagePixels{}) {
+		t.invalidate(slices.DeleteFunc(slices.Clone(t.strokes), func(s ink.Stroke) bool { return !s.Tool.UsesMultiplyBlend() }))
 	}
 }

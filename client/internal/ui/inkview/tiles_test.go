@@ -46,9 +46,9 @@ func (d *fixture) assertTilesMatchStrokes(t *testing.T) {
 	want := append(d.model.Shared.StrokesOnPage(1), d.model.Private.StrokesOnPage(1)...)
 	scale := d.tiles.scale
 	for at, tl := range d.tiles.tiles {
-		img := image.NewRGBA(tileArea(at).Intersect(pageBoundsInPixels(d.View.placement)))
+		img := image.NewRGBA(tileArea(at, tileSize).Intersect(pageBoundsInPixels(d.View.placement)))
 		for _, s := range want {
-			new(brush).draw(img, scale, s, d.tiles.background)
+			new(brush).draw(img, scale, s, d.tiles.page.Read(img.Rect))
 		}
 		if tl.pixels == nil {
 			tl.pixels = image.NewRGBA(img.Rect)

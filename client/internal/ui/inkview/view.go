@@ -6,7 +6,6 @@ package inkview
 
 import (
 	"image/color"
-	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -66,18 +65,22 @@ type View struct {
 	erasedStrokeIDs       map[string]bool
 	erasedStrokeFragments []ink.Stroke
 
-	inkRouter       pointer.InkRouter
-	gesture         gesture
-	gestureArea     ink.Box // the paper of the gesture's layer
-	pointerKind     pointer.Kind
-	liveStrokes     map[string]*liveStroke
-	selectedStrokes []ink.Stroke
-	selectionTarget annotations.StrokeDestination
-	selectionBox    ink.Box
+	inkRouter   pointer.InkRouter
+	gesture     gesture
+	gestureArea ink.Box // the paper of the gesture's layer
+	pointerKind pointer.Kind
+	liveStrokes map[string]*liveStroke // those of other participants, and one that is being saved
+	// savedLiveStrokes are in the layers, and stay until the tiles contain them.
+	savedLiveStrokes map[string]*liveStroke
+	selectedStrokes  []ink.Stroke
+	selectionTarget  annotations.StrokeDestination
+	selectionBox     ink.Box
 
 	laser          *session.LaserPointer
 	laserFadeTimer *time.Timer
 	redrawTimer    *time.Timer
+	awaitedScale   float64 // at which redrawTimer requests tiles; 0 if it is not running
+	awaitedPause   time.Duration
 	changeTimer    *time.Timer
 	shownChange    annotations.InkChange
 	now            func() time.Time
@@ -86,7 +89,7 @@ type View struct {
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
 func New(page *pageview.PageView, callbacks Callbacks) *View {
 	v := &View{IsReadOnly: callbacks.OnStroke == nil, callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
-		erasedStrokeIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
+		erasedStrokeIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, savedLiveStrokes: map[string]*liveStroke{}, now: time.Now}
 	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
 	for i := range v.indicatorLayers {
 		v.indicatorLayers[i] = container.NewWithoutLayout()
@@ -107,6 +110,10 @@ func (v *View) Close() {
 		if t != nil {
 			t.Stop()
 		}
+	}
+	switch v.gesture.(type) {
+	case *freehandGesture, *shapeGesture:
+		v.cancelGesture() // a browser shows the stroke outside the view
 	}
 	v.gesture = nil
 	v.tiles.close()
@@ -229,7 +236,6 @@ func (v *View) mergeLayers(onDrawn func()) {
 		}
 		strokes = append(kept, v.erasedStrokeFragments...)
 	}
-	v.readPageImageFor(strokes...)
 	v.tiles.setStrokes(strokes, onDrawn)
 }
 
@@ -247,7 +253,6 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 		}
 		added = append(added, came...)
 	}
-	v.readPageImageFor(added...)
 	v.tiles.appendStrokes(added, onDrawn)
 	return true
 }
@@ -258,13 +263,14 @@ func (v *View) newLiveStrokeCleanup() func() {
 	done := map[string]*liveStroke{}
 	for id, w := range v.liveStrokes {
 		if v.hasStroke(id) {
-			done[id] = w
+			done[id], v.savedLiveStrokes[id] = w, w
 			delete(v.liveStrokes, id)
 		}
 	}
 	return func() {
-		for _, w := range done {
-			v.removeLiveStroke(w)
+		for id, w := range done {
+			delete(v.savedLiveStrokes, id)
+			w.surface.remove()
 		}
 	}
 }
@@ -278,16 +284,6 @@ func (v *View) hasStroke(id string) bool {
 	return false
 }
 
-func (v *View) removeLiveStroke(stroke *liveStroke) {
-	for i, o := range v.liveLayer.Objects {
-		if o == fyne.CanvasObject(stroke.container) {
-			v.liveLayer.Objects = append(v.liveLayer.Objects[:i:i], v.liveLayer.Objects[i+1:]...)
-			v.pageView.Repaint()
-			return
-		}
-	}
-}
-
 // showRemoteStrokes shows other participants' strokes in progress.
 func (v *View) showRemoteStrokes() {
 	there := map[string]bool{}
@@ -299,10 +295,8 @@ func (v *View) showRemoteStrokes() {
 		there[id] = true
 		w := v.liveStrokes[id]
 		if w == nil {
-			v.readPageImageFor(l.Stroke)
-			w = newLiveStroke(l.Stroke, v.placement, v.pageView.Repaint)
+			w = newLiveStroke(l.Stroke, newTileSurface(v), v.placement)
 			v.liveStrokes[id] = w
-			v.liveLayer.Objects = append(v.liveLayer.Objects, w.container)
 		}
 		switch {
 		case l.Stroke.Tool.IsCurved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
@@ -314,7 +308,7 @@ func (v *View) showRemoteStrokes() {
 	for id, w := range v.liveStrokes {
 		if !there[id] {
 			delete(v.liveStrokes, id)
-			v.removeLiveStroke(w)
+			w.surface.remove()
 		}
 	}
 }
@@ -337,16 +331,15 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		v.tiles.clear()
 	}
 	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y || placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit || placement.ViewSize != v.placement.ViewSize ||
-		!sameImage(placement.Image, v.placement.Image)
+		placement.Pixels != v.placement.Pixels
 	v.placement = placement
-	v.tiles.setBackground(placement.Image)
-	if placement.Page == v.pageNumber {
-		v.readPageImageFor(v.tiles.strokes...)
-	}
+	v.tiles.setPage(placement.Pixels)
 	if moved {
 		v.positionTilesOverPage()
-		for _, w := range v.liveStrokes {
-			w.setPlacement(v.placement)
+		for _, all := range []map[string]*liveStroke{v.liveStrokes, v.savedLiveStrokes} {
+			for _, w := range all {
+				w.setPlacement(v.placement)
+			}
 		}
 		if v.gesture != nil {
 			v.gesture.reposition()
@@ -357,14 +350,6 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 	v.update()
 }
 
-// readPageImageFor fetches the page's pixels from the GPU if one of the strokes is blended with them.
-func (v *View) readPageImageFor(strokes ...ink.Stroke) {
-	if v.placement.ReadImage != nil && slices.ContainsFunc(strokes, func(s ink.Stroke) bool { return s.Tool.UsesMultiplyBlend() }) {
-		v.placement.Image, v.placement.ReadImage = v.placement.ReadImage(), nil
-		v.tiles.setBackground(v.placement.Image)
-	}
-}
-
 // positionTilesOverPage positions the tiles over the page.
 func (v *View) positionTilesOverPage() {
 	s := v.tiles.scale
@@ -372,12 +357,7 @@ func (v *View) positionTilesOverPage() {
 		return
 	}
 	for _, tl := range v.tiles.tiles {
-		if tl.canvasImage == nil || tl.pixels == nil {
-			continue
-		}
-		at, size := v.placement.ViewRect(tl.pixels.Rect, s)
-		tl.canvasImage.Move(at)
-		tl.canvasImage.Resize(size)
+		tl.place(v.placement, s)
 	}
 }
 
@@ -394,10 +374,13 @@ func (v *View) scheduleTileRequest() {
 		v.tileLayer.Objects = nil
 		return
 	}
-	scale := float64(v.placement.Zoom * v.placement.PixelsPerUnit)
+	scale := pixelsPerPoint(v.placement)
 	if v.tiles.scale != 0 && v.tiles.scale != scale && v.tiles.nextScale != scale {
-		const pause = 120 * time.Millisecond
-		if v.redrawTimer != nil {
+		pause := v.placement.RenderPause
+		if v.awaitedScale == scale && v.awaitedPause == pause {
+			return
+		}
+		if v.awaitedScale, v.awaitedPause = scale, pause; v.redrawTimer != nil {
 			v.redrawTimer.Stop()
 		}
 		v.redrawTimer = time.AfterFunc(pause, func() { mainthread.Do(v.requestTiles) })
@@ -407,10 +390,10 @@ func (v *View) scheduleTileRequest() {
 }
 
 func (v *View) requestTiles() {
-	if v.closed || v.pageNumber == 0 {
+	if v.awaitedScale = 0; v.closed || v.pageNumber == 0 {
 		return
 	}
-	v.tiles.requestTiles(float64(v.placement.Zoom*v.placement.PixelsPerUnit), pageBoundsInPixels(v.placement), v.placement.VisiblePixels())
+	v.tiles.requestTiles(pixelsPerPoint(v.placement), pageBoundsInPixels(v.placement), v.placement.VisiblePixels())
 	v.positionTilesOverPage()
 }
 

@@ -15,10 +15,11 @@ type Bitmap struct {
 // Upload implements pdfrender.Bitmap.
 func (b *Bitmap) Upload() { b.Uploaded.Store(true) }
 
-// Pixels implements pdfrender.Bitmap.
-func (b *Bitmap) Pixels() *image.RGBA {
+// Read implements pdfrender.Bitmap.
+func (b *Bitmap) Read(area image.Rectangle) *image.RGBA {
 	b.Copied.Store(true)
-	return b.RGBA
+	part, _ := b.SubImage(area).(*image.RGBA)
+	return part
 }
 
 // Release implements pdfrender.Bitmap.

@@ -10,22 +10,20 @@ import (
 
 // captureBrowserPointer routes the browser's events for the pointer that just went down directly to the view.
 func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
+	var origin fyne.Position
+	var size fyne.Size
 	return widget.BrowserPointers().AttachReceiver(pos.X, pos.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
-			e = v.toViewCoords(e)
 			if e.Phase == pointer.Down {
 				v.input.startTime = v.input.startTime.Add(v.input.now() - e.Time)
 			}
+			if e.Phase == pointer.Down || v.Size() != size { // finding the position walks through the whole window
+				origin, size = fyne.CurrentApp().Driver().AbsolutePositionForObject(v), v.Size()
+			}
+			e.X, e.Y = e.X-origin.X, e.Y-origin.Y
 			v.input.handleEvents([]pointer.Event{e})
 		})
 	})
-}
-
-// toViewCoords converts an event from canvas coordinates to view coordinates.
-func (v *PageView) toViewCoords(e pointer.Event) pointer.Event {
-	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(v)
-	e.X, e.Y = e.X-at.X, e.Y-at.Y
-	return e
 }
 
 // WasPenUsedLast reports whether the last tap anywhere in the window was made with a pen.

@@ -89,7 +89,7 @@ func (p *pageRenderer) renderPreview(source DeviceSource, plan renderPlan) {
 		if err != nil {
 			return
 		}
-		img = bitmap.Pixels()
+		img = bitmap.Read(bitmap.Bounds())
 		bitmap.Release()
 		p.devicePreviews.put(key, img)
 	}

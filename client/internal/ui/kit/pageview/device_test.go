@@ -130,18 +130,22 @@ func TestPageImagesAreUsedUntilDeviceCanRender(t *testing.T) {
 	f.runUntil("the page is rendered on the device", func() bool { return f.isFullyRendered() && f.fullResolutionRender.bitmap != nil })
 }
 
-func TestOverlayReadsUnrotatedPixelsOfBitmap(t *testing.T) {
-	source := newDeviceSource()
-	f := newViewFixture(t, source, fyne.NewSize(300, 300))
-	for turns := range 4 {
-		f.SetRotation(turns)
-		f.runUntil("the page is rendered", f.isFullyRendered)
-		img := f.placement(true, 0, 0, 1).ReadImage()
-		if got, want := img.RGBAAt(20, 200), source.render(1, img.Rect.Dx(), img.Rect).RGBAAt(20, 200); got != want {
-			t.Errorf("%d turns: pixel %v, want %v", turns, got, want)
-		}
-		if p := f.placement(true, 0, 0, 1); p.Image == nil || p.ReadImage != nil {
-			t.Errorf("%d turns: the pixels would be read again", turns)
+func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
+	for _, onDevice := range []bool{true, false} {
+		source := newDeviceSource()
+		source.unavailable.Store(!onDevice)
+		f := newViewFixture(t, source, fyne.NewSize(300, 300))
+		for turns := range 4 {
+			f.SetRotation(turns)
+			f.runUntil("the page is rendered", f.isFullyRendered)
+			pixels, area := f.placement(true, 0, 0, 1).Pixels, image.Rect(10, 150, 60, 220)
+			whole, part := pixels.Read(image.Rect(-9, -9, 999, 999)), pixels.Read(area)
+			if part.Rect != area || part.RGBAAt(20, 200) != whole.RGBAAt(20, 200) || pixels.Read(area.Add(image.Pt(999, 0))) != nil {
+				t.Errorf("%d turns: got the area %v with the pixel %v, want %v", turns, part.Rect, part.RGBAAt(20, 200), whole.RGBAAt(20, 200))
+			}
+			if got, want := part.RGBAAt(20, 200), source.render(1, whole.Rect.Dx(), whole.Rect).RGBAAt(20, 200); onDevice && got != want {
+				t.Errorf("%d turns: pixel %v, want %v", turns, got, want)
+			}
 		}
 	}
 }

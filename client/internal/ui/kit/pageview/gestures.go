@@ -20,6 +20,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 	if v.handleSelectionGesture(g) {
 		return
 	}
+	v.isPinching = g.Kind == pointer.Pinch
 	switch g.Kind {
 	case pointer.Tap:
 		v.focus()

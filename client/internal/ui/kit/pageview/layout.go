@@ -367,7 +367,16 @@ func (v *PageView) scheduleRender(immediate bool) {
 		v.requestRender()
 		return
 	}
-	v.requestRenderAfter(120 * time.Millisecond)
+	v.requestRenderAfter(renderPause(v.isPinching))
+}
+
+// renderPause is how long the page must rest before it is rendered again. Until then the GPU scales what is drawn. A pinch
+// waits longer, because a slow device needs more than the usual pause for one of its frames.
+func renderPause(isPinching bool) time.Duration {
+	if isPinching {
+		return 800 * time.Millisecond
+	}
+	return 120 * time.Millisecond
 }
 
 func (v *PageView) requestRenderAfter(pause time.Duration) {

@@ -2,9 +2,11 @@ package pageview
 
 import (
 	"image"
+	"time"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/render"
 )
@@ -25,12 +27,10 @@ type Placement struct {
 	// ViewSize is the view's size in canvas units. PixelsPerUnit is pixels per canvas unit.
 	ViewSize      fyne.Size
 	PixelsPerUnit float32
-	// Image is the rendered, unrotated page, with bounds in whole-page pixels. It is nil until rendered at this size
-	// and must not be modified.
-	Image *image.RGBA
-	// ReadImage is set instead of Image while the pixels are only on the GPU. It fetches them, which is slow; later
-	// placements then have Image. Call it on the main goroutine.
-	ReadImage func() *image.RGBA
+	// Pixels is the rendered page. It is zero until the page is rendered at this size.
+	Pixels PagePixels
+	// RenderPause is how long the zoom must stay the same before the overlay is drawn again at it.
+	RenderPause time.Duration
 	// ColorMode is the page's colour mode.
 	ColorMode ColorMode
 }
@@ -63,27 +63,37 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	}
 	w, h := v.unrotatedSize()
 	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
+	p.RenderPause = renderPause(v.isPinching)
 	p.HasMargin, p.BlankPages = v.geometry.noteMarginRatio > 0, int(v.geometry.blankPages)
-	switch r := v.fullResolutionRender; {
-	case v.objects.fullResolutionImage.Hidden:
-	case r.unrotated != nil:
-		p.Image = moveImage(r.unrotated, r.unrotatedRegion.Min)
-	case r.img != nil:
-		p.Image = moveImage(r.img, r.region.Min)
-	case r.bitmap != nil:
-		p.ReadImage = v.readBitmap
+	if r := v.fullResolutionRender; !v.objects.fullResolutionImage.Hidden {
+		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.rotation}
 	}
 	return p
 }
 
-// readBitmap copies the current bitmap from the GPU and returns it as Placement.Image describes.
-func (v *PageView) readBitmap() *image.RGBA {
-	r := &v.fullResolutionRender
-	if r.bitmap == nil {
+// PagePixels is a rendering of a page. Two values are equal if they are the same rendering.
+type PagePixels struct {
+	img      *image.RGBA
+	bitmap   pdfrender.Bitmap
+	plan     renderPlan
+	rotation rotation
+}
+
+// Read returns the rendered part of an area, or nil if there is none. Both are in pixels of the whole unrotated page. The
+// result must not be modified. Read may be called from any goroutine. In a browser it waits for the GPU, so keep areas small.
+func (p PagePixels) Read(area image.Rectangle) *image.RGBA {
+	back, unrotated := (4 - p.rotation).normalize(), p.rotation.unrotatePlan(p.plan)
+	if area = area.Intersect(unrotated.region); area.Empty() {
 		return nil
 	}
-	r.unrotated, r.unrotatedRegion = (4 - v.rotation).normalize().rotateImage(r.bitmap.Pixels()), v.rotation.unrotatePlan(r.renderPlan).region
-	return moveImage(r.unrotated, r.unrotatedRegion.Min)
+	part := back.unrotatePixels(area, unrotated.pageWidth, unrotated.pageHeight).Sub(p.plan.region.Min)
+	var img *image.RGBA
+	if p.img != nil {
+		img, _ = p.img.SubImage(part.Add(p.img.Rect.Min)).(*image.RGBA)
+	} else if img = p.bitmap.Read(part); img == nil {
+		return nil
+	}
+	return moveImage(back.rotateImage(img), area.Min)
 }
 
 // moveImage returns img with its top-left corner at origin. The result shares its pixels with img.

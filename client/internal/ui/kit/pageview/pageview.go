@@ -74,6 +74,7 @@ type PageView struct {
 	lastWheelPageTurnAt time.Time   // when the wheel last turned the page
 	wheelOverscroll     float32     // wheel distance past the page's edge
 	drag                dragState
+	isPinching          bool
 
 	overlay Overlay
 	objects pageObjects

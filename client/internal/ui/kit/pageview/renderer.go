@@ -26,10 +26,6 @@ type renderedPage struct {
 	img           *image.RGBA
 	bitmap        pdfrender.Bitmap // set instead of img if the page was rendered on the device
 	preview       *image.RGBA      // small whole-page image shown while moving; may be nil
-	// unrotated is img before rotation, and unrotatedRegion is its region of the page. It is nil if the page is not
-	// rotated.
-	unrotated       *image.RGBA
-	unrotatedRegion image.Rectangle
 }
 
 // picture returns the rendered image or bitmap, or nil if there is none.

@@ -109,13 +109,11 @@ func (rot rotation) rotateImage(img *image.RGBA) *image.RGBA {
 	return out
 }
 
-// rotateResult rotates a rendering for display and keeps the unrotated image for overlays that draw in page
-// coordinates.
+// rotateResult rotates a rendering for display.
 func (rot rotation) rotateResult(p renderedPage) renderedPage {
 	if rot == 0 {
 		return p
 	}
-	p.unrotated, p.unrotatedRegion = p.img, p.region
 	p.renderPlan = rot.rotatePlan(p.renderPlan)
 	p.img, p.preview = rot.rotateImage(p.img), rot.rotateImage(p.preview)
 	return p

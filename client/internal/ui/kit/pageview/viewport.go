@@ -2,9 +2,11 @@ package pageview
 
 // ViewportState is a saved page, fit mode, zoom and scroll position. The zero value means none.
 type ViewportState struct {
-	page       int
-	fit        FitMode
-	zoom, x, y float32
+	Page int     `json:"page"`
+	Fit  FitMode `json:"fit"`
+	Zoom float32 `json:"zoom"` // canvas units per point; 0 keeps the view's fit mode and zoom
+	X    float32 `json:"x"`    // canvas units from the page's left edge to the view's
+	Y    float32 `json:"y"`    // likewise from the top edge
 }
 
 // Viewport returns the current state, for use with RestoreViewport.
@@ -18,12 +20,14 @@ func (v *PageView) Viewport() ViewportState {
 // RestoreViewport restores a state that Viewport returned. If the state was saved for a page other than the current
 // page, RestoreViewport applies only the fit mode or zoom and scrolls to the top.
 func (v *PageView) RestoreViewport(s ViewportState) {
-	if s.page == 0 || v.source == nil {
+	if s.Page == 0 || v.source == nil {
 		return
 	}
-	v.geometry.fitMode, v.geometry.zoom = s.fit, s.zoom
-	if s.page == v.page {
-		v.geometry.offsetX, v.geometry.offsetY = s.x, s.y
+	if s.Zoom > 0 {
+		v.geometry.fitMode, v.geometry.zoom = s.Fit, s.Zoom
+	}
+	if s.Page == v.page {
+		v.geometry.offsetX, v.geometry.offsetY = s.X, s.Y
 	} else {
 		v.geometry.scrollToTop()
 	}

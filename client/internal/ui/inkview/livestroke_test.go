@@ -1,0 +1,104 @@
+package inkview
+
+import (
+	"image"
+	"image/draw"
+	"math"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/shared/domain/ink"
+)
+
+// countingSurface records the work of the last redraw.
+type countingSurface struct{ pixels, corners int }
+
+func (*countingSurface) reset(ink.Stroke, pageview.Placement) {}
+func (*countingSurface) remove()                              {}
+
+func (s *countingSurface) redraw(area image.Rectangle, outlinesIn func(image.Rectangle) []ink.Polygon) {
+	s.pixels, s.corners = area.Dx()*area.Dy(), 0
+	for _, outline := range outlinesIn(area) {
+		s.corners += len(outline)
+	}
+}
+
+// loopPoint returns point i of lines of looped handwriting.
+func loopPoint(i int) ink.Point {
+	turn := float64(i%800) / 5
+	return ink.Point{X: 60 + 2.5*turn + 6*math.Cos(turn), Y: 60 + 40*float64(i/800) + 9*math.Sin(turn), Pressure: 0.5 + 0.3*math.Sin(turn/3)}
+}
+
+func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {
+	f, work := newFixture(t, fyne.NewSize(600, 800)), &countingSurface{}
+	w := newLiveStroke(ink.Stroke{Tool: ink.Pen, Width: 1}, work, f.placement)
+	var most [2]countingSurface
+	for i := range 3800 {
+		w.addPoints(loopPoint(i))
+		if part := &most[i/1900]; i%800 > 2 { // not on the way to the next line
+			part.pixels, part.corners = max(part.pixels, work.pixels), max(part.corners, work.corners)
+		}
+	}
+	if first, second := most[0], most[1]; first.pixels > 400 || second.pixels > 400 || second.corners > first.corners*5/4 {
+		t.Errorf("the most work for a point: %+v in the first half, %+v in the second", first, second)
+	}
+}
+
+func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
+	f := newFixture(t, fyne.NewSize(1200, 800))
+	f.page.SetFitMode(pageview.FitWidth)
+	f.waitUntilIdle()
+	scale, view := pixelsPerPoint(f.placement), f.placement.VisiblePixels()
+	for _, tool := range []ink.Tool{ink.Pen, ink.Highlighter, ink.Line, ink.Arrow, ink.Rect, ink.Ellipse} {
+		s, on := ink.Stroke{Tool: tool, Width: 1}, newTileSurface(f.View)
+		w := newLiveStroke(s, on, f.placement)
+		for i := range 1000 {
+			if p := loopPoint(i); tool.IsCurved() {
+				w.addPoints(p)
+			} else if p.Pressure = 0; i%111 == 0 {
+				w.setPoints([]ink.Point{{X: 300, Y: 300}, p})
+			}
+		}
+		s.Ink, _ = ink.Pack(w.points, tool.IsCurved())
+		live, saved := image.NewRGBA(view), image.NewRGBA(view)
+		for _, tl := range on.tiles {
+			draw.Draw(live, tl.pixels.Rect, tl.pixels, tl.pixels.Rect.Min, draw.Src)
+		}
+		page := f.placement.Pixels.Read(view)
+		new(brush).draw(saved, scale, s, page)
+		inked, different := 0, 0
+		for y := page.Rect.Min.Y; y < page.Rect.Max.Y; y++ {
+			for x := page.Rect.Min.X; x < page.Rect.Max.X; x++ {
+				if saved.RGBAAt(x, y).A > 0 {
+					inked++
+				}
+				if colorDistance(blendedPixelAt(page, live, x, y), blendedPixelAt(page, saved, x, y)) > 96 {
+					different++
+				}
+			}
+		}
+		if on.remove(); inked == 0 || different > inked/200 {
+			t.Errorf("%s: %d of %d pixels differ", tool, different, inked)
+		}
+	}
+}
+
+func TestReplacedTilesAreFreed(t *testing.T) {
+	f := newFixture(t, fyne.NewSize(600, 800))
+	f.draw(pointer.KindPen, [2]float64{280, 400}, [2]float64{320, 440})
+	f.waitUntilIdle()
+	var old []*tile
+	for _, tl := range f.tiles.tiles {
+		if tl.canvasImage != nil {
+			old = append(old, tl)
+		}
+	}
+	f.page.ZoomBy(2)
+	f.runUntil("the tiles have the new scale", func() bool { return f.tiles.scale == pixelsPerPoint(f.placement) })
+	if len(old) == 0 || old[0].canvasImage.Image != nil || old[0].pixels != nil {
+		t.Errorf("one of %d replaced tiles keeps its pixels", len(old))
+	}
+}
