@@ -96,9 +96,11 @@ func run(settings settings) {
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.Start()
-	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
+	deviceOptions := device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
 		WindowSize: size.get, AllowMulticast: android.AllowMulticast, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
-		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
+		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })}
+	continueStartPage(&deviceOptions)
+	ctrl := controller.New(deviceOptions)
 	defer ctrl.Device.Close()
 
 	var inBackground atomic.Bool
@@ -108,12 +110,12 @@ func run(settings settings) {
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
 	defer osfile.RemovePrintFiles()
-	ui.Shell = app.New(app.ServicesFromController(ctrl), window, shell.Options{
+	screens := app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),
 		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		ShowProjectorView:      settings.Projector,
 		DisableRoomSelection:   settings.homeURL() != "",
-		LastScreenStore:        routeStore(),
+		Tab:                    currentTab(),
 		History:                browserHistory(func() *shell.Shell { return ui.Shell }),
 		QRCodeTarget:           settings.scannedQRCodeTarget,
 		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
@@ -124,8 +126,10 @@ func run(settings settings) {
 		DownloadURL:            filepicker.DownloadURL,
 		PickFiles:              func(_ fyne.Window, onChosen func([]admin.File)) { files.Pick(onChosen) },
 		Consoles:               newConsoles(ctrl, files),
-	}).Shell
+	})
+	ui.Shell = screens.Shell
 	defer ui.Close()
+	defer connectToTab(ctrl.Device, screens)()
 	a11y.Start(window.Canvas(), ui.AccessibleScreen)
 	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
 	defer stop()

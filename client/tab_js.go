@@ -7,10 +7,13 @@ import (
 	"syscall/js"
 	"time"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/platform/history"
+	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/shell"
 )
@@ -51,23 +54,79 @@ func hasAlreadyRunInBrowserTab() bool {
 	return was
 }
 
-// tabRouteStore saves which screen the user is on. It uses the sessionStorage of the browser tab.
-type tabRouteStore struct{}
+// startPage returns the object of start.js, which documents its functions.
+func startPage() js.Value { return js.Global().Get("phonghopStart") }
 
-func routeStore() shell.ScreenLocationStore { return tabRouteStore{} }
+// continueStartPage gives the device the identity and the sign-in of the start page.
+func continueStartPage(o *device.Options) {
+	identity := startPage().Get("device")
+	o.ID, o.Key = identity.Get("id").String(), identity.Get("key").String()
+	_ = json.Unmarshal([]byte(startPage().Call("takeSignIn").String()), &o.PageSignIn) // without it, the cookie still works
+}
 
-// Load implements shell.ScreenLocationStore.
-func (tabRouteStore) Load() (route shell.SavedScreenLocation, ok bool) {
-	ok = json.Unmarshal([]byte(readSessionStorage(routeStorageKey)), &route) == nil
+// connectToTab tells the start page whether somebody is signed in, and saves the screen when the tab is hidden.
+func connectToTab(d *device.Device, ui *app.App) (stop func()) {
+	startPage().Call("onHidden", js.FuncOf(func(js.Value, []js.Value) any {
+		go mainthread.Do(ui.SaveScreen) // it has run when this callback returns, because Go returns only once it is idle
+		return nil
+	}))
+	var last device.SignInStage
+	report := func() {
+		stage := d.Stage()
+		if last == "" && stage == device.StageSignIn && d.SignIn().RoomName == "" {
+			return // the cookie is being checked
+		}
+		if stage != last {
+			last = stage
+			startPage().Call("setSignedIn", stage == device.StageSignedIn)
+		}
+		if stage != device.StageSignedIn {
+			browserTab{}.Uncover()
+		}
+	}
+	report()
+	return d.Subscribe(report)
+}
+
+// browserTab implements shell.Tab. It keeps the location in the tab's sessionStorage.
+type browserTab struct{}
+
+func currentTab() shell.Tab { return browserTab{} }
+
+// Load implements shell.Tab.
+func (browserTab) Load() (route shell.SavedScreenLocation, ok bool) {
+	saved := startPage().Call("place").String()
+	if saved == "null" {
+		saved = readSessionStorage(routeStorageKey)
+	}
+	ok = json.Unmarshal([]byte(saved), &route) == nil
 	return route, ok
 }
 
-// Save implements shell.ScreenLocationStore.
-func (tabRouteStore) Save(route shell.SavedScreenLocation) {
+// Save implements shell.Tab.
+func (browserTab) Save(route shell.SavedScreenLocation) {
 	if data, err := json.Marshal(route); err == nil {
 		writeSessionStorage(routeStorageKey, string(data))
 	}
 }
+
+// IsCovered implements shell.Tab.
+func (browserTab) IsCovered() bool { return startPage().Call("isCovered").Bool() }
+
+// Uncover implements shell.Tab.
+func (browserTab) Uncover() { startPage().Call("uncover") }
+
+// StorePicture implements shell.Tab.
+func (browserTab) StorePicture(at fyne.Position, size fyne.Size, until time.Time) {
+	var millis int64
+	if !until.IsZero() {
+		millis = until.UnixMilli()
+	}
+	startPage().Call("requestPicture", at.X, at.Y, size.Width, size.Height, millis)
+}
+
+// DeletePicture implements shell.Tab.
+func (browserTab) DeletePicture() { startPage().Call("deletePicture") }
 
 // browserHistory connects the browser's Back and Forward buttons to the shell that ui returns once the client runs.
 func browserHistory(ui func() *shell.Shell) shell.History {

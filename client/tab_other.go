@@ -5,6 +5,7 @@ package main
 import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/shell"
 )
 
@@ -12,8 +13,12 @@ import (
 // a native client always starts afresh.
 func hasAlreadyRunInBrowserTab() bool { return false }
 
-// routeStore returns nil, because a native client always starts at the meeting list.
-func routeStore() shell.ScreenLocationStore { return nil }
+// currentTab returns nil, because a native client always starts at home.
+func currentTab() shell.Tab { return nil }
+
+func continueStartPage(*device.Options) {}
+
+func connectToTab(*device.Device, *app.App) (stop func()) { return func() {} }
 
 // reloadOnVersionMismatch does nothing in a native client. Only the web client can get a matching version from the
 // server by reloading.

@@ -26,6 +26,8 @@ type (
 		// Connected lists the people who may see the agenda item and have a device connected. The server sends this
 		// list only to the person who runs the vote.
 		Connected []poll.PersonID `json:"connected,omitempty"`
+		// Loading lists, for the same people, the other participants whose browser is still downloading the client.
+		Loading []poll.PersonID `json:"loading,omitempty"`
 		// Result is sent to whoever runs the vote after the tally, and to the item's audience after the announcement.
 		Result *poll.Result `json:"result,omitempty"`
 		Digest string       `json:"digest,omitempty"`

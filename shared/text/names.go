@@ -99,3 +99,20 @@ func splitLettersAndAccents(word string) (out [][]rune) {
 	}
 	return out
 }
+
+// NameInitials returns the first letters of the last two words of a name. Many Vietnamese people share a family name,
+// which comes first, so the last words identify a person best.
+func NameInitials(name string) string {
+	parts := strings.Fields(name)
+	if len(parts) > 2 {
+		parts = parts[len(parts)-2:]
+	}
+	out := ""
+	for _, p := range parts {
+		for _, r := range p {
+			out += string(r)
+			break
+		}
+	}
+	return strings.ToUpper(out)
+}

@@ -100,11 +100,8 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.t.Helper()
 	p := srv.personWithRole("delegate")
-	b.waitFor("the names are listed", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
-	b.saveScreenshot("plain-sign-in")
-	eval[bool](b, `(() => { document.getElementById("person").value = "`+p.ID+`"; document.getElementById("pin").value = "`+p.PIN+`"; return true })()`)
-	b.tapElement(`document.querySelector("form button")`)
-	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("li a[href^='/read/']")`) })
+	b.signInOnPages(p, p.PIN, "")
+	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("main[data-person] li a")`) })
 	b.saveScreenshot("plain-meetings")
 	for _, step := range []string{`document.querySelector("li a[href^='/read/']")`, `document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`} {
 		b.tapElement(step)
@@ -118,7 +115,7 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.assertNoConsoleErrors()
 	b.do("leave", chromedp.Navigate(srv.proxyURL+"/read"))
 	b.tapElement(`document.querySelector("form button")`)
-	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("pin")`) })
+	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("names")`) })
 }
 
 func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {

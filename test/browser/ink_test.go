@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"image"
 	"net/http"
 	"strings"
 	"testing"
@@ -219,4 +220,60 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchCancel)
 		}
 	})
+}
+
+// The browser draws a stroke until the pen lifts, and Fyne afterwards. The user must not notice that.
+func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), landscapeTablet)
+	b.addInitScript(workCounterScript)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.followPresenter(all, 1)
+	b.drawLine(point{1000, 100}, point{1010, 100}, nil) // the first stroke changes the toolbar
+	for i, tool := range []string{"reader.pen", "reader.highlighter"} {
+		const points = 240
+		top := 110 + 300*float64(1-i) // the highlighter begins outside the text, to which it would snap
+		if i > 0 {
+			b.selectButton(button(tool))
+		}
+		b.waitUntilScreenIsStable()
+		b.waitUntilIdle()
+		clean := b.screenshot()
+		eval[int](b, `resetWork()`)
+		b.write(points, top)
+		b.waitUntilScreenIsStable()
+		live, work := b.screenshot(), eval[workCounts](b, `work`)
+		b.saveScreenshot("live-" + tool)
+		b.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, b.handwritingPoint(points, top), 0)
+		b.waitFor("the browser's canvas is hidden", func() bool { return !b.isVisible("#live-strokes canvas") })
+		b.waitUntilScreenIsStable()
+		saved := b.screenshot()
+		b.saveScreenshot("saved-" + tool)
+		area := image.Rect(0, int((top-45)*b.scale), int(float64(b.width)*0.7*b.scale), int((top+90)*b.scale))
+		inked, moved := countChangedPixels(clean, saved, area, 48), countChangedPixels(live, saved, area, 112)
+		t.Logf("%s: %d of %d pixels change at the lift; %d frames of Fyne", tool, moved, inked, work.Frames)
+		if inked < 5000 || moved > inked/50 || work.Frames > 6 {
+			t.Errorf("%s: the stroke changes at the lift, or is not drawn by the browser", tool)
+		}
+	}
+	b.assertNoConsoleErrors()
+}
+
+// countChangedPixels counts the pixels in which a channel differs by more than limit.
+func countChangedPixels(a, b image.Image, area image.Rectangle, limit int) (n int) {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		for x := area.Min.X; x < area.Max.X; x++ {
+			r1, g1, b1 := colourAt(a, x, y)
+			r2, g2, b2 := colourAt(b, x, y)
+			if max(r1-r2, r2-r1, g1-g2, g2-g1, b1-b2, b2-b1) > limit {
+				n++
+			}
+		}
+	}
+	return n
 }

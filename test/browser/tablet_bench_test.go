@@ -53,13 +53,13 @@ var (
 	noMirrorFlag  = flag.Bool("no-mirror", false, "switch the accessibility mirror off, to measure its cost")
 	profileFlag   = flag.Bool("profiles", false, "save a CPU profile of each row in PHONGHOP_PICTURES; this distorts the results")
 
-	browserRows = []string{"pack", "jump", "scan", "turn", "pen", "memory", "idle", "scroll"}
+	browserRows = []string{"pack", "rest", "reload", "jump", "scan", "turn", "pen", "memory", "idle", "scroll"}
 )
 
 // separateRows returns the measurements that start their own server and browser, and measure their own reference. They
 // use the first selected device.
 func separateRows() map[string]func(tb *tabletBench, b *testing.B, binDir string) {
-	return map[string]func(*tabletBench, *testing.B, string){}
+	return map[string]func(*tabletBench, *testing.B, string){"start": measureFirstVisit, "ink": measureInk}
 }
 
 func init() {

@@ -30,8 +30,26 @@ type meter struct {
 	eventsMu   sync.Mutex
 	frameHash  uint32
 	lastChange time.Time // when the middle of the screen last changed
+	frames     []frame   // the last ones that changed it
 	requests   []documentRequest
 	pending    map[network.RequestID]bool
+}
+
+// frame is a PNG file of the screencast.
+type frame struct {
+	at   time.Time
+	file []byte
+}
+
+const maxFrames = 200
+
+// takeFrames returns the frames since the previous call, beginning with the last one of that call.
+func (m *meter) takeFrames() []frame {
+	m.eventsMu.Lock()
+	defer m.eventsMu.Unlock()
+	all := m.frames
+	m.frames = slices.Clone(all[max(len(all)-1, 0):])
+	return all
 }
 
 // documentRequest is a request for a PDF, a page image or a page's text.
@@ -65,6 +83,7 @@ func (m *meter) onMeterEvent(e any) {
 		}()
 		if hash := hashFrameMiddle(e.Data); hash != m.frameHash {
 			m.frameHash, m.lastChange = hash, time.UnixMicro(int64(float64(e.Metadata.Timestamp)*1e6))
+			m.frames = append(m.frames[max(len(m.frames)-maxFrames, 0):], frame{m.lastChange, e.Data})
 		}
 	}
 }

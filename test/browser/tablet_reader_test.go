@@ -203,6 +203,9 @@ func (r *readerBench) measureRows() {
 			}
 		}
 	}
+	if rowsFlag.has("rest") {
+		r.measureOpenMemory()
+	}
 	atEachSpeed("jump", r.measureJumps)
 	if rowsFlag.has("scan") {
 		r.showAndSettle(scannedDocument, 1)
@@ -214,6 +217,7 @@ func (r *readerBench) measureRows() {
 		atEachSpeed("pen", r.measurePen)
 	}
 	r.measureMemoryAndIdle()
+	atEachSpeed("reload", r.measureReload)
 	if r.srv != nil && rowsFlag.has("scroll") {
 		r.reloadWithContinuousLayout()
 	}

@@ -89,6 +89,7 @@ type Registry struct {
 	closedMeetingChanged chan struct{} // see ClosedMeetingChanged
 
 	searchCache searchCache
+	loading     loadingBrowsers
 	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
 
 	mu                 sync.Mutex

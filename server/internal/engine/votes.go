@@ -164,11 +164,13 @@ func (a *MeetingActor) connectedPeople(stream string) map[meeting.PersonID]bool 
 	return connected
 }
 
-// ConnectedPeople returns the sorted IDs of the people who are subscribed to a meeting. The caller checks access.
+// ConnectedPeople returns the sorted IDs of the people who are subscribed to a meeting, or whose browser is still
+// downloading the client. The caller checks access.
 func (reg *Registry) ConnectedPeople(ctx context.Context, id string) ([]string, error) {
 	var out []string
 	err := reg.queryActor(ctx, id, func(actor *MeetingActor) {
-		for who := range actor.connectedPeople(protocol.MeetingStream(id)) {
+		connected := actor.connectedPeople(protocol.MeetingStream(id))
+		for _, who := range slices.AppendSeq(reg.loadingParticipants(actor.state, connected), maps.Keys(connected)) {
 			out = append(out, string(who))
 		}
 	})
@@ -302,7 +304,8 @@ type VoteView struct {
 	// OwnBallot is the person's ballot in a non-secret vote, or nil.
 	OwnBallot *poll.Ballot
 	// ConnectedPeople lists, sorted, the people connected to the item. It is set only if CanManage is true.
-	ConnectedPeople []meeting.PersonID
+	// LoadingPeople lists the other participants whose browser is still downloading the client.
+	ConnectedPeople, LoadingPeople []meeting.PersonID
 	// Result is nil until the person may see the result.
 	Result *poll.Result
 	Digest string
@@ -315,7 +318,8 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
-			view.ConnectedPeople = slices.Sorted(maps.Keys(actor.connectedPeople(protocol.ItemStream(id, item))))
+			connected := actor.connectedPeople(protocol.ItemStream(id, item))
+			view.ConnectedPeople, view.LoadingPeople = slices.Sorted(maps.Keys(connected)), reg.loadingParticipants(actor.state, connected)
 		}
 	})
 	if err != nil {

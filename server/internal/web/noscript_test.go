@@ -99,14 +99,14 @@ func TestReadingWithoutScripts(t *testing.T) {
 	b := newNoScriptBrowser(t, r)
 
 	status, page := b.open("/read")
-	if status != http.StatusOK || !strings.Contains(page, `action="/read/sign-in"`) || !strings.Contains(page, `value="delegate"`) {
+	if status != http.StatusOK || !strings.Contains(page, `href="/read/sign-in?person=delegate"`) {
 		t.Fatalf("sign-in page: %d %s", status, page)
 	}
-	if strings.Contains(page, `value="`+servertest.Screen+`"`) {
+	if strings.Contains(page, `?person=`+servertest.Screen+`"`) {
 		t.Error("sign-in page lists the projector")
 	}
 	if status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.baseURL); status != http.StatusUnauthorized ||
-		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `value="delegate" selected`) {
+		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `name="person" value="delegate"`) {
 		t.Errorf("a wrong PIN: %d %s", status, page)
 	}
 

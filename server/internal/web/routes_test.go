@@ -60,6 +60,7 @@ var routeCases = []routeCase{
 	route("GET /join", "H6", allowEveryone),
 	route("GET /help", "H6", allowEveryone),
 	route("GET /read", "H6", allowEveryone),
+	route("GET /read/sign-in", "H6 G31", allowEveryone),
 	route("POST /read/sign-in", "G4", denyAsUnknownName).withBody("no form"),
 	route("POST /read/sign-out", "H6", allowEveryone),
 	route("GET /read/{meeting}", "H6 A1 A2", htmlPageAccessRule(allowParticipants)),

@@ -25,14 +25,15 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <link rel="manifest" href="{{.Assets.Manifest}}"><link rel="icon" type="image/svg+xml" href="{{.Assets.Icon "icon.svg"}}"><link rel="apple-touch-icon" href="{{.Assets.Icon "icon-touch.png"}}">
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
 <link rel="stylesheet" href="{{.Assets.Style}}">
-<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "mirror.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
+<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "mirror.js"}}"></script><script defer src="{{.Assets.Script "start.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
 </head><body {{with .Assets.Program}}data-program="{{.URL}}" data-hash="{{.Hash}}" data-bytes="{{.Bytes}}" data-wire="{{.CompressedBytes}}"{{end}}
  {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
  data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
- data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
+ data-offline="{{.T "browser.offline"}}" data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
+<div id="live-strokes"></div><div id="start" hidden></div>
 <main id="boot"><img src="{{.Assets.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
 <progress id="boot-progress" max="1" value="0" aria-label="{{.T "browser.loading"}}"></progress><p id="boot-text" role="status">{{.T "browser.loading"}}</p>
 <noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "noscript.title"}}</a></p></noscript></main>
@@ -85,18 +86,18 @@ var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|
 //
 // The policy lists the WebSocket host explicitly, because in older Safari versions
 // 'self' does not cover WebSocket URLs.
-func contentSecurityPolicy(host string) string {
+func contentSecurityPolicy(host, styleSource string) string {
 	socket := ""
 	if safeHostPattern.MatchString(host) {
 		socket = " wss://" + host
 	}
-	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' blob: data:; font-src 'self'; " +
+	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' " + styleSource + "; img-src 'self' blob: data:; font-src 'self'; " +
 		"connect-src 'self'" + socket + " " + protocol.SignServiceOrigin + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
 // Page serves the start page with the given translated texts. Browsers must revalidate the cached page on each visit,
-// so they load the new client after a server upgrade.
-func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string) {
+// so they load the new client after a server upgrade. styleSource allows the inline CSS of the HTML pages that start.js shows.
+func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string, styleSource string) {
 	var out bytes.Buffer
 	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {
 		http.Error(w, "cannot render the page", http.StatusInternalServerError)
@@ -105,7 +106,7 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 	sum := sha256.Sum256(out.Bytes())
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Content-Security-Policy", contentSecurityPolicy(r.Host))
+	h.Set("Content-Security-Policy", contentSecurityPolicy(r.Host, styleSource))
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")

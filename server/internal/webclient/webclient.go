@@ -146,7 +146,7 @@ func (c *Client) addCompressedFile(files fs.FS, name string, info *fileInfo) (f 
 
 // loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
 func (c *Client) loadPageAssets() error {
-	for _, name := range []string{"boot.js", "mirror.js", "graphics.js", "pdf-worker.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
+	for _, name := range []string{"boot.js", "start.js", "mirror.js", "graphics.js", "pdf-worker.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
 		data, err := fs.ReadFile(pageFS, path.Join("page", name))
 		if err != nil {
 			return err

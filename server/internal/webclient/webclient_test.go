@@ -64,7 +64,7 @@ func get(c *Client, address string, header map[string]string) *httptest.Response
 			w.WriteHeader(http.StatusNotFound)
 		}
 	} else {
-		c.Page(w, r, `Phòng "1" <b>`, map[string]string{"language.code": "vi", "browser.loading": "Đang tải"})
+		c.Page(w, r, `Phòng "1" <b>`, map[string]string{"language.code": "vi", "browser.loading": "Đang tải"}, "'sha256-x'")
 	}
 	return w
 }
@@ -187,14 +187,14 @@ func TestContentSecurityPolicyAcceptsOnlySafeHosts(t *testing.T) {
 		"phonghop.local": true, "192.168.1.10:8443": true, "[fe80::1]:8443": true,
 		"": false, "a;script-src *": false, "a b": false, "a:123456": false, "*": false, "a,b": false,
 	} {
-		if got := strings.Contains(strings.Replace(contentSecurityPolicy(host), " wss://127.0.0.1:8987;", ";", 1), "wss://"); got != wantInPolicy {
+		if got := strings.Contains(strings.Replace(contentSecurityPolicy(host, ""), " wss://127.0.0.1:8987;", ";", 1), "wss://"); got != wantInPolicy {
 			t.Errorf("%q in the policy: %v", host, got)
 		}
 	}
 }
 
 func TestContentSecurityPolicyAllowsSignService(t *testing.T) {
-	if policy := contentSecurityPolicy("phonghop.local"); !strings.Contains(policy, "connect-src 'self' wss://phonghop.local wss://127.0.0.1:8987;") {
+	if policy := contentSecurityPolicy("phonghop.local", ""); !strings.Contains(policy, "connect-src 'self' wss://phonghop.local wss://127.0.0.1:8987;") {
 		t.Error(policy)
 	}
 }

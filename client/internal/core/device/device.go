@@ -17,6 +17,7 @@ import (
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
+	"phonghop/shared/text"
 )
 
 // SignInStage is the device's progress from choosing a room to being signed in.
@@ -58,6 +59,11 @@ type Options struct {
 	// SharedDevice is true if several people use this device. The value is used when the device finds that a user is
 	// already signed in to the room at HomeURL.
 	SharedDevice bool
+	// ID and Key identify a browser, whose start page needs them before the client runs. If they are not valid IDs, the
+	// device keeps its own in the cache.
+	ID, Key string
+	// PageSignIn is the sign-in that the browser's start page has made, if any.
+	PageSignIn PageSignIn
 	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
 	// rooms in process.
 	OpenRoomPage func(baseURL, meetingID string, shared bool)
@@ -131,6 +137,7 @@ type Device struct {
 	knownRooms       []knownRoom
 	roomStatus       map[string]RoomStatus // status of the known rooms, by address
 	signIn           signInState
+	pageSignIn       PageSignIn // until a login starts
 	login            *Login
 	switchingRooms   bool
 	view             session.View
@@ -167,7 +174,10 @@ func New(opt Options) *Device {
 	}
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceCache = d.store.Area()
-	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName), loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
+	if d.id, d.secretKey = opt.ID, opt.Key; !text.ValidID(d.id) || !text.ValidID(d.secretKey) {
+		d.id, d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName), loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
+	}
+	d.pageSignIn, d.opt.PageSignIn = opt.PageSignIn, PageSignIn{}
 	d.outboxName = instanceOutboxName()
 	d.knownRooms = loadKnownRooms(d.deviceCache)
 	return d

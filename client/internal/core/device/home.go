@@ -3,8 +3,10 @@ package device
 import (
 	"context"
 	"slices"
+	"time"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )
@@ -12,6 +14,19 @@ import (
 // In a browser the only room is the server that served the page, and the sign-in is an HttpOnly cookie. The device
 // remembers that the cookie exists, so a reloaded page is signed in immediately, even offline. The server's first
 // response shows whether the sign-in is still valid.
+
+// PageSignIn is a sign-in that the browser's start page made with the device's ID and key, while it was downloading the
+// client. The device continues that session as if it had made the sign-in.
+type PageSignIn struct {
+	// Person is "" unless the server has accepted the sign-in.
+	Person meeting.PersonID `json:"person"`
+	// Shared is the user's answer about the device. It also applies if the server's response was lost.
+	Shared bool      `json:"shared"`
+	At     time.Time `json:"at"`
+	// PIN lets the idle lock be lifted offline. It is "" if the page was reloaded after the sign-in.
+	PIN       string              `json:"pin"`
+	PINResets []protocol.PINReset `json:"pin_resets"`
+}
 
 // enterHomeRoomOrStartSignIn enters the room that served the web page if the user is still signed in. Otherwise it
 // starts the sign-in.
@@ -24,8 +39,8 @@ func (d *Device) enterHomeRoomOrStartSignIn() {
 	if i >= 0 {
 		room = d.knownRooms[i]
 	}
+	ok := i >= 0 && d.pageSignIn.Person == ""
 	d.mu.Unlock()
-	ok := i >= 0
 	if ok && room.SharedDevice {
 		room.cacheKey, ok = d.cacheKeyOfTab(room)
 	}
@@ -41,8 +56,9 @@ func (d *Device) enterHomeRoomOrStartSignIn() {
 func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
+	page := d.pageSignIn
 	d.mu.Unlock()
-	if room.SignOutPending {
+	if room.SignOutPending && page.Person == "" {
 		if err := server.Send(ctx, protocol.SignOut.At().Call, nil); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
 			return false // the next sign-in will replace the old one
 		}
@@ -51,18 +67,47 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 		return false
 	}
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
-	if err != nil {
+	if err != nil || room.SignOutPending && me.ID != page.Person {
 		return false
 	}
 	if me.ID != room.LastUser.ID {
-		room = knownRoom{SharedDevice: d.opt.SharedDevice}
+		room = knownRoom{SharedDevice: d.opt.SharedDevice || page.Shared}
 	}
 	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me
+	if me.ID == page.Person {
+		room.SharedDevice = page.Shared
+		d.rememberUsage(room)
+		d.continuePageSignIn(page, info.Profile.Policy().IdleLock > 0)
+	}
 	if room.SharedDevice {
 		room.cacheKey = d.fetchCacheKey(ctx, server)
 	}
 	d.startLogin(room, server)
 	return true
+}
+
+func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
+	lock := &idleLock{LastInput: page.At}
+	if hasIdleLock && page.PIN != "" {
+		lock.PIN = lock.Method.verifierOf(page.PIN)
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.signIn.idleLock, d.pinResets = lock, page.PINResets
+}
+
+// MayStorePicture reports whether a picture of the screen may be kept outside the cache, which encrypts nothing on a personal
+// device. until is the earliest time at which the idle lock can hide the screen, or zero if it never does.
+func (d *Device) MayStorePicture() (until time.Time, ok bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.login == nil || d.login.room.SharedDevice || d.login.idle.Locked {
+		return until, false
+	}
+	if limit := d.view.Roster.Profile.Policy().ShortIdleLock; limit > 0 {
+		until = d.login.idle.LastInput.Add(limit)
+	}
+	return until, true
 }
 
 // clearSignIn records that nobody is signed in to the room.

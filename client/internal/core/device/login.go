@@ -55,7 +55,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		}
 	}
 	d.signIn.cancelPendingRequest()
-	d.signIn = signInState{}
+	d.signIn, d.pageSignIn = signInState{}, PageSignIn{}
 	d.rememberRoom(room)
 	d.login = login
 	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.

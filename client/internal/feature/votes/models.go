@@ -150,8 +150,10 @@ type VoterRow struct {
 	Position string
 	// Connected means that the person has a connected device. It is valid only if ConnectionKnown is set.
 	Connected, ConnectionKnown bool
-	Absent                     bool
-	Voted                      bool
+	// IsLoading means that the person is not connected, and that their browser is still downloading the client.
+	IsLoading bool
+	Absent    bool
+	Voted     bool
 }
 
 // VoteRow describes one vote for the users who prepare or run votes, such as the chair and the secretaries.

@@ -4,6 +4,8 @@
 package app
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
@@ -15,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/libraryscreen"
 	"phonghop/client/internal/ui/minutesscreen"
@@ -75,11 +78,17 @@ type App struct {
 	routeLoaded         bool
 	isAgendaRestored    bool // restoreRoute has already opened the agenda
 	savedRoute          shell.SavedScreenLocation
+
+	isResuming       bool // until finishResuming has uncovered the window
+	resumeTimer      *time.Timer
+	restoredViewport pageview.ViewportState
+	picturedHash     string // of the document in the tab's stored picture, or ""
 }
 
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
 func New(services Services, window fyne.Window, options shell.Options) *App {
 	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
+	a.isResuming = options.Tab != nil
 	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
 	a.connectConsoleCallbacks()
@@ -184,7 +193,9 @@ func (a *App) AfterDraw() {
 		a.Tasks.NotifyUpdates()
 	}
 	a.Covers.Update()
+	a.finishResuming()
 	a.saveRoute()
+	a.deleteOutdatedPicture()
 }
 
 // OpenHelp opens the help on top of any screen except the projector view.

@@ -10,13 +10,13 @@ import (
 // saveRoute saves the user's current location in the app (the route), if it has changed. The next run of the app
 // restores that location.
 func (a *App) saveRoute() {
-	if a.Shell.Options.LastScreenStore == nil || a.routeToRestore != nil || a.pendingAddress != "" {
+	if a.Shell.Options.Tab == nil || a.isResuming || a.routeToRestore != nil || a.pendingAddress != "" {
 		return
 	}
 	now := a.currentRoute()
 	if now != a.savedRoute {
 		a.savedRoute = now
-		a.Shell.Options.LastScreenStore.Save(now)
+		a.Shell.Options.Tab.Save(now)
 	}
 }
 
@@ -26,7 +26,7 @@ func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 	route.Person = a.agenda.CurrentUser().ID
 	for _, v := range a.Shell.Views() {
 		if v, ok := v.(*readerscreen.Page); ok && !a.Consultations.IsConsultation(v.MeetingID()) { // a poll has no agenda
-			route.Meeting = v.MeetingID()
+			route.Meeting, route.Viewport = v.MeetingID(), v.PageView().Viewport()
 			if own := v.OwnPosition(); !own.IsZero() {
 				route.IsReadingIndependently, route.Position = true, own
 			}
@@ -40,12 +40,12 @@ func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 
 // loadRoute reads the route saved by the previous run, once.
 func (a *App) loadRoute() {
-	if a.Shell.Options.LastScreenStore == nil || a.routeLoaded {
+	if a.Shell.Options.Tab == nil || a.routeLoaded {
 		return
 	}
 	a.routeLoaded = true
 	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
-	switch at, ok := a.Shell.Options.LastScreenStore.Load(); {
+	switch at, ok := a.Shell.Options.Tab.Load(); {
 	case !ok || !isHome || at.Person != a.agenda.CurrentUser().ID || a.pendingAddress != "":
 	case at.Address != "":
 		a.openAddress(at.Address)

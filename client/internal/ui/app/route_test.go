@@ -2,12 +2,14 @@ package app
 
 import (
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -21,7 +23,15 @@ func appUnderTest(s *screentest.Harness) *App { return screentest.ScreensOf[*App
 type fakeRouteStore struct {
 	route     shell.SavedScreenLocation
 	saveCount int
+
+	isCovered, hasPicture bool
 }
+
+func (s *fakeRouteStore) IsCovered() bool { return s.isCovered }
+func (s *fakeRouteStore) Uncover()        { s.isCovered = false }
+func (s *fakeRouteStore) DeletePicture()  { s.hasPicture = false }
+
+func (s *fakeRouteStore) StorePicture(fyne.Position, fyne.Size, time.Time) { s.hasPicture = true }
 
 func (s *fakeRouteStore) Load() (shell.SavedScreenLocation, bool) { return s.route, s.saveCount > 0 }
 
@@ -29,9 +39,9 @@ func (s *fakeRouteStore) Save(route shell.SavedScreenLocation) {
 	s.route, s.saveCount = route, s.saveCount+1
 }
 
-func withRouteStore(s shell.ScreenLocationStore) shell.Options {
+func withRouteStore(s shell.Tab) shell.Options {
 	o := screentest.VietnameseOptions(1)
-	o.LastScreenStore = s
+	o.Tab = s
 	return o
 }
 
@@ -50,7 +60,7 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
-	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1"}); at.route != want {
+	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", Viewport: at.route.Viewport}); at.route != want {
 		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
 	f.ReaderView.IsFollowingPresenter = false
@@ -127,5 +137,33 @@ func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
 		if after.Update(); appUnderTest(after).Address() != address {
 			t.Errorf("%s is reopened as %q", address, appUnderTest(after).Address())
 		}
+	}
+}
+
+func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
+	for name, change := range map[string]func(*screentest.Fake, *screentest.Harness){
+		"restricted item": func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.ItemRow.Restricted = true },
+		"confidential":    func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.Document.Handling.Watermark = true },
+		"erased":          func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.DocumentHash = "" },
+		"dialog":          func(_ *screentest.Fake, s *screentest.Harness) { s.Confirm(widget.Confirmation{Title: "?"}, func() {}) },
+		"another screen":  func(_ *screentest.Fake, s *screentest.Harness) { s.Pop() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, tab := fakeWithoutAutoOpen(), &fakeRouteStore{}
+			s := screentest.New(t, f, withRouteStore(tab), fyne.NewSize(800, 1200))
+			s.OpenReader("m1")
+			for view := s.TopView().(*readerscreen.Page).PageView(); view.IsLoading() && s.RunOneQueuedFunc(time.Minute); {
+			}
+			if appUnderTest(s).SaveScreen(); !tab.hasPicture {
+				t.Fatal("no picture is stored")
+			}
+			change(f, s)
+			if s.Update(); tab.hasPicture {
+				t.Error("the picture is kept")
+			}
+			if appUnderTest(s).SaveScreen(); tab.hasPicture {
+				t.Error("a new picture is stored")
+			}
+		})
 	}
 }

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"time"
+
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
@@ -66,6 +68,7 @@ type Services struct {
 type DeviceService interface {
 	OpenMeeting(meetingID string)
 	CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool)
+	MayStorePicture() (until time.Time, ok bool)
 }
 
 // AgendaService is the part of agenda.Service that navigation uses.

@@ -48,23 +48,6 @@ func JoinWithDots(parts ...string) string {
 	return strings.Join(full, " · ")
 }
 
-// NameInitials returns the first letters of the last two words of a name. Many Vietnamese people share a family name,
-// which comes first, so the last words identify a person best.
-func NameInitials(name string) string {
-	parts := strings.Fields(name)
-	if len(parts) > 2 {
-		parts = parts[len(parts)-2:]
-	}
-	out := ""
-	for _, p := range parts {
-		for _, r := range p {
-			out += string(r)
-			break
-		}
-	}
-	return strings.ToUpper(out)
-}
-
 // Truncate shortens text to at most limit runes, ending with an ellipsis. It cuts at a word boundary where possible.
 func Truncate(text string, limit int) string {
 	letters := []rune(text)

@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
 )
 
 // notesPageSize is how many notes are listed initially, and how many the "show more" button adds.
@@ -112,7 +113,7 @@ func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	if r.Edited {
 		edited = i18n.T("notes.mended")
 	}
-	mark := widget.Badge{Text: display.NameInitials(r.Speaker)}
+	mark := widget.Badge{Text: text.NameInitials(r.Speaker)}
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}

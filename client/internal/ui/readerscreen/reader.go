@@ -470,6 +470,9 @@ func (r *Page) sendViewportIfMoved() {
 // MeetingID returns the meeting whose documents the reader shows.
 func (r *Page) MeetingID() string { return r.meetingID }
 
+// ShowsOnlyPage reports whether a page of a meeting's document fills the area between the bars.
+func (r *Page) ShowsOnlyPage() bool { return r.cachedToolbars.surroundOnlyPage && !r.isIndependent() }
+
 // OwnPosition returns the page that the user reads independently of the presenter. It is zero while the user follows
 // the presenter.
 func (r *Page) OwnPosition() agenda.Position {

@@ -1,6 +1,10 @@
 package screentest
 
-import "phonghop/client/internal/core/device"
+import (
+	"time"
+
+	"phonghop/client/internal/core/device"
+)
 
 func (f *Fake) SignInWithName(name, pin string, sharedDevice bool) {
 	f.record("sign in by name %s %s %t", name, pin, sharedDevice)
@@ -17,3 +21,6 @@ func (f *Fake) IdleLock() device.LockView {
 }
 
 func (f *Fake) Unlock(pin string) { f.record("unlock %s", pin) }
+
+// MayStorePicture answers as a personal device without an idle lock.
+func (f *Fake) MayStorePicture() (time.Time, bool) { return time.Time{}, true }

@@ -38,6 +38,9 @@ func (s *Shell) HasUnsentBallot() bool {
 	return s.ballotOverlay != nil && s.ballotOverlay.HasUnsentInput()
 }
 
+// IsBallotShown reports whether a vote covers the screen or a part of it.
+func (s *Shell) IsBallotShown() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsShown() }
+
 func (s *Shell) isBallotOpen() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsModal() }
 
 func (s *Shell) refreshBallot() {

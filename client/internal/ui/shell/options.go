@@ -2,6 +2,7 @@ package shell
 
 import (
 	"io"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -9,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -23,9 +25,8 @@ type Options struct {
 	ShowProjectorView bool
 	// DisableRoomSelection disables room selection, as in a browser.
 	DisableRoomSelection bool
-	// LastScreenStore saves which screen the user is on, so that the app can return there after a restart. If Routes
-	// is nil, the app always starts at the meeting list.
-	LastScreenStore ScreenLocationStore
+	// Tab is the browser tab. If it is nil, the app always starts at home.
+	Tab Tab
 	// History is the browser's session history, or nil.
 	History History
 	// QRCodeTarget is the content of the QR code that opened the app, if any.
@@ -146,14 +147,21 @@ type SavedScreenLocation struct {
 	// IsReadingIndependently is true if the user reads the page at Position instead of following the presenter.
 	IsReadingIndependently bool            `json:"is_reading_independently,omitempty"`
 	Position               agenda.Position `json:"position,omitzero"`
+	// Viewport is the zoom and scroll position of the reader.
+	Viewport pageview.ViewportState `json:"viewport,omitzero"`
 }
 
-// ScreenLocationStore persists the user's location for a window that may be restarted at any time, such as a browser
-// tab.
-type ScreenLocationStore interface {
-	// Load returns the route saved by the previous run, and false if there is none.
+// Tab is a browser tab, which may be reloaded or discarded at any time.
+type Tab interface {
+	// Load returns the location that the previous run has saved or the start page shows, and false if there is none.
 	Load() (SavedScreenLocation, bool)
 	Save(s SavedScreenLocation)
+	// IsCovered reports whether an HTML page or the stored picture still hides the window. Uncover ends that.
+	IsCovered() bool
+	Uncover()
+	// StorePicture stores a part of the next frame, to cover the next run. It is not shown after until, unless that is zero.
+	StorePicture(at fyne.Position, size fyne.Size, until time.Time)
+	DeletePicture()
 }
 
 // History connects the screens to the browser's Back button and address bar.

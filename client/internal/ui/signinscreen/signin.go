@@ -9,7 +9,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -254,7 +253,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			hidden++
 			continue
 		}
-		mark := widget.Badge{Text: display.NameInitials(p.Name)}
+		mark := widget.Badge{Text: text.NameInitials(p.Name)}
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}

@@ -39,11 +39,7 @@ func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (ou
 	}
 	token, session := caller.Token, caller.Session
 	if r.Header.Get(httpx.CookieRequestHeader) != "" {
-		expires := session.ExpiresAt
-		if body.Device.Shared {
-			expires = time.Time{} // expires when the browser closes
-		}
-		httpx.SetSessionCookie(r.Writer, r.Request, token, expires)
+		httpx.SetCookieOfSession(r.Writer, r.Request, caller)
 		token = "" // keep the token away from scripts
 	}
 	return protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets, RecoveryCodes: caller.RecoveryCodes}, nil

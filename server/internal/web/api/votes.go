@@ -56,7 +56,7 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 	v := view.Voting
 	out = protocol.VoteView{
 		State: string(v.State), MayVote: view.WhyMayNotVote == "" && v.State == meeting.AcceptingBallots,
-		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Result: view.Result, Digest: view.Digest,
+		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Loading: view.LoadingPeople, Result: view.Result, Digest: view.Digest,
 	}
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()

@@ -137,6 +137,15 @@ func SetSessionCookie(w http.ResponseWriter, r *http.Request, value string, expi
 	})
 }
 
+// SetCookieOfSession stores a new session in the cookie. On a shared device, the cookie ends when the browser closes.
+func SetCookieOfSession(w http.ResponseWriter, r *http.Request, caller Caller) {
+	expires := caller.Session.ExpiresAt
+	if caller.Session.Device.Shared {
+		expires = time.Time{}
+	}
+	SetSessionCookie(w, r, caller.Token, expires)
+}
+
 // LogSignOut records a sign-out in the sign-in log. A failure does not undo the sign-out.
 func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 	if caller.Person.ID == "" {

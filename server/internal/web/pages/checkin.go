@@ -16,27 +16,33 @@ import (
 // checkInPrompt asks a reader who is not checked in to do so. These pages have no ballot, so a secretary enters the
 // reader's vote, which needs their presence.
 type checkInPrompt struct {
+	Meeting string
 	Sitting int // number of the sitting in progress, or 0 for no prompt
-	// BlocksVote is true if the reader could vote now after checking in. MayVote is true if they can, and have not.
-	BlocksVote, MayVote bool
+	// Vote is the question on which the reader can vote now and has not. BlocksVote is true if they must check in first.
+	Vote       string
+	BlocksVote bool
 	// NeedsSecretary is true if the reader cannot check in because of a secretary's entry.
 	NeedsSecretary bool
 }
 
-const checkInForm = `{{if .CheckIn.BlocksVote}}<p class="wrong" role="alert">{{.T "vote.obstacle.not_checked_in"}}</p>{{end}}
-{{if .CheckIn.MayVote}}<p class="open">{{.T "noscript.vote_open"}}</p>{{end}}
-{{if .CheckIn.NeedsSecretary}}<p>{{.T "refusal.marked_away"}}</p>
-{{else if .CheckIn.Sitting}}<form method="post" action="/read/{{.ID}}/check-in?sitting={{.CheckIn.Sitting}}">
-<button>{{.T "vote.obstacle.check_in"}}</button></form>{{end}}`
+// notices shows the warning about plain HTTP, and the CheckIn of the page's data.
+const notices = `<div class="notices">{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}{{with .CheckIn}}
+{{if .Vote}}<p class="open" role="alert">{{$.T "noscript.vote"}}: {{.Vote}}<small>{{if .BlocksVote}}{{$.T "vote.obstacle.not_checked_in"}}
+{{else if $.IsStart}}{{$.T "browser.vote_waits"}}{{else}}{{$.T "noscript.vote_open"}}{{end}}</small></p>{{end}}
+{{if .NeedsSecretary}}<p class="open">{{$.T "refusal.marked_away"}}</p>
+{{else if .Sitting}}<form method="post" action="/read/{{.Meeting}}/check-in?sitting={{.Sitting}}"><button>{{$.T "attendance.i_am_here"}}</button></form>{{end}}
+{{end}}</div>`
 
-func (h *Handler) checkInPromptFor(s meeting.State, who meeting.PersonID) (out checkInPrompt) {
+func (h *Handler) checkInPromptFor(id string, s meeting.State, who meeting.PersonID) (out checkInPrompt) {
+	out.Meeting = id
 	if (s.Phase == meeting.Open || s.Phase == meeting.Paused) && s.MayCheckIn(who, h.Now()) && !s.IsPresent(who) {
 		out.Sitting = len(s.Sittings)
 		out.NeedsSecretary = s.Attendance.IsMarkedAwayByOther(who) && !s.People[who].HasRole(meeting.Secretary)
 	}
 	if v, isOpen := s.Contents[s.Current].ActiveVote(); isOpen && !v.Voted.Has(who) {
-		why := s.WhyMayNotVote(who, s.Current, v)
-		out.BlocksVote, out.MayVote = why == meeting.NotPresent, why == ""
+		if why := s.WhyMayNotVote(who, s.Current, v); why == "" || why == meeting.NotPresent {
+			out.Vote, out.BlocksVote = v.Plan.Question, why != ""
+		}
 	}
 	return out
 }

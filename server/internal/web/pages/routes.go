@@ -66,6 +66,8 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Finish an OpenID Connect sign-in and show its code", Public: true, Produces: "html"})
 	r.HandleHTTP("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList),
 		httpx.Route{Summary: "List meetings without scripts", Public: true, Produces: "html"})
+	r.HandleHTTP("GET /read/sign-in{?q,person,password,then}", h.showSignIn,
+		httpx.Route{Summary: "Show the names, or ask one person for the PIN", Public: true, Produces: "html"})
 	r.HandleHTTP("POST /read/sign-in", h.noScriptSignIn,
 		httpx.Route{Summary: "Sign in without scripts", Public: true, Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
 	r.HandleHTTP("POST /read/sign-out", h.noScriptSignOut,

@@ -4,6 +4,7 @@
   var config = document.body.dataset;
   var boot = document.getElementById("boot");
   var bar = document.getElementById("boot-progress");
+  var start = window.phonghopStart;
   var text = document.getElementById("boot-text");
   var lastProgramKey = "phonghop-program"; // localStorage key of the program URL that was last started
   var storedProgramKey = "phonghop-stored-program"; // localStorage key of the URL of the program in IndexedDB
@@ -35,6 +36,7 @@
     showStatus(message);
     failed = true;
     bar.hidden = true;
+    start.close();
     boot.classList.remove("gone");
     boot.setAttribute("role", "alert");
     if (offerReload) addAction("boot-again", "button", config.again, function (b) { b.addEventListener("click", function () { location.reload(); }); });
@@ -226,13 +228,14 @@
       if (!document.querySelector("body > canvas")) return;
       mark("canvas");
       observer.disconnect();
-      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(hideBootScreen, 120); }); });
+      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(start.whenUncovered, 120, hideBootScreen); }); });
     });
     observer.observe(document.body, { childList: true });
   }
 
   function hideBootScreen() {
     if (failed) return; // the client crashed after its first frame
+    start.close();
     boot.classList.add("gone");
     mark("shown");
     registerWorker(0);
@@ -323,15 +326,30 @@
     } catch (e) { /* the program detects missing WebGL itself */ }
   }
 
-  function start() {
+  // loadProgram resolves to the instantiated program. On a first visit the HTML pages come first, and have the link to themselves
+  // for a moment. Otherwise they appear only if the program is late, because the browser has deleted its copy.
+  function loadProgram(imports) {
+    var isFirstVisit = lastProgramURL() !== config.program, hasLastPage = start.showLastPage();
+    var late = setTimeout(start.showPages, hasLastPage ? 8000 : 3000);
+    var ready = isFirstVisit ? Promise.race([start.showPages(), waitOrOnline(1500)]) : Promise.resolve();
+    return ready.then(function () { return loadWithRetry(imports, 0); }).then(function (result) {
+      clearTimeout(late);
+      mark("loaded");
+      bar.removeAttribute("value");
+      showStatus(config.starting);
+      return start.whenReady().then(function () { return result; });
+    });
+  }
+
+  function run() {
     if (typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
     mark("boot");
     chooseProgram();
     patchIndexedDB();
-    var go = new Go(), loading = loadWithRetry(go.importObject, 0); // downloads while WebGL is checked
+    var go = new Go(), loading = loadProgram(go.importObject); // downloads while WebGL is checked
     var checked = false, running = false;
     // checkWebGL shows an error if WebGL is missing. It does not delay a program that is already loaded: if that exits, the
-  // check runs afterwards to explain why.
+    // check runs afterwards to explain why.
     function checkWebGL() {
       if (checked || failed || running) return;
       checked = true;
@@ -342,7 +360,6 @@
     }
     warmUpWebGL(checkWebGL);
     loading.then(function (result) {
-      mark("loaded");
       if (!window.WebGLRenderingContext) checkWebGL();
       if (failed) return;
       hideWhenDrawn();
@@ -409,10 +426,21 @@
     };
   };
 
+  // phonghopFillArea replaces a rectangle of a 2D canvas with a filled SVG path. Package inkview calls it for each point of a stroke.
+  window.phonghopFillArea = function (context, x, y, width, height, path) {
+    context.save();
+    context.beginPath();
+    context.rect(x, y, width, height);
+    context.clip();
+    context.clearRect(x, y, width, height);
+    context.fill(new Path2D(path));
+    context.restore();
+  };
+
   // Disable the browser's own gestures and context menu, which would interfere with the client.
   ["gesturestart", "gesturechange", "dblclick", "dragstart", "selectstart", "contextmenu"].forEach(function (name) {
-    document.addEventListener(name, function (e) { if (e.target.id !== "keyboard" && e.target.id !== "keyboard-lines") e.preventDefault(); }, { passive: false });
+    document.addEventListener(name, function (e) { if (!/^(keyboard|keyboard-lines|start)$/.test(e.target.id)) e.preventDefault(); }, { passive: false });
   });
   polyfillClipboard();
-  start();
+  run();
 })();

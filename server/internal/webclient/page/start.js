@@ -1,0 +1,327 @@
+// Covers the time until the client runs: with the server's HTML pages on a first visit, and with a picture of the last page after
+// a reload. See "The start" in docs/dev/browser-client.md. boot.js and client/tab_js.go call window.phonghopStart.
+"use strict";
+(function () {
+  var config = document.body.dataset, host = document.getElementById("start"), query = new URLSearchParams(location.search);
+  var pollMillis = 1500, requestTimeoutMillis = 20000;
+  var maxCoverMillis = 15000; // from the client's first frame
+  // Keys in localStorage.
+  var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
+
+  var root = null; // the shadow root, once the pages are requested
+  var shown = { url: "", etag: "", data: {} }; // data holds the data attributes of the page's main element
+  var sheet = null; // the image of the document page
+  var request = null, pollTimer = 0; // request is the AbortController of the running request
+  var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false;
+  var pin = ""; // for the client's idle lock; never stored
+  var onReady = null, isHandedOver = false, givesPlace = false;
+  var onUncovered = null, isUncovered = false;
+  var lastPage = null, pictureRequest = null;
+
+  function read(key) {
+    try { return JSON.parse(localStorage.getItem(key)); } catch (e) { return null; }
+  }
+
+  function write(key, value) {
+    try {
+      localStorage.removeItem(key); // first, so that a full storage keeps no old value
+      if (value) localStorage.setItem(key, JSON.stringify(value));
+    } catch (e) { /* storage is unavailable or full */ }
+  }
+
+  function randomID() {
+    return Array.from(crypto.getRandomValues(new Uint8Array(16)), function (b) { return (256 + b).toString(16).slice(1); }).join("");
+  }
+
+  var device = read(deviceKey) || { id: randomID(), key: randomID() }, signIn = read(signInKey);
+  write(deviceKey, device);
+
+  // showPages shows the HTML pages, and resolves when the first one has arrived or failed.
+  function showPages() {
+    if (root || isClosed || isHandedOver || query.has("projector") || query.has("desk") || !host.attachShadow || !window.AbortController) return Promise.resolve();
+    root = host.attachShadow({ mode: "open" });
+    root.addEventListener("click", onClick);
+    root.addEventListener("submit", onSubmit);
+    root.addEventListener("input", function (e) { if (e.target.type === "search") open(formURL(e.target.form)); });
+    ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, function () { isTouched = true; }, { passive: true }); });
+    // The cookie outlives a lock, and a sign-out without a network.
+    shown.url = (read(signedOutKey) ? "/read/sign-in" : "/read") + (query.has("person") ? "?person=" + encodeURIComponent(query.get("person")) : "");
+    return load(shown.url, "poll");
+  }
+
+  function formURL(form) {
+    return form.getAttribute("action") + "?" + new URLSearchParams(new FormData(form));
+  }
+
+  function onClick(e) {
+    var link = e.target.closest("a");
+    if (!link) return;
+    e.preventDefault();
+    if (link.pathname !== "/") {
+      hasNavigated = hasNavigated || !!shown.data.person;
+      open(link.pathname + link.search);
+      return;
+    }
+    close(); // the user wants the client's own sign-in
+    checkReady();
+  }
+
+  function onSubmit(e) {
+    var form = e.target, fields = new URLSearchParams(new FormData(form));
+    e.preventDefault();
+    if (form.method !== "post") {
+      hasNavigated = hasNavigated || !!shown.data.person;
+      open(formURL(form));
+      return;
+    }
+    if (form.id === "sign-in") {
+      fields.set("device", device.id);
+      fields.set("device_key", device.key);
+      // Recorded before the request, because the cookie may arrive although the response does not.
+      write(signInKey, signIn = { shared: fields.get("usage") !== "personal", at: new Date() });
+    }
+    form.querySelector("button").disabled = true;
+    load(form.getAttribute("action"), "open", fields).then(function () { form.querySelector("button").disabled = false; });
+  }
+
+  function open(url) {
+    return load(url, "open");
+  }
+
+  // load requests a page, in place of any running request, and shows it. With fields, it submits a form.
+  function load(url, cause, fields) {
+    var headers = { "X-Phonghop-Start": cause };
+    if (cause === "poll" && shown.etag) headers["If-None-Match"] = shown.etag;
+    if (request) request.abort();
+    clearTimeout(pollTimer);
+    var mine = request = new AbortController(), timeout = setTimeout(function () { mine.abort(); }, requestTimeoutMillis);
+    isRequestByUser = cause === "open";
+    return fetch(url, { method: fields ? "POST" : "GET", body: fields, headers: headers, cache: "no-store", signal: mine.signal }).then(function (response) {
+      return response.text().then(function (html) { if (request === mine && response.status !== 304) return receive(url, response, html, fields); });
+    }).catch(function () {
+      if (request === mine) showOffline();
+    }).then(function () {
+      clearTimeout(timeout);
+      if (request !== mine) return;
+      request = null;
+      if (shown.data.person || host.hidden) pollTimer = setTimeout(load, pollMillis, shown.url, "poll");
+      checkReady();
+    });
+  }
+
+  function receive(url, response, html, fields) {
+    var page = new DOMParser().parseFromString(html, "text/html"), main = page.querySelector("main"), style = page.querySelector("style");
+    var address = new URL(response.url);
+    if (response.status >= 500 || address.origin !== location.origin || !main || !style) throw new Error("not a page of the room");
+    if (fields && response.redirected && shown.data.person) return load(shown.url, "open"); // stay on the page after checking in
+    if (fields && main.dataset.person) {
+      pin = (fields.get("new_pin") || fields.get("pin")).trim();
+      signIn.person = main.dataset.person;
+      signIn.pin_resets = JSON.parse(main.dataset.pinResets);
+      write(signInKey, signIn);
+      write(signedOutKey, null);
+    }
+    var running = main.querySelectorAll("[data-now]"), isFirstPage = main.dataset.person && !shown.data.person;
+    if (isFirstPage && running.length === 1 && !isFollowed) {
+      isFollowed = true;
+      shown.url = running[0].dataset.now; // polled, also if this request fails
+      return load(shown.url, "open");
+    }
+    if (!root.firstChild) root.appendChild(style);
+    var isSamePage = url === shown.url;
+    shown = { url: address.pathname + address.search, etag: response.headers.get("ETag"), data: Object.assign({}, main.dataset) };
+    show(main, isSamePage);
+  }
+
+  function show(main, isSamePage) {
+    var old = root.querySelector("main"), names = root.getElementById("names"), newNames = main.querySelector("#names");
+    removeLastPage();
+    host.hidden = false;
+    if (names && newNames) return names.replaceWith(newNames); // the search field keeps the keyboard
+    var paper = old && old.querySelector(".paper"), top = paper ? paper.scrollTop : 0;
+    var oldImage = root.querySelector(".sheet"), image = main.querySelector(".sheet"), isSameImage = requestImage(image);
+    if (image) image.remove();
+    if (old) old.replaceWith(main);
+    else root.appendChild(main);
+    if (image) {
+      var keepsOld = !sheet.complete && oldImage && oldImage.naturalWidth > 0 && oldImage !== sheet;
+      paper = main.querySelector(".paper");
+      paper.appendChild(keepsOld ? oldImage : sheet).classList.toggle("old", !!keepsOld);
+      paper.scrollTop = isSameImage || keepsOld ? top : 0;
+    }
+    if (!isSamePage) host.scrollTop = 0;
+    var field = main.querySelector("[role=alert] ~ #pin");
+    if (field) field.focus();
+    if (performance.mark) performance.mark("phonghop-html");
+  }
+
+  // requestImage makes sheet a loading copy of image, which may be null. It reports whether sheet already was that image.
+  function requestImage(image) {
+    if (image && sheet && sheet.getAttribute("src") === image.getAttribute("src")) return true;
+    if (sheet && !sheet.complete) ["srcset", "src"].forEach(function (name) { sheet.removeAttribute(name); }); // stops the download
+    var mine = sheet = image && document.importNode(image);
+    if (!mine) return false;
+    mine.onload = function () {
+      var old = root.querySelector(".sheet.old");
+      mine.classList.toggle("wide", mine.naturalWidth > mine.naturalHeight);
+      if (!old || sheet !== mine) return;
+      old.parentNode.scrollTop = 0;
+      old.replaceWith(mine);
+    };
+    mine.onerror = function () {
+      if (sheet !== mine) return;
+      sheet = null;
+      shown.etag = ""; // the next poll tries again
+    };
+    return false;
+  }
+
+  function showOffline() {
+    var main = root.querySelector("main"), confidential = root.querySelector("[data-confidential]");
+    shown.etag = "";
+    if (confidential) { // it may be recalled meanwhile
+      confidential.remove();
+      requestImage(null);
+    }
+    if (!main || root.getElementById("offline")) return;
+    var notice = Object.assign(document.createElement("p"), { id: "offline", className: "wrong", textContent: config.offline });
+    notice.setAttribute("role", "alert");
+    (root.querySelector(".notices") || main).prepend(notice);
+  }
+
+  // whenReady resolves when the client may start. It does not interrupt a sign-in that the user has begun.
+  function whenReady() {
+    return new Promise(function (resolve) {
+      onReady = resolve;
+      checkReady();
+    });
+  }
+
+  function checkReady() {
+    if (!onReady || isHandedOver) return;
+    var mustWait = !host.hidden && (request && isRequestByUser || isTouched && !shown.data.person);
+    host.classList.toggle("ready", mustWait);
+    if (mustWait) return;
+    isHandedOver = true;
+    if (!shown.data.person) stopRequests();
+    if (hasNavigated) history.replaceState(null, "", location.pathname + location.search);
+    givesPlace = !!shown.data.person && !location.hash;
+    onReady();
+  }
+
+  // The client listens on the document, and must get no input while it is covered. The HTML page can still be scrolled.
+  ["pointerdown", "pointerup", "mousedown", "mouseup", "touchstart", "touchmove", "click", "submit", "keydown", "wheel"].forEach(function (name) {
+    addEventListener(name, function (e) {
+      if (!isHandedOver || isClosed) return;
+      e.stopImmediatePropagation();
+      if (name === "click" || name === "submit") e.preventDefault();
+    }, { capture: true, passive: name !== "click" && name !== "submit" });
+  });
+
+  function isCovered() {
+    return !isClosed && !isUncovered && !!(lastPage || shown.data.person);
+  }
+
+  // whenUncovered calls then once the client shows what the cover shows.
+  function whenUncovered(then) {
+    if (!isCovered()) return then();
+    onUncovered = then;
+    setTimeout(uncover, maxCoverMillis);
+  }
+
+  function uncover() {
+    var then = onUncovered;
+    isUncovered = true;
+    onUncovered = null;
+    if (then) then();
+  }
+
+  function stopRequests() {
+    if (request) request.abort();
+    request = null;
+    clearTimeout(pollTimer);
+  }
+
+  function close() {
+    isClosed = host.hidden = true;
+    stopRequests();
+    removeLastPage();
+    requestImage(null);
+    if (root) root.textContent = "";
+  }
+
+  // place returns where the client must continue, as a shell.SavedScreenLocation, or null if the tab's address says that.
+  function place() {
+    var d = shown.data, paper = root && root.querySelector(".paper"), margin = 12;
+    if (!givesPlace || isClosed) return null;
+    var viewport = paper && d.page ? { page: Number(d.page), y: paper.scrollTop - margin } : undefined;
+    return d.follows ? { person: d.person, meeting: d.follows, viewport: viewport } : { person: d.person, address: d.address, viewport: viewport };
+  }
+
+  function routeOfTab() {
+    try { return sessionStorage.getItem("phonghop-route"); } catch (e) { return null; }
+  }
+
+  // showLastPage shows the stored picture if it is of this tab's place, and reports whether it did. The picture is used only once.
+  function showLastPage() {
+    var stored = read(lastPageKey), now = Date.now();
+    write(lastPageKey, null);
+    if (!stored || read(signedOutKey) || stored.route !== routeOfTab() || stored.hash !== location.hash || stored.window !== windowSize() ||
+      now < stored.at || stored.until && now >= stored.until) return false;
+    lastPage = Object.assign(new Image(), { id: "last-page", alt: "", src: stored.picture });
+    ["left", "top", "width", "height"].forEach(function (name) { lastPage.style[name] = stored.area[name] + "px"; });
+    host.hidden = false;
+    document.body.appendChild(lastPage);
+    return true;
+  }
+
+  function removeLastPage() {
+    if (lastPage) lastPage.remove();
+    lastPage = null;
+  }
+
+  function windowSize() {
+    return innerWidth + "x" + innerHeight;
+  }
+
+  // storeLastPage runs when the tab is hidden or left, so it must not wait for anything.
+  function storeLastPage(client) {
+    pictureRequest = null;
+    client();
+    if (!pictureRequest) return;
+    window.fyneDrawFrame(); // WebGL keeps a frame only until the end of the task that drew it
+    var source = document.querySelector("body > canvas"), area = pictureRequest.area, scale = source.width / source.clientWidth;
+    var copy = Object.assign(document.createElement("canvas"), { width: area.width * scale, height: area.height * scale });
+    copy.getContext("2d").drawImage(source, -area.left * scale, -area.top * scale);
+    write(lastPageKey, { picture: copy.toDataURL("image/jpeg", 0.75), area: area, until: pictureRequest.until, at: Date.now(),
+      route: routeOfTab(), hash: location.hash, window: windowSize() });
+    copy.width = 0;
+  }
+
+  window.phonghopStart = {
+    showPages: showPages, showLastPage: showLastPage, whenReady: whenReady, whenUncovered: whenUncovered, close: close,
+
+    device: device, isCovered: isCovered, uncover: uncover,
+    place: function () { return JSON.stringify(place()); },
+    // takeSignIn returns the sign-in that these pages have made, as a device.PageSignIn.
+    takeSignIn: function () {
+      var result = JSON.stringify(signIn && Object.assign({ pin: pin }, signIn));
+      pin = "";
+      return result;
+    },
+    setSignedIn: function (isSignedIn) {
+      write(signedOutKey, !isSignedIn);
+      write(signInKey, null);
+      if (!isSignedIn) write(lastPageKey, null);
+    },
+    // onHidden registers the client's function that saves its place, and that may call requestPicture.
+    onHidden: function (client) {
+      document.addEventListener("visibilitychange", function () {
+        if (document.hidden) storeLastPage(client);
+        else write(lastPageKey, null);
+      });
+    },
+    requestPicture: function (left, top, width, height, until) { pictureRequest = { area: { left: left, top: top, width: width, height: height }, until: until }; },
+    deletePicture: function () { write(lastPageKey, null); }
+  };
+})();
