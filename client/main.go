@@ -143,8 +143,8 @@ func run(settings settings) {
 		settings.saveWindowSize(a.Preferences(), window)
 		window.Close()
 	})
-	go ui.UpdateClocksUntilClosed()
-	defer startWatchdog(settings, ctrl, ui.Shell)()
+	ui.StartClocks()
+	defer startWatchdog(settings, ctrl)()
 	window.ShowAndRun()
 }
 
@@ -174,14 +174,14 @@ func hasOpenSitting(meetings []protocol.MeetingSummary) bool {
 // startWatchdog starts a watchdog that writes a goroutine dump to the data directory (or stderr) if the client hangs.
 // The watchdog is disabled in browsers, which have only one thread. It is also disabled on mobile, where a suspended
 // background app would look like a hang.
-func startWatchdog(settings settings, ctrl *controller.Controller, ui *shell.Shell) (stop func()) {
+func startWatchdog(settings settings, ctrl *controller.Controller) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
 	}
 	go watchdog.Watch(ctx, []watchdog.ResponsivenessProbe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
-		{Component: "the screen", Ping: ui.RunAfterNextUpdate},
+		{Component: "the screen", Ping: mainthread.DoAfterTap},
 		{Component: "the meeting room", Ping: func(answered func()) { go func() { ctrl.Device.Stage(); answered() }() }},
 	}, watchdog.NewHangReporter(settings.Data, time.Now, os.Stderr))
 	return stop

@@ -91,8 +91,12 @@ func (sub *meetingSubscription) restrictedStream(name protocol.StreamName) *subs
 // others from the cache.
 func (r *Replica) reconcileRestrictedStreams(sub *meetingSubscription, effects *Effects) {
 	wanted := r.restrictedStreamsToSubscribe(sub)
+	isWanted := make(map[protocol.StreamName]bool, len(wanted))
+	for _, name := range wanted {
+		isWanted[name] = true
+	}
 	for _, name := range sortedRestrictedStreams(sub) {
-		if !slices.Contains(wanted, name) {
+		if !isWanted[name] {
 			l := sub.restrictedStreams[name]
 			effects.unsubscribe(markUnsubscribed(l, name.String())...)
 			r.evictRestrictedStream(sub, name, effects)
@@ -155,7 +159,7 @@ func sortedRestrictedStreams(sub *meetingSubscription) []protocol.StreamName {
 		out = append(out, name)
 	}
 	slices.SortFunc(out, func(a, b protocol.StreamName) int {
-		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item), cmp.Compare(a.String(), b.String()))
+		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Kind, b.Kind))
 	})
 	return out
 }

@@ -78,7 +78,11 @@ func (r *readerBench) reportPack(size float64, requests int) {
 
 // signInByCookie starts the client with a delegate's session on a personal device.
 func (r *readerBench) signInByCookie() {
-	p := r.srv.personWithRole("delegate")
+	r.setSessionCookie(r.srv.personWithRole("delegate"))
+	r.visit(r.srv.proxyURL + "/")
+}
+
+func (r *readerBench) setSessionCookie(p person) {
 	body, err := json.Marshal(protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: r.deviceName}})
 	check(r.t, err)
 	req, err := http.NewRequestWithContext(r.t.Context(), http.MethodPost, r.srv.url+"/v1/sessions", bytes.NewReader(body))
@@ -93,7 +97,6 @@ func (r *readerBench) signInByCookie() {
 	for _, c := range resp.Cookies() {
 		callCDP(r.browserTab, network.SetCookie, network.SetCookieParams{Name: c.Name, Value: c.Value, URL: r.srv.proxyURL, Path: c.Path, Secure: new(true)})
 	}
-	r.visit(r.srv.proxyURL + "/")
 }
 
 // enterReader finds the button by its colour, because with -no-mirror there is no accessibility mirror.

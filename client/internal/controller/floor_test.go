@@ -33,11 +33,11 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	secretary.Speakers.SetSpeechTimeLimit(m.id, 5*time.Minute)
 	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
-	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.HasTimeLimit || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
+	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.HasTimeLimit() || v.Speaker.Limit != 5*time.Minute || v.Speaker.Remaining(time.Now()) < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
 	secretary.mustSucceed(secretary.Speakers.ExtendSpeakingTime(m.id, 2*time.Minute))
-	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining > 5*time.Minute })
+	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining(time.Now()) > 5*time.Minute })
 	delegate.mustSucceed(delegate.Speakers.EndSpeech(m.id, ""))
 	secretary.waitFor("the end of the speech", func() bool { return secretary.Speakers.Floor(m.id).Speaker.ID == "" })
 	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestFloor{Item: delegate.currentItem(m.id), Type: floor.Reply}))

@@ -327,11 +327,11 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 	step(chair.StepOpenVote)
 	h.secretary.waitFor("it runs", func() bool {
 		r := h.currentVoteRow()
-		return r.State == meeting.AcceptingBallots && r.HasDeadline && r.RemainingTime > 0 && r.CanExtend
+		return r.State == meeting.AcceptingBallots && r.HasDeadline && time.Until(r.ClosesAt) > 0 && r.CanExtend
 	})
-	before := h.currentVoteRow().RemainingTime
+	before := h.currentVoteRow().ClosesAt
 	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.voteRef, 2*time.Minute))
-	if got := h.currentVoteRow().RemainingTime; got <= before {
+	if got := h.currentVoteRow().ClosesAt; !got.After(before) {
 		t.Errorf("extended from %s to %s", before, got)
 	}
 	step(chair.StepCloseVote)

@@ -69,15 +69,6 @@ type Speech struct {
 	Seconds int `json:"seconds,omitempty"`
 }
 
-// RemainingTime returns the time left at now, which is negative after the limit. limited is false if there is no
-// limit.
-func (s Speech) RemainingTime(now time.Time) (left time.Duration, limited bool) {
-	if s.Person == "" || s.Seconds == 0 {
-		return 0, false
-	}
-	return time.Duration(s.Seconds)*time.Second - max(0, now.Sub(s.Since)), true
-}
-
 // ExtendedLimitSeconds computes a new time limit, counted from the start of the speech, that leaves the speaker the
 // given number of seconds from now. The result is at most MaxSeconds. If seconds is 0, the result is 0, which means no
 // limit.

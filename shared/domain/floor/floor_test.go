@@ -100,22 +100,6 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 	})
 }
 
-func TestSpeechRemainingTime(t *testing.T) {
-	s := floor.Speech{Person: "an", Since: noon, Seconds: 300}
-	for after, want := range map[time.Duration]time.Duration{
-		0: 5 * time.Minute, 4 * time.Minute: time.Minute, 6 * time.Minute: -time.Minute,
-		-time.Hour: 5 * time.Minute, // a clock that was set back
-	} {
-		if left, limited := s.RemainingTime(noon.Add(after)); left != want || !limited {
-			t.Errorf("after %v: %v left, want %v", after, left, want)
-		}
-	}
-	s.Seconds = 0
-	if _, limited := s.RemainingTime(noon); limited {
-		t.Error("a speech without limit has one")
-	}
-}
-
 func TestStatsCountTodaysSpeeches(t *testing.T) {
 	var f floor.Floor
 	speak := func(who floor.PersonID, at time.Time, long time.Duration) {

@@ -117,9 +117,14 @@ func (s State) ItemNumber(id ItemID) string {
 	if !ok || item.Number != "" || s.Purpose.IsShelf() {
 		return item.Number
 	}
-	n := slices.Index(s.siblings(item.Parent), id)
+	at, n := slices.Index(s.Agenda, id), 0
+	for _, earlier := range s.Agenda[:max(at, 0)] {
+		if s.Items[earlier].Parent == item.Parent {
+			n++
+		}
+	}
 	switch {
-	case n < 0:
+	case at < 0:
 		return ""
 	case item.Parent != "":
 		return s.ItemNumber(item.Parent) + "." + itoa(n+1)

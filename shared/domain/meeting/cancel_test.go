@@ -91,7 +91,7 @@ func TestNewStartReleasesStandIns(t *testing.T) { // [C39]
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: deputy})
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: clerk})
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime, Place: "Hội trường", Reason: "Sửa phòng"})
-	if _, ok := w.state.StandInOf(member); !ok {
+	if _, ok := w.state.StandIns()[member]; !ok {
 		t.Error("another venue released the stand-in")
 	}
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})

@@ -119,7 +119,7 @@ func TestEachAnswerBySamePersonHasOwnTimeLimit(t *testing.T) {
 	speech := func() floor.Speech { return w.state.Contents["alpha"].Floor.Speech }
 	second := meeting.CallQuestion{Item: "alpha", Question: "q2", Seconds: 300}
 	w.mustDo(t, chair, second)
-	if left, _ := speech().RemainingTime(w.now); left != 5*time.Minute {
+	if left := time.Duration(speech().Seconds)*time.Second - w.now.Sub(speech().Since); left != 5*time.Minute {
 		t.Errorf("for the second answer there are %s", left)
 	}
 	w.now = w.now.Add(time.Minute)

@@ -2,7 +2,6 @@ package meeting
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/roster"
@@ -224,12 +223,13 @@ func (s State) withoutRSVP(who PersonID) State {
 	return s
 }
 
-// StandInOf returns the participant who stands in for the person, if any.
-func (s State) StandInOf(who PersonID) (Participant, bool) {
-	for _, id := range slices.Sorted(maps.Keys(s.People)) {
-		if p := s.People[id]; p.StandInFor == who && who != "" {
-			return p, true
+// StandIns maps each represented person to their stand-in. Of several stand-ins, it has the one with the lowest ID.
+func (s State) StandIns() map[PersonID]Participant {
+	out := map[PersonID]Participant{}
+	for id, p := range s.People {
+		if other, ok := out[p.StandInFor]; p.StandInFor != "" && (!ok || id < other.Person) {
+			out[p.StandInFor] = p
 		}
 	}
-	return Participant{}, false
+	return out
 }

@@ -120,7 +120,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 		if err := stand(of); err != nil {
 			t.Errorf("for %s: %v", of, err)
 		}
-		if p, ok := w.state.StandInOf(of); !ok || p.Person != "substitute" {
+		if p, ok := w.state.StandIns()[of]; !ok || p.Person != "substitute" {
 			t.Errorf("who stands in for %s: %+v", of, p)
 		}
 	}

@@ -268,10 +268,7 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 // Subscribing updates that state, and the device then deletes content that the user may no longer read.
 func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
 	var run, next, old, official []string
-	// The meeting list is sorted by start time, latest first. Iterate backwards, so that meetings that start earlier
-	// are selected first.
-	consultations := slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool { return m.Purpose != string(meeting.ForOpinions) })
-	for _, m := range slices.Backward(slices.Concat(consultations, v.MeetingList)) {
+	consider := func(m *protocol.MeetingSummary) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
 		near := begins < subscribeWindowBeforeMeeting && begins > -subscribeWindowAfterMeetingStart
@@ -286,6 +283,15 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 			old = append(old, m.ID)
 		case !m.OfficialAt.IsZero() && now.Sub(m.OfficialAt) < subscribeWindowAfterOfficialStep:
 			official = slices.Insert(official, 0, m.ID) // latest first
+		}
+	}
+	// The lists are sorted by start time, latest first. Meetings that start earlier are selected first.
+	for i := len(v.MeetingList) - 1; i >= 0; i-- {
+		consider(&v.MeetingList[i])
+	}
+	for i := len(v.NonMeetings) - 1; i >= 0; i-- {
+		if m := &v.NonMeetings[i]; m.Purpose == string(meeting.ForOpinions) {
+			consider(m)
 		}
 	}
 	out := slices.Concat(run, old, next, official) // out-of-date meetings need only a short subscription

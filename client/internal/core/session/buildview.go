@@ -13,7 +13,8 @@ func (s *Session) rebuildView() {
 		Received: s.received, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, Bookings: s.bookings, UnitInvitations: s.unitInvitations,
 		ExportRequests: s.exportRequests, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenanceAlerts, RestoreReport: s.restoreReport,
 		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.laserPointerByStream, Followers: s.followerCountsByStream, Viewports: s.viewportByStream,
-		OfflineFolders: s.offlineFolders, Outbox: s.replica.PendingCommands(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.documentDownloads.progressByHash}
+		OfflineFolders: s.offlineFolders, Outbox: s.replica.PendingCommands(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.documentDownloads.progressByHash,
+		Memo: &s.memo}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/cache"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
@@ -76,6 +77,7 @@ type Session struct {
 	standbyAddress         string // standby address from the last welcome message
 	sessionEndReason       *Error
 	view                   View
+	memo                   memo.Table
 	meetingList            []protocol.MeetingSummary
 	nonMeetings, received  []protocol.MeetingSummary
 	submissionsDue         []protocol.SubmissionRequest
@@ -214,6 +216,7 @@ func (s *Session) UnsubscribeMeeting(meetingID string) {
 		delete(s.ink.subscribedLayerByMeeting, meetingID)
 		e.add(s.replica.CloseNotes(meetingID))
 		e.add(s.replica.Close(meetingID))
+		s.memo.Clear()
 	})
 }
 
@@ -350,6 +353,7 @@ func (s *Session) applyEffects(e replica.Effects) {
 		s.cacheSaveState.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
 			s.cacheSaveState.saveImmediately = true // the user may have lost access
+			s.memo.Clear()
 		}
 	}
 	for _, l := range e.LostStreams {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"time"
 
+	"phonghop/client/internal/core/memo"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/roster"
@@ -120,6 +121,9 @@ type View struct {
 	// DownloadProgressByHash maps the hash of each document in the subscribed meetings to that document's download
 	// progress. Of a library shelf, it has only the documents that are prefetched.
 	DownloadProgressByHash map[string]DownloadProgress
+
+	// Memo keeps the results of the features' memoised functions. It is the one part of a View that changes. It may be nil.
+	Memo *memo.Table
 }
 
 // Now converts the device's time to server time.

@@ -5,9 +5,11 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) MeetingEditorView {
@@ -20,22 +22,16 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.Form = MeetingFormOf(s.Description)
 	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
-	out.InvitedUnits, out.MemberUpdates = s.InvitedUnits, memberUpdates(s, v.Roster, s.Day(c.Now))
+	out.InvitedUnits = s.InvitedUnits
+	people := editorPeople.Get(v.Memo, meetingID, peopleInput{c.ForPeople(), s.Day(c.Now)})
+	out.People, out.NonParticipants, out.MemberUpdates = people.People, people.NonParticipants, people.MemberUpdates
+	out.MemberCount, out.DelegateCount, out.GuestCount = people.MemberCount, people.DelegateCount, people.GuestCount
+	out.InvitationResponses = people.InvitationResponses
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)
 	if d := s.Discarded; s.IsDiscarded() {
 		out.DraftDeletion = DraftDeletion{d.Reason, c.PersonName(d.By), d.At}
-	}
-	for _, p := range agenda.ParticipantsByPrecedence(s) {
-		_, known := v.Roster.People[p.Person]
-		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
-		out.countParticipant(p)
-	}
-	for _, p := range v.Roster.SortedPeople() {
-		if _, in := s.People[p.ID]; !in {
-			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
-		}
 	}
 	for _, i := range out.Items {
 		out.DocumentCount += len(i.Documents)
@@ -47,7 +43,6 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.ProposedSubmissionDeadline = proposeSubmissionDeadline(v.Roster.DaysOff, out.DocumentDeadline, s.Starts, c.Now.Local())
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
 	}
-	out.InvitationResponses = c.invitationResponses()
 	out.Submissions = c.submissions(out.Items)
 	out.PublishProblems, out.IsUnitDraft = c.findPublishProblems(out), s.IsUnitDraft
 	out.CanPublish = s.Phase == meeting.Draft && c.WouldAcceptCommand(meeting.Publish{})
@@ -56,6 +51,28 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	}
 	return out
 }
+
+type peopleInput struct {
+	agenda.MeetingContext
+	Day org.Date // of the meeting
+}
+
+// editorPeople builds the fields of a MeetingEditorView that list or count people.
+var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingEditorView) {
+	for _, p := range c.Participants() {
+		_, known := c.View.Roster.People[p.Person]
+		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
+		out.countParticipant(p)
+	}
+	for _, p := range agenda.RosterPeople(c.View) {
+		if _, in := c.State.People[p.ID]; !in {
+			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
+		}
+	}
+	out.MemberUpdates = memberUpdates(c.State, c.View.Roster, c.Day)
+	out.InvitationResponses = meetingContext{c.MeetingContext}.invitationResponses()
+	return out
+})
 
 // roleMessageKey returns the translation key for the name of a participant's most important role.
 func roleMessageKey(p meeting.Participant) string {

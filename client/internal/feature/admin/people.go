@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/lists"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -36,11 +37,16 @@ func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
 	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, CanEditLists: v.Me.IsSecretary(), Locked: v.Roster.Locked}
 	out.Org, out.Halls = v.Roster.Org, v.Roster.SortedHalls()
-	for _, p := range v.Roster.SortedPeople() {
-		out.People = append(out.People, device.NewPersonRow(p))
-	}
+	out.People = rosterRows.Get(v.Memo, "", agenda.RosterPeople(v))
 	return out
 }
+
+var rosterRows = memo.New("roster's rows", func(people []roster.Person) (out []device.PersonRow) {
+	for _, p := range people {
+		out = append(out, device.NewPersonRow(p))
+	}
+	return out
+})
 
 // CreatePerson adds a person to the roster, and returns their ID, which it generates if it is empty. A person from
 // another room needs no PIN. done is called once, on any goroutine.

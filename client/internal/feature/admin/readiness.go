@@ -1,8 +1,6 @@
 package admin
 
 import (
-	"slices"
-
 	"phonghop/shared/protocol"
 )
 
@@ -16,8 +14,12 @@ type Readiness struct {
 
 // CountReadyDevices counts the connected devices of the participants. A device that has not reported yet is not ready.
 func CountReadyDevices(devices []protocol.DeviceState, people []ParticipantRow) (c Readiness) {
+	takesPart := make(map[string]bool, len(people))
+	for _, p := range people {
+		takesPart[string(p.Person)] = true
+	}
 	for _, d := range devices {
-		if !d.Online || !slices.ContainsFunc(people, func(p ParticipantRow) bool { return string(p.Person) == d.Person }) {
+		if !d.Online || !takesPart[d.Person] {
 			continue
 		}
 		c.Connected++

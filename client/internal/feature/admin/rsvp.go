@@ -39,7 +39,8 @@ func (v InvitationResponsesView) InviteeCount() int {
 
 func (c meetingContext) invitationResponses() InvitationResponsesView {
 	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
-	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
+	standIns := c.State.StandIns()
+	for _, p := range c.Participants() {
 		if !p.ExpectsRSVP() {
 			continue
 		}
@@ -47,9 +48,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedByName = c.PersonName(by)
 		}
-		if s, ok := c.State.StandInOf(p.Person); ok {
-			row.StandInName = s.Name
-		}
+		row.StandInName = standIns[p.Person].Name
 		switch row.Answer.Reply {
 		case meeting.Coming:
 			out.AttendingCount++

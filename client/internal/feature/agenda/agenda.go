@@ -5,6 +5,7 @@ package agenda
 
 import (
 	"sync"
+	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/meeting"
@@ -14,6 +15,7 @@ import (
 // version to positions in another.
 type Service struct {
 	device device.Host
+	alarm  *time.Timer // see setAlarm
 
 	mu sync.Mutex
 	// lastPresentedItemByMeeting maps a meeting ID to the last agenda item that the user presented in that meeting.
@@ -24,9 +26,10 @@ type Service struct {
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
-	svc := &Service{device: d}
+	svc := &Service{device: d, alarm: time.AfterFunc(time.Hour, d.MarkChanged)}
+	svc.alarm.Stop()
 	svc.onLoginStart(nil)
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange})
+	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, Reconcile: svc.setAlarm})
 	return svc
 }
 
@@ -48,12 +51,12 @@ func (svc *Service) onChange(*device.Login) {
 	}
 }
 
-// Meetings returns the view model of the meeting list.
+// Meetings returns the view model of the meeting list. The caller must not modify its rows.
 func (svc *Service) Meetings() MeetingsView {
 	return meetingsView(svc.device.SessionView(), svc.device.Now())
 }
 
-// CurrentUser returns the signed-in user. Unlike Meetings, it is cheap enough to call on every update of a screen.
+// CurrentUser returns the signed-in user.
 func (svc *Service) CurrentUser() device.PersonRow {
 	return device.NewPersonRow(svc.device.SessionView().Me)
 }

@@ -56,6 +56,7 @@ func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef,
 	svc.mu.Lock()
 	if entry.fetching = false; err != nil {
 		entry.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
+		time.AfterFunc(anchorMapRetryDelay, svc.device.MarkChanged)
 	} else {
 		entry.Map, entry.loaded = m, true
 		svc.anchorMapCount++

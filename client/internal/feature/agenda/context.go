@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -38,6 +39,8 @@ type MeetingContext struct {
 	State meeting.State
 	Me    meeting.PersonID
 	Now   time.Time // server time
+
+	lacksPages bool // see ForDecisions
 }
 
 // NewMeetingContext returns the context of a meeting in v. deviceTime is the device's local time.
@@ -147,7 +150,8 @@ func (i ItemRow) Redacted() ItemRow {
 		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, ExceedsPlannedTime: i.ExceedsPlannedTime, TitleTranslationKey: restrictedMessageKey}
 }
 
-func (c MeetingContext) buildItemRows() []ItemRow {
+// BuildItemRows builds the rows of the whole agenda.
+func (c MeetingContext) BuildItemRows() []ItemRow {
 	out := make([]ItemRow, 0, len(c.State.Agenda))
 	numbers, at := c.State.ItemNumbers(), map[meeting.ItemID]int{}
 	for n, id := range c.State.Agenda {
@@ -190,7 +194,7 @@ const unsentWarningDelay = 2 * time.Second
 func (c MeetingContext) hasUnsentPageTurn() bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		show, ok := p.Command.(meeting.ShowPage)
-		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.ConnLive || c.Now.Sub(p.At) > unsentWarningDelay)
+		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.ConnLive || c.Now.Sub(p.At) >= unsentWarningDelay)
 	})
 }
 
@@ -224,12 +228,8 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	}
 	out.PresidingName = c.PersonName(s.Presiding)
 	out.BodyName = v.Roster.Org.Bodies[s.Body].Name
-	for _, p := range s.People {
-		if !p.HasRole(meeting.Projector) {
-			out.ParticipantCount++
-		}
-	}
-	out.Items, out.CurrentItem = c.buildItemRows(), s.Current
+	out.ParticipantCount = participantCount.Get(v.Memo, meetingID, s.People)
+	out.Items, out.CurrentItem = c.BuildItemRows(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
@@ -244,6 +244,15 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.Presenting = c.CurrentPresentation()
 	return out
 }
+
+var participantCount = memo.New("participant count", func(people map[meeting.PersonID]meeting.Participant) (n int) {
+	for _, p := range people {
+		if !p.HasRole(meeting.Projector) {
+			n++
+		}
+	}
+	return n
+})
 
 // phaseTranslationKey returns the translation key of the meeting's phase. After the user publishes a draft, the phase
 // is shown as "publishing" until the server acknowledges the publish command.

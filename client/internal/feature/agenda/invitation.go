@@ -1,9 +1,6 @@
 package agenda
 
 import (
-	"time"
-
-	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -44,15 +41,6 @@ func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 		return InvitationStatus{CanAnswer: meeting.Phase(m.Phase) == meeting.Published}
 	}
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
-}
-
-// invitationForMeetingRow returns the user's invitation for a row of the meeting list. It uses the loaded meeting
-// state if possible, because that state includes a response that the user just gave.
-func invitationForMeetingRow(v session.View, m protocol.MeetingSummary, deviceTime time.Time) InvitationStatus {
-	if c := NewMeetingContext(v, m.ID, deviceTime); c.State.Exists() {
-		return c.invitation()
-	}
-	return invitationFromSummary(m)
 }
 
 // NeedsAnswer reports whether the user can answer and has not done so.

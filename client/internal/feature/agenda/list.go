@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -20,7 +21,39 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out.CanAdminister, out.Today = v.Me.Admin, time.Date(year, month, day, 0, 0, 0, 0, time.Local)
 	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
 	out.ExportRequests, out.NeedsSetup = v.ExportRequests, v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
-	for _, row := range meetingRows(v, deviceTime) {
+	in := listInput{Listed: v.MeetingList, OtherRooms: v.OtherRoomMeetings, People: v.Roster.People, Me: v.Me.ID,
+		Minute: now.Truncate(time.Minute), Loaded: map[string]loadedMeeting{}}
+	for id := range v.Meetings {
+		if c := NewMeetingContext(v, id, deviceTime); c.State.Exists() {
+			in.Loaded[id] = loadedMeeting{c.pendingOpinions(), c.invitation(), v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero()}
+		}
+	}
+	rows := groupedMeetings.Get(v.Memo, "", in)
+	out.Running, out.Upcoming, out.Past = rows.Running, rows.Upcoming, rows.Past
+	out.AutoOpenID = meetingIDToAutoOpen(out)
+	return out
+}
+
+// listInput is everything that the rows of the meeting list depend on.
+type listInput struct {
+	Listed     []protocol.MeetingSummary
+	OtherRooms []protocol.OtherRoomMeeting
+	People     map[roster.PersonID]roster.Person
+	Me         roster.PersonID
+	Minute     time.Time
+	Loaded     map[string]loadedMeeting // by ID
+}
+
+// loadedMeeting is what a subscribed meeting adds to its row. Its invitation includes a response that the user just gave.
+type loadedMeeting struct {
+	PendingOpinions []ItemVote
+	Invitation      InvitationStatus
+	Unseen          bool
+}
+
+var groupedMeetings = memo.New("meeting list", func(in listInput) (out MeetingsView) {
+	now := in.Minute
+	for _, row := range in.rows() {
 		switch {
 		case row.PhaseKey == discardedMessageKey:
 			out.Past = append(out.Past, row)
@@ -43,23 +76,22 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	slices.SortFunc(out.Running, byStart)
 	slices.SortFunc(out.Upcoming, byStart)
 	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
-	out.AutoOpenID = meetingIDToAutoOpen(out)
 	return out
-}
+})
 
-// meetingRows returns the meetings of this room and the other rooms, unsorted.
-func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
-	out := make([]MeetingRow, 0, len(v.MeetingList)+len(v.OtherRoomMeetings))
-	now := v.Now(deviceTime)
-	for _, m := range v.MeetingList {
-		row, at := NewMeetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
-		row.PendingOpinions, row.Invitation = at.pendingOpinions(), invitationForMeetingRow(v, m, deviceTime)
-		row.TakenOver = recentTakeover(v, m, now)
-		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewedAt().IsZero()
+// rows returns the meetings of this room and the other rooms, unsorted.
+func (in listInput) rows() []MeetingRow {
+	out := make([]MeetingRow, 0, len(in.Listed)+len(in.OtherRooms))
+	for _, m := range in.Listed {
+		row := NewMeetingRow(m, in.Minute)
+		row.Invitation, row.TakenOver = invitationFromSummary(m), in.recentTakeover(m)
+		if loaded, ok := in.Loaded[m.ID]; ok {
+			row.PendingOpinions, row.Invitation, row.Unseen = loaded.PendingOpinions, loaded.Invitation, loaded.Unseen
+		}
 		out = append(out, row)
 	}
-	for _, e := range v.OtherRoomMeetings {
-		row := NewMeetingRow(e.Meeting, now)
+	for _, e := range in.OtherRooms {
+		row := NewMeetingRow(e.Meeting, in.Minute)
 		row.OtherRoom, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
 		if !strings.Contains(row.Place, e.Room.Name) {
 			row.Place = strings.TrimPrefix(row.Place+", "+e.Room.Name, ", ")
@@ -72,9 +104,9 @@ func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 // takeoverNoticeDuration is how long the meeting list shows that another secretary took over a meeting.
 const takeoverNoticeDuration = 14 * 24 * time.Hour
 
-func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) SecretaryTakeover {
-	by, known := v.Roster.People[roster.PersonID(m.TakenOver.By)]
-	if !known || by.ID == v.Me.ID || now.Sub(m.TakenOver.At) > takeoverNoticeDuration {
+func (in listInput) recentTakeover(m protocol.MeetingSummary) SecretaryTakeover {
+	by, known := in.People[roster.PersonID(m.TakenOver.By)]
+	if !known || by.ID == in.Me || in.Minute.Sub(m.TakenOver.At) > takeoverNoticeDuration {
 		return SecretaryTakeover{}
 	}
 	return SecretaryTakeover{by.Name, m.TakenOver.At}

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // maxReadingListEntries limits the updates and the priority documents.
@@ -115,9 +116,9 @@ func (c MeetingContext) shownThrough() time.Time {
 
 func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 	var out ReadingListView
-	for _, m := range v.MeetingList {
-		c := NewMeetingContext(v, m.ID, deviceTime)
-		if !c.isUpcoming() {
+	for id := range v.Meetings {
+		c := NewMeetingContext(v, id, deviceTime)
+		if !c.isUpcoming() || !slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == id }) {
 			continue
 		}
 		out.Started = append(out.Started, c.startedDocuments()...)
@@ -126,7 +127,7 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 	byMeeting := func(a, b ReadingListEntry) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.MeetingID, b.MeetingID))
 	}
-	slices.SortStableFunc(out.Started, func(a, b ReadingListEntry) int { return b.ChangedAt.Compare(a.ChangedAt) })
+	slices.SortStableFunc(out.Started, func(a, b ReadingListEntry) int { return cmp.Or(b.ChangedAt.Compare(a.ChangedAt), byMeeting(b, a)) })
 	slices.SortStableFunc(out.PriorityDocuments, func(a, b ReadingListEntry) int {
 		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.sortKeyUnopenedFirst(), b.Document.sortKeyUnopenedFirst()))
 	})
@@ -154,8 +155,9 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 		e.Kind, e.ChangedAt = kind, when
 		out = append(out, e)
 	}
+	numbers := c.State.ItemNumbers()
 	if c.State.Rescheduled.At.After(since) {
-		add(UpdateKindSchedule, c.State.Rescheduled.At, c.newReadingListEntry(""))
+		add(UpdateKindSchedule, c.State.Rescheduled.At, c.newReadingListEntry("", nil))
 	}
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
@@ -163,7 +165,7 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 			continue
 		}
 		if i.AddedAt.After(since) {
-			add(UpdateKindItem, i.AddedAt, c.newReadingListEntry(id))
+			add(UpdateKindItem, i.AddedAt, c.newReadingListEntry(id, numbers))
 			continue // the entry covers the item's documents too
 		}
 		if !c.State.MaySeeItem(c.Me, id) {
@@ -174,7 +176,7 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 			if row.HasOpenedLatest() || !row.UploadedAt.After(firstView) && !row.HasUnreadVersion() {
 				continue
 			}
-			e := c.newReadingListEntry(id)
+			e := c.newReadingListEntry(id, numbers)
 			e.Document = row
 			kind := UpdateKindVersion
 			if v, _ := d.Version(1); v.At.After(firstView) && row.LastReadPage == 0 {
@@ -186,10 +188,10 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 	return out
 }
 
-func (c MeetingContext) newReadingListEntry(item meeting.ItemID) ReadingListEntry {
+func (c MeetingContext) newReadingListEntry(item meeting.ItemID, numbers map[meeting.ItemID]string) ReadingListEntry {
 	e := ReadingListEntry{MeetingID: c.ID, MeetingTitle: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
-		e.Item, e.ItemNumber, e.ItemTitle = item, c.State.ItemNumber(item), c.State.ItemDetails(item).Title
+		e.Item, e.ItemNumber, e.ItemTitle = item, numbers[item], c.State.ItemDetails(item).Title
 	}
 	return e
 }
@@ -198,6 +200,7 @@ func (c MeetingContext) newReadingListEntry(item meeting.ItemID) ReadingListEntr
 // reports, decides or votes.
 func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	var out []ReadingListEntry
+	numbers := c.State.ItemNumbers()
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		duty := c.userResponsibilityForItem(id)
@@ -209,7 +212,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 			if row.isReadToEnd() {
 				continue
 			}
-			e := c.newReadingListEntry(id)
+			e := c.newReadingListEntry(id, numbers)
 			e.Document, e.UserResponsibility = row, duty
 			out = append(out, e)
 		}
@@ -233,7 +236,7 @@ func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemRespo
 }
 
 func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
-	notes := c.View.Notes[c.ID]
+	notes, numbers := c.View.Notes[c.ID], c.State.ItemNumbers()
 	for _, id := range c.State.Agenda {
 		for _, d := range c.State.Contents[id].Documents {
 			layer := meeting.LayerID{Item: id, Document: d.ID}
@@ -242,7 +245,7 @@ func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
 				continue
 			}
 			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && !row.IsWithdrawn() {
-				e := c.newReadingListEntry(id)
+				e := c.newReadingListEntry(id, numbers)
 				e.Document, e.ChangedAt, e.NotedPages = row, position.At, len(notes.Layer(layer).PagesWithStrokes())
 				out = append(out, e)
 			}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/rollcall"
@@ -31,21 +32,8 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		p := s.People[who]
 		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.FullPosition()})
 	}
-	for _, p := range agenda.ParticipantsByPrecedence(s) {
-		if p.HasRole(meeting.Chair) && p.Person != s.Presiding {
-			out.ChairCandidates = append(out.ChairCandidates, agenda.PersonRowOf(p))
-		}
-		if p.HasRole(meeting.Secretary) {
-			out.Secretaries = append(out.Secretaries, agenda.PersonRowOf(p))
-		}
-		if s.Current != "" && c.WouldCommandChangeState(meeting.GivePresenter{Item: s.Current, To: p.Person}) {
-			out.PresenterCandidates = append(out.PresenterCandidates, agenda.PersonRowOf(p))
-		}
-	}
-	if s.Current != "" {
-		agenda.MoveReporterFirst(out.PresenterCandidates, s.ItemDetails(s.Current).Reporter)
-		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
-	}
+	roles := peopleWithRoles.Get(v.Memo, meetingID, c.ForPeople())
+	out.ChairCandidates, out.Secretaries, out.HiddenFromProjector = roles.ChairCandidates, roles.Secretaries, roles.HiddenFromProjector
 	out.ActingSecretaries, out.Waiting = s.ActingSecretaries, c.WaitingForChair()
 	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldCommandChangeState(meeting.PassChair{To: c.Me})
 	out.CanStartBreak = c.WouldCommandChangeState(meeting.PauseSitting{})
@@ -60,6 +48,20 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
 	return out
 }
+
+// peopleWithRoles builds the fields of a ConsoleView that depend on every participant.
+var peopleWithRoles = memo.New("console's people", func(c agenda.MeetingContext) (out ConsoleView) {
+	for _, p := range c.Participants() {
+		if p.HasRole(meeting.Chair) && p.Person != c.State.Presiding {
+			out.ChairCandidates = append(out.ChairCandidates, agenda.PersonRowOf(p))
+		}
+		if p.HasRole(meeting.Secretary) {
+			out.Secretaries = append(out.Secretaries, agenda.PersonRowOf(p))
+		}
+	}
+	out.HiddenFromProjector = meetingContext{c}.isHiddenFromProjector(c.State.Current)
+	return out
+})
 
 // sumAgendaDurations returns the planned and used time of an agenda.
 func sumAgendaDurations(items []agenda.ItemRow) (planned, used time.Duration) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -122,9 +123,9 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GivePresenter{Item: "1", To: "tuong"}) // the item starts with its reporter
-	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
-	if len(v.PresenterCandidates) < 2 || v.PresenterCandidates[0].ID != "ngan" {
-		t.Errorf("offered: %+v", v.PresenterCandidates)
+	got := New(devicetest.New(t, m.View("tuong"), agendatest.CommandTime), nil, nil).PresenterCandidates("m")
+	if len(got) < 2 || got[0].ID != "ngan" {
+		t.Errorf("offered: %+v", got)
 	}
 }
 

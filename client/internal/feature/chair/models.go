@@ -96,8 +96,7 @@ type ConsoleView struct {
 	Waiting               agenda.WaitingForChair
 	// ChairCandidates lists the other people who are eligible to preside.
 	ChairCandidates []device.PersonRow
-	// PresenterCandidates lists who can be made the presenter.
-	PresenterCandidates                                        []device.PersonRow
+
 	CanStartBreak, CanEndBreak, CanEndSitting, CanCloseMeeting bool
 	CanExtendBreak                                             bool
 	CanHandOverChair                                           bool
@@ -146,7 +145,7 @@ type ProjectorView struct {
 	// NextSpeakerName is the first person in the speaker queue, or "".
 	NextSpeakerName string
 	// SpeakerClock is the speaker's time. It is nil if nobody speaks or the chair has not turned the clock on.
-	SpeakerClock *SpeakerClock
+	SpeakerClock *agenda.SpeechClock
 	// Emblem is the office's emblem as a PNG image, or empty.
 	Emblem []byte
 	// Vote is the item's current vote or its last announced result.
@@ -176,10 +175,3 @@ type ProjectorView struct {
 // ExpectedAttendee is a person who is expected at a meeting. If this person attends instead of an invitee, StandInFor
 // is the invitee's name.
 type ExpectedAttendee struct{ Name, Position, StandInFor string }
-
-// SpeakerClock is a speaker's time in whole seconds. With a limit, Time is what remains, and is negative after the
-// limit. Otherwise it is the time spoken.
-type SpeakerClock struct {
-	Time     time.Duration
-	HasLimit bool
-}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
@@ -96,7 +97,8 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {
-		out.ExpectedAttendees, out.GuestCount = c.expectedAttendees()
+		expected := expectedAttendees.Get(v.Memo, meetingID, c.ForPeople())
+		out.ExpectedAttendees, out.GuestCount = expected.ExpectedAttendees, expected.GuestCount
 		return out
 	}
 	if out.CurrentItemHidden {
@@ -140,18 +142,16 @@ func (c meetingContext) fillSpeakers(out *ProjectorView) {
 	}
 	out.SpeakerName = c.PersonName(f.Speech.Person)
 	if c.State.ShowSpeakerClock {
-		shown, limited := f.Speech.RemainingTime(c.Now)
-		if !limited {
-			shown = max(c.Now.Sub(f.Speech.Since), 0)
-		}
-		out.SpeakerClock = &SpeakerClock{shown.Truncate(time.Second), limited}
+		out.SpeakerClock = new(c.SpeechClock(f.Speech))
 	}
 }
 
 // expectedAttendees lists the expected attendees, based on their responses to the invitation. Guests are counted but
 // not named, because their agenda items may be restricted.
-func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests int) {
-	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
+var expectedAttendees = memo.New("expected attendees", func(c agenda.MeetingContext) ProjectorView {
+	var names []ExpectedAttendee
+	guests, standIns := 0, c.State.StandIns()
+	for _, p := range c.Participants() {
 		answer := c.State.RSVPs[p.Person]
 		switch {
 		case p.IsGuest():
@@ -160,25 +160,15 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 			}
 		case p.StandInFor != "":
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition(), StandInFor: c.PersonName(p.StandInFor)})
-		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
+		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || standIns[p.Person].Person != "":
 		case answer.Reply == meeting.SendsSubstitute:
 			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
 		default:
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition()})
 		}
 	}
-	return names, guests
-}
-
-// hasStandIn reports whether another participant stands in for the person.
-func (c meetingContext) hasStandIn(person meeting.PersonID) bool {
-	for _, p := range c.State.People {
-		if p.StandInFor == person {
-			return true
-		}
-	}
-	return false
-}
+	return ProjectorView{ExpectedAttendees: names, GuestCount: guests}
+})
 
 // remainingItems returns the unfinished agenda items, starting with the running or next item and ending with earlier
 // items that were skipped. The text of a restricted item is removed until that item runs. This applies even if the
@@ -192,10 +182,10 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 	if at < 0 {
 		return nil // all items are done
 	}
-	for _, id := range slices.Concat(s.Agenda[at:], s.Agenda[:at]) {
-		switch s.Items[id].State {
+	rows := c.BuildItemRows()
+	for _, row := range slices.Concat(rows[at:], rows[:at]) {
+		switch row.State {
 		case meeting.Waiting, meeting.Running, meeting.Suspended:
-			row := c.BuildItemRow(id)
 			if row.Restricted && !row.IsCurrent {
 				row = row.Redacted()
 			}

@@ -42,6 +42,7 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.undoState = undo
+	time.AfterFunc(itemChangeUndoWindow, svc.device.MarkChanged)
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
@@ -73,7 +74,7 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 	if target.Phase == meeting.Draft {
 		target.Phase = meeting.Published // the participants get access then
 	}
-	for _, p := range v.Roster.SortedPeople() {
+	for _, p := range agenda.RosterPeople(v) {
 		mayRead := source.MaySeeItem(p.ID, from.Item)
 		if from.Document == "" {
 			_, mayRead = findIssued(source, p.ID, from.OfficialHash)

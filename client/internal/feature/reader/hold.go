@@ -32,10 +32,9 @@ func (f PresenterFollowState) ClampToPage(maxPage int) PresenterFollowState {
 }
 
 // fillReadAheadLimit sets the view fields that say whether the chair forbids reading ahead of the presenter.
-func (c meetingContext) fillReadAheadLimit(meetingID string, out *View) {
+func (c meetingContext) fillReadAheadLimit(out *View) {
 	cur := c.State.Current
 	out.ReadingAheadForbidden = cur != "" && c.State.Contents[cur].FollowersHeld
-	out.LastAllowedPage = maxAllowedPage(c.View, meetingID, out.Position)
 	out.CanForbidReadingAhead = cur != "" && c.WouldCommandChangeState(meeting.HoldFollowers{Item: cur, On: !out.ReadingAheadForbidden})
 }
 

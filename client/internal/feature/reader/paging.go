@@ -20,16 +20,24 @@ func (svc *Service) View(meetingID string) View {
 	return svc.withBookmarks(meetingID, out)
 }
 
+// place returns the result of placeView.
+func (svc *Service) place(meetingID string) View {
+	svc.mu.Lock()
+	f := svc.updateFollowState(meetingID)
+	svc.mu.Unlock()
+	return newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).placeView(f)
+}
+
 // TurnPage moves by delta pages within the open document. If the user controls the presentation and follows the
 // presented page, the page turns for everyone.
 func (svc *Service) TurnPage(meetingID string, delta int) error {
-	v := svc.View(meetingID)
+	v := svc.place(meetingID)
 	return svc.goToPage(meetingID, v, v.Page+delta)
 }
 
 // ShowPage is like TurnPage with a 1-based page number, which is clamped to the document.
 func (svc *Service) ShowPage(meetingID string, page int) error {
-	return svc.goToPage(meetingID, svc.View(meetingID), page)
+	return svc.goToPage(meetingID, svc.place(meetingID), page)
 }
 
 func (svc *Service) goToPage(meetingID string, v View, page int) error {
@@ -75,7 +83,7 @@ func (svc *Service) BackToPresenter(meetingID string) {
 // HoldPosition keeps the reader on the shown page while the user writes, selects or types; see
 // PresenterFollowState.Hold. It does nothing for the presenter, whose page turns must go on applying to everyone.
 func (svc *Service) HoldPosition(meetingID string, shown agenda.Position) {
-	if !shown.IsZero() && !svc.View(meetingID).CanTurnPageForAll {
+	if !shown.IsZero() && !svc.place(meetingID).CanTurnPageForAll {
 		svc.mu.Lock()
 		svc.schedulePositionSync(meetingID, shown) // writing on a version counts as reading it
 		svc.mu.Unlock()
@@ -90,7 +98,7 @@ func (svc *Service) ReleasePosition(meetingID string) {
 
 // PresentCurrentPage presents the current page to everyone and resumes following.
 func (svc *Service) PresentCurrentPage(meetingID string) error {
-	pos := svc.View(meetingID).Position
+	pos := svc.CurrentPosition(meetingID)
 	if pos.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
@@ -104,7 +112,7 @@ func (svc *Service) PresentCurrentPage(meetingID string) error {
 // PresentLatestVersion presents the latest version of the presented document at the corresponding page. The user must
 // control the presentation.
 func (svc *Service) PresentLatestVersion(meetingID string) error {
-	v := svc.View(meetingID)
+	v := svc.place(meetingID)
 	if !v.CanTurnPageForAll {
 		return device.NewError(meeting.NotAllowed)
 	}
@@ -114,7 +122,7 @@ func (svc *Service) PresentLatestVersion(meetingID string) error {
 // ShareViewport broadcasts the presenter's viewport, given as fractions of the page height. It may be called on every
 // scroll, and does nothing unless the user is presenting.
 func (svc *Service) ShareViewport(meetingID string, top, height float64) {
-	v := svc.View(meetingID)
+	v := svc.place(meetingID)
 	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnPageForAll && top == top && height == height {
 		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Page: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
 	}

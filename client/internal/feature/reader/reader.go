@@ -8,21 +8,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// placeView returns the part of the View that a page turn needs. Its cost does not depend on the size of the meeting.
+func (c meetingContext) placeView(f PresenterFollowState) View {
+	out := View{Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(),
+		Presenting: c.CurrentPresentation(), LastAllowedPage: maxAllowedPage(c.View, c.ID, f.Position())}
+	if !out.Position.IsZero() {
+		c.fillDocument(&out)
+		out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
+	}
+	return out
+}
+
 func readerView(v session.View, meetingID string, f PresenterFollowState, deviceTime time.Time) View {
 	c := newMeetingContext(v, meetingID, deviceTime)
-	out := View{Status: c.Status(), Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(), Presenting: c.CurrentPresentation()}
-	out.Phase, out.Waiting = c.State.Phase, c.WaitingForChair()
+	out := c.placeView(f)
+	out.Status, out.Phase, out.Waiting = c.Status(), c.State.Phase, c.WaitingForChair()
 	c.fillPresenterActions(&out)
-	c.fillReadAheadLimit(meetingID, &out)
+	c.fillReadAheadLimit(&out)
 	out.Followers, out.HasFollowerCounts = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.hasFollowerCounts()
 	if f.Position().IsZero() {
 		return out
 	}
 	pos := f.Position()
 	out.ItemRow = c.BuildItemRow(pos.Item)
-	c.fillDocument(&out)
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
-	out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
 	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {
 		out.Viewport = &part

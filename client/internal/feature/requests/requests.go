@@ -5,6 +5,7 @@ package requests
 import (
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -90,7 +91,7 @@ func buildView(c agenda.MeetingContext) View {
 // AnnouncementRecipients lists the people to whom the user can send a private announcement, most senior first.
 func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.PersonRow) {
 	v := svc.device.SessionView()
-	for _, p := range agenda.ParticipantsByPrecedence(v.Meetings[meetingID]) {
+	for _, p := range agenda.NewMeetingContext(v, meetingID, svc.device.Now()).Participants() {
 		if p.Person != v.Me.ID && !p.HasRole(meeting.Projector) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -104,11 +105,11 @@ func dismissedAnnouncementsRecordName(meetingID string) string { return "notices
 // Announcements returns the user's undismissed announcements, oldest first.
 func (svc *Service) Announcements(meetingID string) []Announcement {
 	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	dismissed := svc.dismissedAnnouncementIDs(meetingID)
+	dismissed := sync.OnceValue(func() []string { return svc.dismissedAnnouncementIDs(meetingID) }) // reads the cache
 	var out []Announcement
 	add := func(all secretariat.Announcements, item meeting.ItemID, private bool) {
 		for _, n := range all {
-			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed, string(n.ID)) {
+			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed(), string(n.ID)) {
 				out = append(out, Announcement{n.ID, s.PersonName(n.By), n.Text, n.At, s.State.ItemNumber(item), private})
 			}
 		}

@@ -2,9 +2,11 @@
 package rollcall
 
 import (
+	"slices"
 	"time"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -30,6 +32,8 @@ type Attendee struct {
 	// InvitationResponse is the person's reply to the meeting invitation. Only secretaries see the reason given in the
 	// reply.
 	InvitationResponse meeting.RSVP
+
+	mayComeLate bool
 }
 
 // IsExpected reports whether the person has no attendance entry yet and has not declined.
@@ -66,7 +70,7 @@ func New(d device.Host) *Service { return &Service{d} }
 // QuorumOf returns the quorum of the current or next sitting.
 func QuorumOf(c agenda.MeetingContext) Quorum {
 	rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
-	out := Quorum{Quorum: c.State.Quorum(rule)}
+	out := Quorum{Quorum: countedQuorum.Get(c.View.Memo, c.ID, quorumInput{c.State.People, c.State.Attendance, rule})}
 	if rule.Confirmed {
 		out.RuleCitation = rule.Source
 	}
@@ -78,10 +82,21 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
 	if showsAttendanceOfEndedSitting(c) {
-		out.Quorum = c.State.QuorumOf(c.State.RollCall(len(c.State.Sittings)), poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body)))
+		rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
+		out.Quorum = countedQuorum.Get(c.View.Memo, c.ID+"/ended", quorumInput{c.State.People, c.State.RollCall(len(c.State.Sittings)), rule})
 	}
 	return out
 }
+
+type quorumInput struct {
+	People   map[meeting.PersonID]meeting.Participant
+	Register attendance.Register
+	Rule     poll.Rule
+}
+
+var countedQuorum = memo.New("quorum", func(in quorumInput) attendance.Quorum {
+	return meeting.State{People: in.People}.QuorumOf(in.Register, in.Rule)
+})
 
 func showsAttendanceOfEndedSitting(c agenda.MeetingContext) bool {
 	return len(c.State.Sittings) > 0 && (c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now))
@@ -113,34 +128,61 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.RollCall(n)
 		}
 	}
+	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), out.CanRecordAttendance})
+	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due})
+	out.Rows, out.StandInCount, out.OtherAttendeeCount = list.Rows, list.StandInCount, list.OtherAttendeeCount
+	return out
+}
+
+type inviteesInput struct {
+	agenda.MeetingContext
+	ShowsReasons bool
+}
+
+// invitees lists the rows of the roll call, without their entries.
+var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 	var members, others []Attendee
-	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
-		if p.HasRole(meeting.Projector) {
-			continue
+	for _, p := range c.Participants() {
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest),
+			InvitationResponse: c.State.InvitationAnswerOf(p.Person), mayComeLate: p.IsGuest()}
+		if !c.ShowsReasons {
+			row.InvitationResponse.Reason = ""
 		}
-		last, answer := sheet.LatestEntry(p.Person), c.State.InvitationAnswerOf(p.Person)
-		if !out.CanRecordAttendance {
-			answer.Reason = ""
-		}
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest), Presence: last.As, Since: last.At,
-			ArrivedLate: !p.IsGuest() && sheet.IsLate(p.Person, due), InvitationResponse: answer}
 		if p.StandInFor != "" {
 			row.StandInFor = c.PersonName(p.StandInFor)
 		}
-		switch here := row.Presence == attendance.Present; {
-		case p.Member:
+		if p.Member {
 			members = append(members, row)
-			continue
-		case here && row.StandInFor != "":
+		} else if !p.HasRole(meeting.Projector) {
+			others = append(others, row)
+		}
+	}
+	return append(members, others...)
+})
+
+type attendeesInput struct {
+	Invitees []Attendee
+	Register attendance.Register
+	Due      time.Time // arrivals after it are late
+}
+
+// attendees builds the rows of an AttendanceView and their counts.
+var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceView) {
+	out.Rows = slices.Clone(in.Invitees)
+	for i := range out.Rows {
+		row := &out.Rows[i]
+		last := in.Register.LatestEntry(row.ID)
+		row.Presence, row.Since, row.ArrivedLate = last.As, last.At, !row.mayComeLate && in.Register.IsLate(row.ID, in.Due)
+		switch {
+		case row.IsMember || row.Presence != attendance.Present:
+		case row.StandInFor != "":
 			out.StandInCount++
-		case here:
+		default:
 			out.OtherAttendeeCount++
 		}
-		others = append(others, row)
 	}
-	out.Rows = append(members, others...)
 	return out
-}
+})
 
 // CheckIn records the user as present.
 func (svc *Service) CheckIn(meetingID string) error {

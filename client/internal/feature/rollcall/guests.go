@@ -37,8 +37,8 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 		return GuestsView{}
 	}
 	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.WouldAcceptCommand(meeting.SetGuestPresence{Item: cur, As: attendance.CalledIntoRoom})}
-	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
-		if slices.Contains(guests, p.Person) {
+	for _, p := range c.Participants() {
+		if p.HasRole(meeting.Guest) && slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
 			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), Presence: last.As, Since: last.At})
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 )
@@ -42,13 +43,16 @@ func offersRecusal(c agenda.MeetingContext, id meeting.ItemID) bool {
 
 // Recusals lists the items that are to be decided or have a vote, in agenda order.
 func (svc *Service) Recusals(meetingID string) []RecusalItem {
-	return recusalItems(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	return recusals.Get(c.View.Memo, meetingID, c.ForDecisions())
 }
+
+var recusals = memo.New("recusals", recusalItems)
 
 func recusalItems(c agenda.MeetingContext) (out []RecusalItem) {
 	people := []meeting.Participant{c.State.People[c.Me]}
 	if mayRecuseOthers(c) {
-		people = agenda.ParticipantsByPrecedence(c.State)
+		people = c.Participants()
 	}
 	for _, id := range c.State.Agenda {
 		if !offersRecusal(c, id) {

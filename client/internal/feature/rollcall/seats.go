@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -59,16 +60,27 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 // BuildSeatsView builds the seating plan from a meeting context.
 func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
-	plan := c.State.Seating
-	out := SeatsView{Status: list.Status, MeetingExists: list.MeetingExists, Shape: plan.Shape,
-		CanAssignSeats: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed}
+	out := seats.Get(c.View.Memo, c.ID, seatsInput{list.Rows, c.State.Seating, c.State.Contents[c.State.Current].Floor.Speech.Person})
+	out.Status, out.MeetingExists = list.Status, list.MeetingExists
+	out.CanAssignSeats = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed
+	return out
+}
+
+type seatsInput struct {
+	Rows    []Attendee
+	Plan    seating.Plan
+	Speaker meeting.PersonID
+}
+
+var seats = memo.New("seats", func(list seatsInput) SeatsView {
+	plan, speaker := list.Plan, list.Speaker
+	out := SeatsView{Shape: plan.Shape}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))
 	for _, r := range list.Rows {
 		people[r.ID] = r
 	}
-	speaker := c.State.Contents[c.State.Current].Floor.Speech.Person
 	for i, at := range room.Seats {
 		row := SeatRow{Number: i + 1, Location: at}
 		if who := plan.Occupant(i + 1); who != "" {
@@ -84,7 +96,7 @@ func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 		}
 	}
 	return out
-}
+})
 
 // SeatCards returns the request for a PDF with check-in QR codes for the door and each seat.
 func (svc *Service) SeatCards(meetingID string) protocol.Request[protocol.File] {

@@ -47,16 +47,7 @@ type SpeakerQueueView struct {
 // Speaker is the person who has the floor.
 type Speaker struct {
 	device.PersonRow
-	Elapsed time.Duration
-	// Remaining is the speaking time that is left. It is negative after the time limit has passed, and is valid only if
-	// HasTimeLimit is true.
-	Remaining    time.Duration
-	HasTimeLimit bool
-}
-
-// InLastMinute reports whether the speech has a time limit and at most one minute is left.
-func (s Speaker) InLastMinute() bool {
-	return s.HasTimeLimit && s.Remaining <= floor.SpeechEndWarningTime
+	agenda.SpeechClock
 }
 
 // WaitingSpeaker is a person waiting to speak, with their speaking time so far today.
@@ -99,8 +90,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	out, f := SpeakerQueueView{Item: s.Current, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current)}, content.Floor
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
-		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
-		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.RemainingTime(c.Now)
+		out.Speaker = Speaker{agenda.PersonRowOf(p), c.SpeechClock(f.Speech)}
 		if out.IsSpeaking = who == c.Me; out.IsSpeaking {
 			out.SpeakingNote = c.View.Notes[c.ID].SpeakingNote(out.Item)
 		}
@@ -145,10 +135,10 @@ func lastTimeLimit(s meeting.State) time.Duration {
 
 // SpeakerCandidates lists the people who could be given the floor and are neither speaking nor queued.
 func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
-	s := svc.device.SessionView().Meetings[meetingID]
-	f := s.Contents[s.Current].Floor
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s, f := c.State, c.State.Contents[c.State.Current].Floor
 	var out []device.PersonRow
-	for _, p := range agenda.ParticipantsByPrecedence(s) {
+	for _, p := range c.Participants() {
 		if !p.HasRole(meeting.Projector) && s.MaySeeItem(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -190,7 +180,7 @@ func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePre
 // starts now.
 func (svc *Service) ExtendSpeakingTime(meetingID string, extra time.Duration) error {
 	s := svc.Floor(meetingID).Speaker
-	limit := s.Elapsed + max(s.Remaining, 0) + extra
+	limit := max(s.Elapsed(svc.device.Now()), s.Limit) + extra
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
 	})

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
@@ -25,17 +26,21 @@ type Participant struct {
 }
 
 // Participants lists the people of a meeting by precedence, without projectors.
-func (svc *Service) Participants(meetingID string) (out []Participant) {
-	v := svc.device.SessionView()
-	s, hasSpoken := v.Meetings[meetingID], map[meeting.PersonID]bool{}
+func (svc *Service) Participants(meetingID string) []Participant {
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	return participants.Get(c.View.Memo, meetingID, c.ForDecisions())
+}
+
+var participants = memo.New("people tab", func(c agenda.MeetingContext) (out []Participant) {
+	s, hasSpoken := c.State, map[meeting.PersonID]bool{}
 	for item, content := range s.Contents {
-		if s.MaySeeItem(v.Me.ID, item) {
+		if s.MaySeeItem(c.Me, item) {
 			for _, speech := range content.Floor.History {
 				hasSpoken[speech.Person] = true
 			}
 		}
 	}
-	for _, p := range agenda.ParticipantsByPrecedence(s) {
+	for _, p := range c.Participants() {
 		if p.HasRole(meeting.Chair) && s.Presiding != "" && s.Presiding != p.Person {
 			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
 		}
@@ -45,7 +50,7 @@ func (svc *Service) Participants(meetingID string) (out []Participant) {
 		}
 	}
 	return out
-}
+})
 
 // InvitedUnit is an invited unit and the names of the people who attend for it.
 type InvitedUnit struct {

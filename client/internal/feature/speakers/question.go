@@ -67,11 +67,11 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 // QuestionAddressees lists the people who can be asked a question about the agenda item in progress. The person who
 // presents the item comes first.
 func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
-	v := svc.device.SessionView()
-	s := v.Meetings[meetingID]
+	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s := c.State
 	var out []device.PersonRow
-	for _, p := range agenda.ParticipantsByPrecedence(s) {
-		if !p.HasRole(meeting.Projector) && p.Person != v.Me.ID && s.MaySeeItem(p.Person, s.Current) {
+	for _, p := range c.Participants() {
+		if !p.HasRole(meeting.Projector) && p.Person != c.Me && s.MaySeeItem(p.Person, s.Current) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}

@@ -62,6 +62,7 @@ func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
 		if hasChanged {
 			svc.device.MarkChanged()
 		}
+		time.AfterFunc(meetingTasksMaxAge, svc.device.MarkChanged) // a screen that still shows the list then asks again
 	}, func(ctx context.Context, s *session.Server) (protocol.MeetingTasks, error) {
 		return session.Fetch(ctx, s, protocol.ListMeetingTasks.At().Query("meeting", meetingID))
 	})

@@ -308,7 +308,8 @@ func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) err
 func (svc *Service) limitDelayToRemainingTime(ref agenda.VoteRef, d time.Duration) time.Duration {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	if v, ok := mc.findVote(ref); ok {
-		if timed, left := mc.timeRemaining(v); timed {
+		if timed, _ := mc.closingTime(v); timed {
+			left := max(v.Deadline.Sub(mc.Now), 0)
 			return min(d, left/2)
 		}
 	}

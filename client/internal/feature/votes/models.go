@@ -69,9 +69,9 @@ type BallotView struct {
 	AllowsRemarks      bool
 	Threshold          poll.Phrase
 	State              meeting.VoteState
-	// HasDeadline means that the vote has a deadline. Remaining is the time until then, by the server's clock.
-	HasDeadline   bool
-	RemainingTime time.Duration
+	// HasDeadline means that the vote has a deadline. ClosesAt is that time on the device's clock.
+	HasDeadline bool
+	ClosesAt    time.Time
 	// VotedCount is how many of the voters have voted.
 	VotedCount, VoterCount int
 	MayVote                bool
@@ -168,8 +168,8 @@ type VoteRow struct {
 	Threshold        poll.Phrase
 	Choices          []Choice
 	HasDeadline      bool
-	RemainingTime    time.Duration
-	TimeLimitSeconds int // planned time limit
+	ClosesAt         time.Time // on the device's clock
+	TimeLimitSeconds int       // planned time limit
 	Electors         []VoterRow
 	// StandIns lists the people who attend instead of someone else. They cannot vote.
 	StandIns []StandIn
@@ -214,6 +214,7 @@ type VoteListView struct {
 	CurrentItem    meeting.ItemID
 	Sitting        int // 1-based number of the latest sitting
 	Votes          []VoteRow
+	Total          int // the votes of all items that the user may see
 	CanPrepareVote bool
 	Now            time.Time
 	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
@@ -229,7 +230,7 @@ type VoteOnProjector struct {
 	Choices                []Choice
 	Threshold              poll.Phrase
 	HasDeadline            bool
-	RemainingTime          time.Duration
+	ClosesAt               time.Time // on the device's clock
 	VotedCount, VoterCount int
 	AbsentCount            int
 	Result                 *VoteResult

@@ -1,12 +1,16 @@
 package votes
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -125,6 +129,7 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 			svc.device.MarkChanged()
 		}
 		if !again {
+			time.AfterFunc(statusPollInterval, svc.device.MarkChanged) // a screen that still shows the vote then asks again
 			return
 		}
 		select {
@@ -135,8 +140,20 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 	}
 }
 
-// ListVotes returns a meeting's votes as they are shown to the users who prepare or run votes.
+// ListVotes returns a meeting's votes as they are shown to the users who prepare or run votes. The caller must not modify
+// the lists in the rows.
 func (svc *Service) ListVotes(meetingID string) VoteListView {
+	return svc.listVotes(meetingID, func(meeting.ItemID) bool { return true })
+}
+
+// ItemVotes is like ListVotes for one item, or for the running item if item is "". Each row lists all its voters, so
+// this is much cheaper in a large meeting.
+func (svc *Service) ItemVotes(meetingID string, item meeting.ItemID) VoteListView {
+	item = cmp.Or(item, svc.device.SessionView().Meetings[meetingID].Current)
+	return svc.listVotes(meetingID, func(id meeting.ItemID) bool { return id == item })
+}
+
+func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bool) VoteListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.Sitting = len(mc.State.Sittings)
@@ -145,11 +162,37 @@ func (svc *Service) ListVotes(meetingID string) VoteListView {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
 		}
-		for _, v := range mc.State.Contents[item].Votes {
-			status := svc.fetchedStatus(mc.VoteRef(item, v))
-			out.Votes = append(out.Votes, mc.voteRow(item, v.WithCurrentRule(mc.View.Roster, mc.State.Body), status))
+		votes := mc.State.Contents[item].Votes
+		for i := 0; i < len(votes) && isListed(item); i++ {
+			out.Votes = append(out.Votes, mc.memoisedVoteRow(item, votes[i], svc.fetchedStatus(mc.VoteRef(item, votes[i]))))
 		}
+		out.Total += len(votes)
 	}
+	return out
+}
+
+type voteRowInput struct {
+	agenda.MeetingContext
+	Item   meeting.ItemID
+	Vote   meeting.VoteID
+	Status fetchedVoteStatus
+}
+
+var voteRows = memo.New("vote row", func(in voteRowInput) VoteRow {
+	v, _ := in.State.Contents[in.Item].FindVote(in.Vote)
+	return meetingContext{in.MeetingContext}.voteRow(in.Item, v.WithCurrentRule(in.View.Roster, in.State.Body), in.Status)
+})
+
+// memoisedVoteRow builds the row for the start of the minute, or for the vote's deadline if that has passed since.
+func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
+	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: status.loaded}}
+	in.Now = c.Now.Truncate(time.Minute)
+	if end := voteDeadline(v); end.After(in.Now) && !end.After(c.Now) {
+		in.Now = end
+	}
+	out := voteRows.Get(c.View.Memo, c.VoteRef(item, v).Name(), in)
+	out.HasPendingCommand = c.HasPendingVoteCommand(item, v.ID)
+	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	return out
 }
 
@@ -167,8 +210,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
-		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
-	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
+		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here, isKnown := status.view.Connected, status.loaded && out.UserManagesVote // others are not told who is connected
 	absent := roll.Absent
@@ -318,7 +360,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
 		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: v.Voted.Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}
-	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
+	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r
@@ -328,12 +370,29 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 
 // sortByPrecedence sorts people in place by precedence, then by name.
 func (c meetingContext) sortByPrecedence(people []meeting.PersonID) []meeting.PersonID {
-	text.SortPeople(people, func(id meeting.PersonID) (int, string, string) {
+	if len(people) > 1 {
+		rank := ranks.Get(c.View.Memo, c.ID, c.ForPeople())
+		slices.SortFunc(people, func(a, b meeting.PersonID) int { return cmp.Or(rank[a]-rank[b], cmp.Compare(a, b)) })
+	}
+	return people
+}
+
+// ranks numbers everyone on the roster or in the meeting by precedence, from 1.
+var ranks = memo.New("ranks", func(c agenda.MeetingContext) map[meeting.PersonID]int {
+	all := slices.AppendSeq(slices.Collect(maps.Keys(c.View.Roster.People)), maps.Keys(c.State.People))
+	all = slices.AppendSeq(all, maps.Keys(c.State.FormerParticipants))
+	slices.Sort(all)
+	all = slices.Compact(all)
+	text.SortPeople(all, func(id meeting.PersonID) (int, string, string) {
 		order := c.View.Roster.People[id].Order
 		if p, ok := c.State.People[id]; ok {
 			order = p.Order
 		}
 		return order, c.PersonName(id), string(id)
 	})
-	return people
-}
+	out := make(map[meeting.PersonID]int, len(all))
+	for i, id := range all {
+		out[id] = i + 1
+	}
+	return out
+})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/attendance"
@@ -78,11 +79,12 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 	return v.WithCurrentRule(c.View.Roster, c.State.Body), ok
 }
 
-func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining time.Duration) {
+// closingTime returns the deadline of an open vote on the device's clock.
+func (c meetingContext) closingTime(v meeting.Voting) (timed bool, at time.Time) {
 	if v.State != meeting.AcceptingBallots || v.Deadline.IsZero() {
-		return false, 0
+		return false, at
 	}
-	return true, max(v.Deadline.Sub(c.Now), 0)
+	return true, c.DeviceTime(v.Deadline)
 }
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
@@ -92,12 +94,12 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
 		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
-	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
+	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
 		out.SubjectPage, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
 	}
 	c.fillBallotState(item, v, rec, &out)
-	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || out.RemainingTime > 0 || v.Plan.WaitForOffline)
+	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
 	why := c.State.WhyMayNotVote(c.Me, item, v)
 	allowed := open && why == ""
@@ -161,8 +163,16 @@ func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.
 	if v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return v.Roll
 	}
-	return c.State.CurrentVoterRoll(item, v.Plan)
+	return currentRoll.Get(c.View.Memo, c.VoteRef(item, v).Name(), rollInput{c.ForDecisions(), item, v.Plan})
 }
+
+type rollInput struct {
+	agenda.MeetingContext
+	Item meeting.ItemID
+	Plan meeting.VotePlan
+}
+
+var currentRoll = memo.New("voter roll", func(in rollInput) poll.VoterRoll { return in.State.CurrentVoterRoll(in.Item, in.Plan) })
 
 func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 	out := make([]Choice, len(options))
@@ -196,31 +206,44 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		}
 		out.OptionResults = append(out.OptionResults, line)
 	}
-	out.NamedBallots = c.namedBallots(v)
+	out.NamedBallots = namedBallots.Get(c.View.Memo, c.ID+"/"+string(v.ID), ballotsInput{c.ForPeople(), p, v.Choices})
 	return out
+}
+
+type ballotsInput struct {
+	agenda.MeetingContext
+	Poll    poll.Poll
+	Choices meeting.PersonMap[poll.Ballot]
 }
 
 // namedBallots lists the ballots of a non-secret vote with the voters' names, most senior voter first.
-func (c meetingContext) namedBallots(v meeting.Voting) []VoterWithChoice {
+var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithChoice {
 	var who []meeting.PersonID
-	for id := range v.Choices.All() {
+	for id := range in.Choices.All() {
 		who = append(who, id)
 	}
-	who = c.sortByPrecedence(who)
 	out := make([]VoterWithChoice, 0, len(who))
-	for _, id := range who {
-		b, _ := v.Choices.Get(id)
-		out = append(out, VoterWithChoice{ID: id, Name: c.PersonName(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
+	for _, id := range (meetingContext{in.MeetingContext}).sortByPrecedence(who) {
+		b, _ := in.Choices.Get(id)
+		out = append(out, VoterWithChoice{ID: id, Name: in.PersonName(id), Choice: in.Poll.DescribeBallot(b), Remark: b.Remark})
+	}
+	return out
+})
+
+// voterRows builds the rows for the given people, sorted by precedence.
+func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, connected []meeting.PersonID, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
+	out, isConnected, isAbsent := make([]VoterRow, 0, len(people)), setOf(connected), setOf(absent)
+	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
+		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: isConnected[id], ConnectionKnown: connectionsKnown,
+			Absent: isAbsent[id], Voted: v.Voted.Has(id)})
 	}
 	return out
 }
 
-// voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, connected []meeting.PersonID, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
-	out := make([]VoterRow, 0, len(people))
-	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
-		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: slices.Contains(connected, id), ConnectionKnown: connectionsKnown,
-			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id)})
+func setOf(people []meeting.PersonID) map[meeting.PersonID]bool {
+	out := make(map[meeting.PersonID]bool, len(people))
+	for _, id := range people {
+		out[id] = true
 	}
 	return out
 }

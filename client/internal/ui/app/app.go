@@ -163,12 +163,17 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 	return a.Home.NewPage()
 }
 
+// LockIfIdle implements shell.Router.
+func (a *App) LockIfIdle() bool {
+	locked := a.device.CheckIdle(render.TakeInput(), fyne.CurrentDevice().IsMobile())
+	if locked {
+		a.Shell.ResetToFirstView()
+	}
+	return locked
+}
+
 // BeforeDraw implements shell.Router. It continues navigation that was waiting for data.
 func (a *App) BeforeDraw() {
-	if a.device.CheckIdle(render.TakeInput(), fyne.CurrentDevice().IsMobile()) {
-		a.Shell.ResetToFirstView()
-		return
-	}
 	a.openRequestedAddress()
 	a.restoreRoute()
 	a.autoOpenMeeting()

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/agendascreen"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
@@ -147,7 +148,7 @@ const searchHitLoadTimeout = 15 * time.Second
 type selectedSearchHit struct {
 	meetingID string
 	hit       protocol.MeetingHit
-	deadline  time.Time
+	deadline  time.Time // zero while the device is not connected
 }
 
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
@@ -195,10 +196,15 @@ func (a *App) openPendingSearchHit() {
 		a.pendingSearchHit = nil
 		a.openItemOrFolder(t.meetingID, item)
 	case a.agenda.Meeting(t.meetingID).Status.ConnState != session.ConnLive:
+		t.deadline = time.Time{}
+	case t.deadline.IsZero():
 		t.deadline = time.Now().Add(searchHitLoadTimeout)
+		clock.UpdateAfter(searchHitLoadTimeout)
 	case time.Now().After(t.deadline):
 		a.pendingSearchHit = nil
 		a.Shell.ShowToast(i18n.Refusal(protocol.CodeNotFound))
+	default:
+		clock.UpdateAfter(time.Until(t.deadline))
 	}
 }
 
@@ -206,11 +212,14 @@ func (a *App) openPendingSearchHit() {
 // the user can access it.
 func (a *App) meetingIDToAutoOpen() string {
 	v, to := a.agenda.Meetings(), a.Shell.Options.QRCodeTarget
+	if to.MeetingID == "" {
+		return v.AutoOpenID
+	}
 	among := slices.Concat(v.Running, v.Upcoming)
 	if to.OpenEvenIfEnded {
 		among = append(among, v.Past...)
 	}
-	if to.MeetingID != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
+	if slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
 		return to.MeetingID
 	}
 	return v.AutoOpenID

@@ -1,8 +1,6 @@
 package attendancescreen
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -43,12 +41,31 @@ func attendeeColumns() []table.Column {
 	}
 }
 
+// builtRow is a table row, which is reused until its inputs change.
+type builtRow struct {
+	inputs rowInputs
+	row    table.Row
+}
+
+type rowInputs struct {
+	attendee               rollcall.Attendee
+	isConnected, canRecord bool
+	language               i18n.Language
+}
+
 // updateTable shows the attendees that match the search.
 func (v *rollCallPage) updateTable() {
 	found := text.FilterByName(v.attendanceView.Rows, v.search.Text(), func(r rollcall.Attendee) string { return r.Name })
 	rows := make([]table.Row, len(found))
-	for i, r := range found {
-		rows[i] = v.attendeeRow(r)
+	for i := range found {
+		r := &found[i]
+		in := rowInputs{*r, v.connected[string(r.ID)], v.attendanceView.CanRecordAttendance, i18n.CurrentLanguage()}
+		built := v.builtRows[r.ID]
+		if built == nil || built.inputs != in {
+			built = &builtRow{in, v.attendeeRow(*r)}
+			v.builtRows[r.ID] = built
+		}
+		rows[i] = built.row
 	}
 	if v.isCompact {
 		v.table.SetColumns(table.Column{Title: i18n.T("desk.person_name"), Width: 120, Stretch: 1, Wraps: true},
@@ -84,7 +101,7 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
 	}
 	remark := remarkCell(r)
-	if (r.Presence == "" || r.Presence == attendance.Absent) && slices.Contains(v.connected, string(r.ID)) {
+	if (r.Presence == "" || r.Presence == attendance.Absent) && v.connected[string(r.ID)] {
 		remark.Text = display.JoinWithDots(remark.Text, i18n.T("attendance.connected"))
 	}
 	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remark}}

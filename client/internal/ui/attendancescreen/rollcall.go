@@ -1,7 +1,6 @@
 package attendancescreen
 
 import (
-	"slices"
 	"strconv"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -26,7 +27,8 @@ func (a *Area) Open(meetingID string) {
 }
 
 func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
-	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(attendeeColumns()...)}
+	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(attendeeColumns()...),
+		connected: map[string]bool{}, builtRows: map[meeting.PersonID]*builtRow{}}
 	v.search.OnChanged = func(string) { a.Shell.Refresh() }
 	v.search.OnCancelled = a.Shell.GoBack
 	v.search.OnWheel(v.scroll.Scrolled)
@@ -44,8 +46,9 @@ type rollCallPage struct {
 	table          *table.Table
 	attendanceView rollcall.AttendanceView
 	isCompact      bool // see NewCompactRollCall
-	// connected lists whose devices were connected at connectedAt.
-	connected   []string
+	builtRows      map[meeting.PersonID]*builtRow
+	// connected is the set of the people whose devices were connected at connectedAt.
+	connected   map[string]bool
 	connectedAt time.Time
 }
 
@@ -54,7 +57,7 @@ type rollCallModel struct {
 	Language  i18n.Language
 	Query     string
 	Selection []string
-	Connected []string
+	Connected map[string]bool
 }
 
 func (v *rollCallPage) Model() any {
@@ -68,15 +71,15 @@ const connectedPollInterval = 10 * time.Second
 
 // fetchConnectedIfDue updates the hints about connected devices. A failure only removes them.
 func (v *rollCallPage) fetchConnectedIfDue() {
-	if !v.attendanceView.CanRecordAttendance || time.Since(v.connectedAt) < connectedPollInterval {
+	if !v.attendanceView.CanRecordAttendance || !clock.IsPollDue(&v.connectedAt, connectedPollInterval) {
 		return
 	}
-	v.connectedAt = time.Now()
 	pane.Fetch(v.Shell.Host, protocol.ListConnectedPeople.At(v.meetingID), func(reply protocol.ConnectedPeople, _ error) {
-		if !slices.Equal(v.connected, reply.People) {
-			v.connected = reply.People
-			v.Shell.Refresh()
+		v.connected = map[string]bool{}
+		for _, id := range reply.People {
+			v.connected[id] = true
 		}
+		v.Shell.Refresh()
 	})
 }
 

@@ -2,16 +2,20 @@ package attendancescreen
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -107,4 +111,31 @@ func TestConnectionOnlySuggestsACheckIn(t *testing.T) {
 		t.Error("no hint about the connected device")
 	}
 	s.ExpectCommands()
+}
+
+func TestCheckInBuildsOneRowAndDrawsOnlyVisibleOnes(t *testing.T) {
+	f := screentest.FakeWithAttendance(true)
+	f.AttendanceView.Rows = nil
+	for i := range 528 {
+		person := device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Đại biểu ", i)}
+		f.AttendanceView.Rows = append(f.AttendanceView.Rows, rollcall.Attendee{PersonRow: person})
+	}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	screentest.ScreensOf[*Area](s).Open("m")
+	list := screentest.FindAll[*table.Table](s)[0]
+	before := list.Rows()
+	f.AttendanceView.Rows = slices.Clone(f.AttendanceView.Rows)
+	f.AttendanceView.Rows[3].Presence = attendance.Present
+	s.Update()
+	for i, row := range list.Rows() {
+		if isNew := &row.Cells[0] != &before[i].Cells[0]; isNew != (i == 3) {
+			t.Fatalf("row %d was built again: %t", i, isNew)
+		}
+	}
+	if got := list.Rows()[3].Cells[presenceColumn].Text; got != i18n.T("attendance.present") {
+		t.Errorf("the row says %q", got)
+	}
+	if n := len(test.WidgetRenderer(list).Objects()); n > 40 {
+		t.Errorf("the table has %d objects", n)
+	}
 }

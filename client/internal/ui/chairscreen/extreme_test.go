@@ -31,7 +31,7 @@ func viewWithLongestTexts(items int) chair.ConsoleView {
 	}
 	v.Title, v.Place, v.PresidingName, v.RepresentedChairName = titles[1], titles[0], name, name
 	v.Presenting.DocumentTitle, v.Presenting.PresenterName = titles[1], name
-	for _, people := range [][]device.PersonRow{v.ChairCandidates, v.PresenterCandidates, v.Secretaries} {
+	for _, people := range [][]device.PersonRow{v.ChairCandidates, v.Secretaries} {
 		for i := range people {
 			people[i].Name, people[i].Position = name, titles[i%2]
 		}

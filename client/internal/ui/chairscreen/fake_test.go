@@ -2,6 +2,7 @@ package chairscreen
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -130,7 +131,6 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.ChairCandidates = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
-	v.PresenterCandidates = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
 	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true
 	v.TotalPlannedTime, v.TotalUsedTime = 140*time.Minute, 60*time.Minute
@@ -152,7 +152,7 @@ func viewOfPublishedMeeting() chair.ConsoleView {
 	v.Phase, v.PhaseTranslationKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
-	v.Presenting, v.PresenterRequests, v.PresenterCandidates, v.TotalUsedTime = agenda.PresentationView{}, nil, nil, 0
+	v.Presenting, v.PresenterRequests, v.TotalUsedTime = agenda.PresentationView{}, nil, 0
 	for i := range v.Items {
 		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateTranslationKey, v.Items[i].ReasonPostponedOrWithdrawn = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
@@ -189,7 +189,7 @@ func viewOfDeputyChair() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanHandOverChair = true, false
-	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanSetProjectorMode, v.NextStep.Enabled, v.PresenterCandidates = false, false, false, false, false, nil
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanSetProjectorMode, v.NextStep.Enabled = false, false, false, false, false
 	return v
 }
 
@@ -222,4 +222,17 @@ func viewWithSeats() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.HasSeats = true
 	return v
+}
+
+func (f *fakeConsoleServices) ItemVotes(id string, _ meeting.ItemID) votes.VoteListView {
+	v := f.ListVotes(id)
+	v.Total, v.Votes = len(v.Votes), slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != v.CurrentItem })
+	return v
+}
+
+func (f *fakeConsoleServices) PresenterCandidates(string) []device.PersonRow {
+	if f.view.CurrentItem == "" || !f.view.CanSetProjectorMode {
+		return nil
+	}
+	return []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 }

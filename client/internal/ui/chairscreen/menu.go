@@ -23,7 +23,7 @@ func (s *Screen) openMoreActions() {
 	add(action != nil, icons.UserCheck, label, action)
 	add(v.CanStartBreak, icons.Pause, i18n.T("chair.pause"), s.pickBreakLength)
 	add(v.CanExtendBreak, icons.Clock, i18n.T("chair.prolong"), s.pickBreakLength)
-	add(len(v.PresenterCandidates) > 0, icons.Presentation, i18n.T("presenter.give"), s.pickPresenter)
+	add(len(s.presenterCandidates()) > 0, icons.Presentation, i18n.T("presenter.give"), s.pickPresenter)
 	add(v.CanSetProjectorMode, icons.Tv, i18n.T("chair.wall_choose"), s.pickProjectorMode)
 	add(s.votes.VoteCount() > 0, icons.Vote, i18n.T("vote.chair.all", s.votes.VoteCount()), s.votes.OpenAllVotes)
 	add(len(v.Guests.Rows) > 0, icons.LogIn, i18n.T("guests.title", v.Guests.ItemNumber), s.openGuests)

@@ -195,12 +195,16 @@ func (s *Screen) confirmCloseMeeting() {
 	s.shell.Confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
 }
 
+func (s *Screen) presenterCandidates() []device.PersonRow {
+	return s.services.Chair.PresenterCandidates(s.meetingID)
+}
+
 func (s *Screen) pickPresenter() {
 	reporter := meeting.PersonID("")
 	if i, ok := s.currentItem(); ok {
 		reporter = i.ReporterID
 	}
-	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.PresenterCandidates },
+	s.pickPerson(i18n.T("presenter.give"), reporter, s.presenterCandidates,
 		func(id meeting.PersonID) {
 			s.closePagesAndShowResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: id}))
 		})

@@ -3,6 +3,7 @@ package chairscreen
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -10,12 +11,14 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/progress"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen"
 	"phonghop/client/internal/ui/waitingbar"
 	"phonghop/shared/domain/floor"
 )
@@ -100,18 +103,31 @@ func (p *panel) activity() (caption, name string) {
 
 // refreshClock shows the speaker's time, or else the time that is left to vote and the turnout.
 func (p *panel) refreshClock() {
-	vote := p.screen.voteStatus()
-	speaker, text, fraction, color := p.speaker(), vote.TimeLeft, vote.Turnout, theme.AccentColor
-	if speaker.ID != "" {
-		text, _ = display.SpeakerTime(speaker)
-		fraction = 0
+	vote, speaker, label := p.screen.voteStatus(), p.speaker(), p.clock
+	if !p.screen.hasSidePanel() {
+		label = p.summaryClock
 	}
-	if speaker.HasTimeLimit {
-		if fraction = float32(speaker.Elapsed) / float32(max(speaker.Elapsed+speaker.Remaining, 1)); speaker.Remaining < 0 {
+	show := func(now time.Time) { p.showTime(vote, speaker, now) }
+	if origin := cmp.Or(speaker.Since, vote.ClosesAt); origin.IsZero() {
+		show(clock.Now())
+	} else {
+		clock.Follow(label, origin, show)
+	}
+}
+
+func (p *panel) showTime(vote votescreen.Status, speaker speakers.Speaker, now time.Time) {
+	text, fraction, color := "", vote.Turnout, theme.AccentColor
+	if speaker.ID != "" {
+		text, _ = display.SpeakerTime(speaker.SpeechClock, now)
+		fraction = 0
+	} else if !vote.ClosesAt.IsZero() {
+		text = i18n.FormatDuration(vote.ClosesAt.Sub(now))
+	}
+	if speaker.HasTimeLimit() {
+		if fraction = float32(speaker.Elapsed(now)) / float32(speaker.Limit); speaker.Remaining(now) < 0 {
 			color = theme.NegativeColor
 		}
-	}
-	if fraction == 0 && !speaker.HasTimeLimit {
+	} else if fraction == 0 {
 		color = ""
 	}
 	p.clock.SetText(text)

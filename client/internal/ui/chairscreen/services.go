@@ -24,6 +24,7 @@ type Services struct {
 // ChairService runs the sitting and its agenda.
 type ChairService interface {
 	ConsoleView(meetingID string) chair.ConsoleView
+	PresenterCandidates(meetingID string) []device.PersonRow
 	PerformStep(meetingID string, step chair.Step) error
 	// SubmitForSitting pauses or ends the sitting that the user sees, or closes the meeting.
 	SubmitForSitting(meetingID string, cmd meeting.Command) error

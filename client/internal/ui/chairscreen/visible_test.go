@@ -40,7 +40,7 @@ func busySitting() *fakeConsoleServices {
 	v.Waiting.RequestsToSpeak, v.Waiting.Guests, v.Alternative = 20, 4, v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: "i2", Person: "0", Enabled: true}
 	r.floor = speakers.SpeakerQueueView{Item: "i2", QueueLength: 20, CanGiveFloor: true, CanAddSpeakers: true, Speaker: speakers.Speaker{
-		PersonRow: device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"}, Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true}}
+		PersonRow: device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"}, SpeechClock: screentest.SpeechWith(200 * time.Second)}}
 	for n := range 20 {
 		who := device.PersonRow{ID: meeting.PersonID(fmt.Sprint(n)), Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Nông nghiệp và Môi trường"}
 		r.floor.Queue = append(r.floor.Queue, speakers.WaitingSpeaker{PersonRow: who, Kind: floor.NewPoint})
@@ -101,7 +101,7 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 			}
 			s.shell.Update() // the first draw has chosen the zoom
 			before, controls := layout(), findAll[fyne.Widget](c)
-			r.floor.Speaker.Remaining -= time.Second
+			r.floor.Speaker.SpeechClock = screentest.SpeechWith(199 * time.Second)
 			if s.shell.Update(); !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {
 				t.Error("the clock is not updated in place")
 			}

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/resample"
 	"phonghop/client/internal/ui/kit/theme"
@@ -105,7 +106,7 @@ func (c *Cache) Update() {
 			e.drop()
 			return true
 		}
-		if !e.failedAt.IsZero() && time.Since(e.failedAt) > retryDelay {
+		if !e.failedAt.IsZero() && clock.IsPollDue(&e.failedAt, retryDelay) {
 			c.load(e)
 		}
 		return false
@@ -137,6 +138,7 @@ func (c *Cache) load(e *entry) {
 		mainthread.Do(func() {
 			if err != nil {
 				e.failedAt = time.Now()
+				clock.UpdateAfter(retryDelay)
 			} else if ctx.Err() == nil {
 				e.picture.Image = img
 				e.view.Refresh()

@@ -1,6 +1,8 @@
 package display
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -8,8 +10,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/feature/rollcall"
-	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/attendance"
@@ -109,14 +111,20 @@ func AnnouncementText(n requests.Announcement) string {
 }
 
 // SpeakerTime returns the text and style of a speaker's clock.
-func SpeakerTime(s speakers.Speaker) (string, widget.ChipKind) {
+func SpeakerTime(s agenda.SpeechClock, now time.Time) (string, widget.ChipKind) {
+	left := s.Remaining(now)
 	switch {
-	case !s.HasTimeLimit:
-		return i18n.FormatDuration(s.Elapsed), widget.ChipNeutral
-	case s.Remaining < 0:
-		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNegative
-	case s.InLastMinute():
-		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipWaiting
+	case !s.HasTimeLimit():
+		return i18n.FormatDuration(s.Elapsed(now)), widget.ChipNeutral
+	case left < 0:
+		return i18n.T("floor.over", i18n.FormatDuration(-left)), widget.ChipNegative
+	case s.InLastMinute(now):
+		return i18n.T("floor.left", i18n.FormatDuration(left)), widget.ChipWaiting
 	}
-	return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNeutral
+	return i18n.T("floor.left", i18n.FormatDuration(left)), widget.ChipNeutral
+}
+
+// FollowSpeech makes a chip show the SpeakerTime until the next update; see clock.Follow.
+func FollowSpeech(chip *widget.Chip, s agenda.SpeechClock) {
+	clock.Follow(chip, s.Since, func(now time.Time) { chip.Set(SpeakerTime(s, now)) })
 }

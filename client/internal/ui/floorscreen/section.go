@@ -73,14 +73,11 @@ func (c *Section) View() speakers.SpeakerQueueView { return c.view }
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
 	c.view, c.questionsView = c.service.Floor(c.meetingID), c.service.Questions(c.meetingID)
-	c.speakerTimerChip.Set(display.SpeakerTime(c.view.Speaker))
+	if c.view.Speaker.ID != "" {
+		display.FollowSpeech(c.speakerTimerChip, c.view.Speaker.SpeechClock)
+	}
 	changed := c.questions.RebuildIfChanged([]any{c.questionsView, c.view.CanGiveFloor}, c.buildQuestions)
-	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view)}, c.build) || changed
-}
-
-func withoutSpeakerTimes(v speakers.SpeakerQueueView) speakers.SpeakerQueueView {
-	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
-	return v
+	return c.component.RebuildIfChanged([]any{c.view, c.speakerTimerChip.NaturalWidth()}, c.build) || changed
 }
 
 func (c *Section) showCommandResult(err error) {
@@ -122,7 +119,7 @@ func (c *Section) buildCurrentSpeaker() []fyne.CanvasObject {
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonTinted, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
-		if s.HasTimeLimit {
+		if s.HasTimeLimit() {
 			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.ButtonTinted, func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
 		}
 		out = append(out, widget.NewWrappingRow(8, buttons...))

@@ -12,8 +12,10 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -85,7 +87,7 @@ func discussionView() speakers.SpeakerQueueView {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
 	return speakers.SpeakerQueueView{Item: "i2", QueueLength: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
-		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, HasTimeLimit: true},
+		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), SpeechClock: agenda.SpeechClock{Since: uitest.In(-100 * time.Second), Limit: 5 * time.Minute}},
 		Queue: []speakers.WaitingSpeaker{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
 			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, Topic: "Vốn cho trạm y tế xã", SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
@@ -102,7 +104,7 @@ func viewWithOneQueuedSpeaker() speakers.SpeakerQueueView {
 
 func longQueueView() speakers.SpeakerQueueView {
 	v := discussionView()
-	v.Speaker.Remaining, v.QueueClosed = -20*time.Second, true
+	v.Speaker.Since, v.QueueClosed = uitest.In(-320*time.Second), true
 	for n := range 20 {
 		w := v.Queue[2]
 		w.ID = meeting.PersonID(fmt.Sprint("p", n))
@@ -217,15 +219,16 @@ func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 func TestClockTickDoesNotRebuild(t *testing.T) {
 	r := &fakeSpeakerActions{view: discussionView()}
 	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
-	r.view.Speaker.Elapsed, r.view.Speaker.Remaining = r.view.Speaker.Elapsed+time.Second, r.view.Speaker.Remaining-time.Second
+	later, frozen := uitest.In(time.Second), clock.Now
+	clock.Now = func() time.Time { return later }
+	defer func() { clock.Now = frozen }()
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := display.SpeakerTime(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	if text, kind := c.speakerTimerChip.Name(), c.speakerTimerChip.Kind(); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
-	r.view.Speaker.Remaining = 59 * time.Second
-	if _, kind := display.SpeakerTime(r.view.Speaker); kind != widget.ChipWaiting {
+	if _, kind := display.SpeakerTime(r.view.Speaker.SpeechClock, uitest.In(140*time.Second)); kind != widget.ChipWaiting {
 		t.Error("the last minute is not told")
 	}
 }

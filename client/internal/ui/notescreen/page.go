@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/notesummary"
@@ -62,7 +63,7 @@ func (p *page) needsText() bool {
 	case p.hidesContent || len(p.notes.Strokes) == 0:
 		return false
 	case !p.failedAt.IsZero():
-		return time.Since(p.failedAt) > retryDelay
+		return clock.IsPollDue(new(p.failedAt), retryDelay) // it stays due until the next attempt ends
 	}
 	return p.doc == nil || p.doc.WasTextReplaced(p.at.Page) != p.wasTextReplaced
 }
@@ -122,6 +123,7 @@ func (l *list) fetchText(loads []*textLoad) {
 func (t *textLoad) apply() bool {
 	p, hadFailed := t.page, !t.page.failedAt.IsZero()
 	if p.failedAt = (time.Time{}); t.err != nil {
+		clock.UpdateAfter(retryDelay)
 		if p.failedAt = time.Now(); hadFailed {
 			return false
 		}

@@ -4,8 +4,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/speakers"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -23,8 +21,8 @@ func (p *Page) floorLine() fyne.CanvasObject {
 	if v.SpeakerName != "" {
 		parts = append(parts, widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong)))
 	}
-	if c := v.SpeakerClock; c != nil {
-		parts = append(parts, widget.NewChip(display.SpeakerTime(speakers.Speaker{Elapsed: c.Time, Remaining: c.Time, HasTimeLimit: c.HasLimit})).WithIcon(icons.Clock))
+	if v.SpeakerClock != nil {
+		parts = append(parts, p.speakerTime)
 	}
 	if v.NextSpeakerName != "" {
 		parts = append(parts, widget.NewText(i18n.T("projector.next_speaker", v.NextSpeakerName), widget.StyleStrong.Colored(theme.AccentColor)))

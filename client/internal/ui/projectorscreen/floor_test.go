@@ -41,7 +41,7 @@ func isOnScreen(s *screentest.Harness, text string) bool {
 
 func TestNextSpeakerAndClockAreShown(t *testing.T) {
 	s := showProjector(t, fyne.NewSize(1280, 720), func(v *chair.ProjectorView) {
-		v.SpeakerName, v.NextSpeakerName, v.SpeakerClock = "Lê Thu Hà", "Phạm Thị Ngọc Ánh", &chair.SpeakerClock{Time: 200 * time.Second, HasLimit: true}
+		v.SpeakerName, v.NextSpeakerName, v.SpeakerClock = "Lê Thu Hà", "Phạm Thị Ngọc Ánh", new(screentest.SpeechWith(200*time.Second))
 	})
 	s.AssertScreenshot("wall-next-speaker")
 	for _, mode := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda} {

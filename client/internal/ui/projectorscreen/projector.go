@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
@@ -47,6 +48,8 @@ type Page struct {
 	emblemPNG         []byte
 	emblemImage       image.Image // decoded from emblemPNG, or nil
 	viewport          session.Viewport
+	speakerTime       *widget.Chip
+	voteTime          *widget.Text
 	// lastVoteWithShownResult is the most recent vote whose result the projector showed. presentedPageWhenResultShown
 	// is the document page that was being presented at that time. The result is hidden when the presenter moves to
 	// another page.
@@ -56,7 +59,8 @@ type Page struct {
 
 // NewPage returns the projector view.
 func (a *Area) NewPage() *Page {
-	p := &Page{Area: a, pageView: pageview.NewPageView()}
+	p := &Page{Area: a, pageView: pageview.NewPageView(),
+		speakerTime: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock), voteTime: widget.NewText("", widget.StyleLargeNumber)}
 	p.inkView = inkview.New(p.pageView, inkview.Callbacks{})
 	p.pageView.SetMargin(4)
 	p.pageView.SetFitMode(pageview.FitText)
@@ -68,6 +72,7 @@ type projectorModel struct {
 	DocumentHash string
 	Scale        float32
 	SlideIndex   int
+	ClockWidth   float32
 }
 
 // slideInterval applies to content that does not fit on the projector and is split into parts. It is how long each part
@@ -103,19 +108,29 @@ func (p *Page) Model() any {
 	p.loadDocument()
 	p.followPresenterViewport()
 	p.showAnnotations()
+	p.followClocks()
 	m := p.projectorView
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Viewport = nil
-	if v := m.Vote; v != nil {
-		shown := *v
-		shown.RemainingTime = shown.RemainingTime.Truncate(time.Second)
-		m.Vote = &shown
-	}
 	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
-	return projectorModel{m, p.documentHash, scale, p.slideIndex()}
+	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth()}
+}
+
+// followClocks runs the timers of the speaker and the vote, and requests an update for the next slide.
+func (p *Page) followClocks() {
+	v := p.projectorView
+	if v.SpeakerClock != nil {
+		display.FollowSpeech(p.speakerTime, *v.SpeakerClock)
+	}
+	if v.Vote != nil && v.Vote.HasDeadline {
+		clock.Follow(p.voteTime, v.Vote.ClosesAt, func(now time.Time) { p.voteTime.SetText(i18n.FormatDuration(v.Vote.ClosesAt.Sub(now))) })
+	}
+	if p.slideIndex() != 0 {
+		clock.UpdateAfter(slideInterval - time.Duration(v.Now.UnixNano())%slideInterval)
+	}
 }
 
 // loadDocument loads the presented document and retries a few seconds after a failure. The old page stays until the
@@ -130,7 +145,11 @@ func (p *Page) loadDocument() {
 		p.doc, p.documentHash = nil, ""
 		return
 	}
-	if want == p.documentHash || p.projectorView.Now.Sub(p.lastLoadFailureAt) < again && p.projectorView.Now.After(p.lastLoadFailureAt) {
+	if want == p.documentHash {
+		return
+	}
+	if waited := p.projectorView.Now.Sub(p.lastLoadFailureAt); waited < again && waited > 0 {
+		clock.UpdateAfter(again - waited)
 		return
 	}
 	doc, err := p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, want)
@@ -138,6 +157,7 @@ func (p *Page) loadDocument() {
 		p.doc, p.documentHash = doc, want
 	} else if err != nil {
 		p.lastLoadFailureAt = p.projectorView.Now
+		clock.UpdateAfter(again)
 	}
 }
 
@@ -199,6 +219,8 @@ func (p *Page) Back() bool {
 // Draw implements shell.View.
 func (p *Page) Draw() fyne.CanvasObject {
 	v := p.projectorView
+	p.speakerTime.Refresh() // the scale may have changed
+	p.voteTime.Refresh()
 	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
 		p.shownDoc = nil
 		p.pageView.SetSource(nil, 1)
@@ -224,7 +246,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 		return p.agendaCard()
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
-		return widget.NewTopMiddleBottomLayout(top, votescreen.ProjectorView(*v.Vote, p.slideIndex()), p.footer())
+		return widget.NewTopMiddleBottomLayout(top, votescreen.ProjectorView(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:

@@ -238,9 +238,6 @@ func (r *Page) retry() {
 	r.Shell.Redraw()
 }
 
-// ShowsTimer implements shell.TimerReporter. A member's only timer is their own speaking time.
-func (r *Page) ShowsTimer() bool { return r.IsConsole() || r.speakerControls.IsSpeaking() }
-
 // Title implements shell.View.
 func (r *Page) Title() string { return r.readerView.Document.Title }
 

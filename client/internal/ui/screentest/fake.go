@@ -31,6 +31,7 @@ import (
 // Fake implements every service interface of the screens. A test sets its models, and it records the commands that it
 // receives.
 type Fake struct {
+	IsIdle bool // CheckIdle locks the device
 	// DocumentByHash, if set, returns the document for a content hash. The fake then uses it instead of its single
 	// default document.
 	DocumentByHash    func(hash string) display.Document

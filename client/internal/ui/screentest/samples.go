@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -103,4 +104,9 @@ func SampleProjector() chair.ProjectorView {
 func SignedInFake() *Fake {
 	return &Fake{CurrentSignInStage: device.StageSignedIn, MeetingsView: SampleMeetings(), MeetingView: SampleMeeting(), AttendanceView: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, ReaderView: ViewFollowingPresenter(), ProjectorView: SampleProjector(), Doc: &FakeDocument{PageCount: 27,
 		OutlineEntries: []protocol.OutlineEntry{{Title: "Tình hình thực hiện năm 2026", Page: 2}, {Title: "Dự toán thu", Page: 9, Level: 1}, {Title: "Kiến nghị", Page: 26}}}}
+}
+
+// SpeechWith returns the clock of a speech of five minutes, of which left remains.
+func SpeechWith(left time.Duration) agenda.SpeechClock {
+	return agenda.SpeechClock{Since: uitest.In(left - 5*time.Minute), Limit: 5 * time.Minute}
 }

@@ -10,7 +10,12 @@ func (f *Fake) ContinueSignIn(value string) { f.record("continue sign-in %s", va
 
 func (f *Fake) CancelSignInStep() { f.SignInView.Step = device.SignInStep{} }
 
-func (f *Fake) CheckIdle(bool, bool) bool { return false }
+func (f *Fake) CheckIdle(bool, bool) bool {
+	if f.IsIdle {
+		f.CurrentSignInStage = device.StageLocked
+	}
+	return f.IsIdle
+}
 
 func (f *Fake) IdleLock() device.LockView {
 	return device.LockView{Name: f.MeetingsView.Me.Name, ErrorCode: f.SignInView.ErrorCode}

@@ -29,7 +29,6 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 			return panel(now, func() { postponed = now; s.updatePrompts() })
 		})
 		if changed {
-			s.keepClocksFast()
 			s.placeMessages()
 			s.promptColumn.Refresh()
 		}

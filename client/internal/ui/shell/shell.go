@@ -16,10 +16,12 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/navigation"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -30,6 +32,8 @@ type Router interface {
 	// FirstView returns the view at the bottom of the navigation stack for the given sign-in stage. It is called
 	// whenever the stack is reset.
 	FirstView(stage device.SignInStage) View
+	// LockIfIdle shows the lock screen if the user has been idle for too long, and reports whether it did.
+	LockIfIdle() bool
 	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
 	BeforeDraw()
 	AfterDraw()
@@ -77,8 +81,7 @@ type Shell struct {
 	ctx                 context.Context
 	cancel              context.CancelFunc
 	updateScheduled     atomic.Bool
-	afterUpdateCallback chan func() // callback to run after the next Update
-	timerShown          chan struct{}
+	stopClock           func() // nil before StartClocks
 	unsubscribeLanguage func()
 	appliedTheme        theme.Options
 }
@@ -86,7 +89,7 @@ type Shell struct {
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
 func New(services Services, window fyne.Window, options Options) *Shell {
 	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
-		screenHosts: map[int]*pane.Host{}, afterUpdateCallback: make(chan func(), 1), timerShown: make(chan struct{}, 1)}
+		screenHosts: map[int]*pane.Host{}}
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.Host.Stack = pane.NewStack(widget.Column(0))
@@ -126,6 +129,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 // Close closes all screens. It does not close the window.
 func (s *Shell) Close() {
 	s.cancel()
+	render.CallIfSet(s.stopClock)
 	s.Host.Close()
 	s.unsubscribeLanguage()
 	if s.toastTimer != nil {
@@ -149,35 +153,31 @@ func (s *Shell) ShowErrorToast(err error) {
 	})
 }
 
-// Update redraws whatever has changed.
+// Update redraws whatever has changed. Nothing calls it periodically; see package clock.
 func (s *Shell) Update() {
 	s.updateScheduled.Store(false)
 	if s.IsClosed() {
 		return
 	}
+	clock.Reset()
 	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
 		s.signInStage = stage
 		s.resetStack()
 	}
 	if s.signInStage == device.StageSignedIn {
+		if s.router.LockIfIdle() {
+			return
+		}
 		s.router.BeforeDraw()
 	}
 	s.Refresh()
 	s.refreshBallot()
 	s.updatePrompts()
-	if s.mayShowTimer() {
-		s.keepClocksFast()
-	}
 	if s.signInStage == device.StageSignedIn {
 		s.router.AfterDraw()
 	}
 	if s.Options.History != nil {
 		s.Options.History.Show(s.Host.Stack.Len(), s.router.Address())
-	}
-	select {
-	case f := <-s.afterUpdateCallback:
-		f()
-	default:
 	}
 }
 
@@ -205,15 +205,6 @@ func (s *Shell) Download(request protocol.Request[protocol.File], name string) {
 func (s *Shell) ScheduleUpdate() {
 	if s.updateScheduled.CompareAndSwap(false, true) {
 		mainthread.DoAfterTap(s.Update)
-	}
-}
-
-// RunAfterNextUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is
-// dropped. It is safe to call from any goroutine.
-func (s *Shell) RunAfterNextUpdate(f func()) {
-	select {
-	case s.afterUpdateCallback <- f:
-	default:
 	}
 }
 

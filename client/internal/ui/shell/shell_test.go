@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -22,17 +23,6 @@ func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {
 			t.Errorf("title %q lacks %q", s.Window.Title(), part)
 		}
 	}
-}
-
-func TestClockUpdatesStopOnClose(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	ended := make(chan struct{})
-	go func() {
-		s.UpdateClocksUntilClosed()
-		close(ended)
-	}()
-	s.Close()
-	<-ended
 }
 
 func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
@@ -62,7 +52,10 @@ func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 			press := uitest.ReportPress(t, s.Window, time.Now().Add(time.Hour))
 			var order []string
-			s.RunAfterNextUpdate(func() { order = append(order, "update") })
+			v := &timedView{label: widget.NewText("", widget.StyleBody)}
+			s.Push(v)
+			s.Update()
+			v.onModel = func() { order = append(order, "update") }
 			s.ScheduleUpdate()
 			s.Host.Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
 			for range 3 {
@@ -70,7 +63,7 @@ func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 					t.Fatalf("%s during the press", order)
 				}
 			}
-			for press.Start = later; !slices.Equal(order, []string{"update", "reply"}); {
+			for press.Start = later; !slices.Equal(slices.Compact(slices.Clone(order)), []string{"update", "reply"}); {
 				if !s.RunOneQueuedFunc(time.Minute) {
 					t.Fatalf("after the press: %s", order)
 				}

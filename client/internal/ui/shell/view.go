@@ -168,6 +168,7 @@ func (s *Shell) onTopViewChanged() {
 	s.lastDrawnModel = nil
 	s.Window.Canvas().Unfocus()
 	s.Refresh()
+	s.ScheduleUpdate() // navigation may have waited for this view
 }
 
 // onTopPageChanged lets the navigation, the notices and the browser's history follow the stack.

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -84,6 +85,7 @@ func (v *signInPage) lockoutTimeText() string {
 	if v.signInView.RetryAllowedAt.IsZero() || d <= 0 {
 		return ""
 	}
+	clock.UpdateAfter(min(d, time.Second))
 	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
 		return i18n.N("signin.seconds", int(d/time.Second))
 	}

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
@@ -39,11 +40,14 @@ type floorControlsModel struct {
 func (s *floorControls) Model() any {
 	s.floorView = s.Speakers.Floor(s.meetingID)
 	s.announceSpeaker()
+	if at := s.floorView.Speaker; s.floorView.IsSpeaking && at.HasTimeLimit() {
+		clock.UpdateAtNext(time.Minute, at.Since.Add(at.Limit))
+	}
 	if s.floorView.SpeakingNote == "" {
 		s.note = nil
 	}
 	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(),
-		IsLastSpeakingMinute: s.floorView.Speaker.InLastMinute(), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
+		IsLastSpeakingMinute: s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
 		SpeakingNote: s.floorView.SpeakingNote, SpeakingTurnText: s.speakingTurnText()}
 }
 
@@ -77,18 +81,18 @@ func (s *floorControls) canQueueOtherSpeakers() bool {
 // speakingTurnText returns the message that it is the user's turn to speak, with the remaining time. At other times it
 // returns "".
 func (s *floorControls) speakingTurnText() string {
-	at := s.floorView.Speaker
+	at, now := s.floorView.Speaker, clock.Now()
 	switch {
 	case !s.floorView.IsSpeaking:
 		return ""
-	case !at.HasTimeLimit:
+	case !at.HasTimeLimit():
 		return i18n.T("floor.yours")
-	case at.Remaining <= 0:
+	case at.Remaining(now) <= 0:
 		return i18n.T("floor.time_over")
-	case at.InLastMinute():
+	case at.InLastMinute(now):
 		return i18n.T("floor.last_minute")
 	}
-	return i18n.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
+	return i18n.T("floor.yours_left", int((at.Remaining(now)+time.Minute-1)/time.Minute))
 }
 
 // Banner returns a banner with a finish button, and the speaking note, during the user's turn to speak, and nil at other times.

@@ -20,7 +20,7 @@ func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
 			s.OpenReader("m")
 			s.AssertScreenshot("speaking-note-" + name)
 			screentest.FindAll[*noteView](s)[0].scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -200)})
-			f.FloorView.Speaker.Remaining = 2 * time.Minute
+			f.FloorView.Speaker.SpeechClock = screentest.SpeechWith(2 * time.Minute)
 			s.Update()
 			if y := screentest.FindAll[*noteView](s)[0].scroll.Offset.Y; y != 200 {
 				t.Errorf("the note has moved to %v", y)

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/attendance"
@@ -33,8 +35,14 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 	if f.Item != item {
 		f = speakers.SpeakerQueueView{}
 	}
-	if a.speakerClock != nil && f.Speaker.ID != "" {
-		a.speakerClock.SetText(speakerStatus(f.Speaker))
+	if a.speakerClock == nil {
+		a.speakerClock = widget.NewText("", widget.StyleSecondary)
+	}
+	if f.Speaker.ID != "" {
+		clock.Follow(a.speakerClock, f.Speaker.Since, func(now time.Time) {
+			shown, _ := display.SpeakerTime(f.Speaker.SpeechClock, now)
+			a.speakerClock.SetText(display.JoinWithDots(i18n.T("floor.speaks"), shown))
+		})
 	}
 	var queue []widget.CardData
 	for i, w := range f.Queue[:min(len(f.Queue), peoplePerStep)] {
@@ -48,7 +56,7 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 	return display.Section{Model: []any{debate, f.Speaker.PersonRow, queue, f.QueueLength}, Draw: func() []fyne.CanvasObject {
 		var speaking, waiting, spoken []fyne.CanvasObject
 		if f.Speaker.ID != "" {
-			a.speakerClock = widget.NewText(speakerStatus(f.Speaker), widget.StyleSecondary)
+			a.speakerClock.Refresh() // the theme may have changed
 			speaking = append(speaking, widget.NewPanel(widget.Column(0, widget.NewText(f.Speaker.Name, widget.StyleBody), a.speakerClock)))
 		}
 		for _, data := range queue {
@@ -59,11 +67,6 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 		}
 		return slices.Concat(speaking, withHeading(i18n.T("floor.waiting", f.QueueLength), waiting...), spoken, questionCards(debate.Questions))
 	}}
-}
-
-func speakerStatus(s speakers.Speaker) string {
-	clock, _ := display.SpeakerTime(s)
-	return display.JoinWithDots(i18n.T("floor.speaks"), clock)
 }
 
 var questionStateKeys = map[floor.QuestionState]string{floor.CalledForAnswer: "question.answering", floor.Answered: "question.settle"}

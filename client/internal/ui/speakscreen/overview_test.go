@@ -14,7 +14,7 @@ import (
 
 func fakeInDiscussion() *screentest.Fake {
 	f, people := fakeDelegate(viewOfQueuedSpeaker), screentest.SamplePeople()
-	f.FloorView.QueueLength, f.FloorView.Speaker = 2, speakers.Speaker{PersonRow: people[1], Remaining: 200 * time.Second, HasTimeLimit: true}
+	f.FloorView.QueueLength, f.FloorView.Speaker = 2, speakers.Speaker{PersonRow: people[1], SpeechClock: screentest.SpeechWith(200 * time.Second)}
 	f.FloorView.Queue = []speakers.WaitingSpeaker{{PersonRow: people[2], Kind: floor.PointOfOrder}, {PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"}}
 	f.ParticipantRows = []speakers.Participant{{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true}, {PersonRow: people[1]}}
 	f.ParticipantRows[0].IsMember, f.ParticipantRows[0].HasSpoken = true, true

@@ -24,7 +24,7 @@ var (
 
 // viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
 func viewOfCurrentSpeaker(left time.Duration) speakers.SpeakerQueueView {
-	return speakers.SpeakerQueueView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, HasTimeLimit: true}}
+	return speakers.SpeakerQueueView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{SpeechClock: screentest.SpeechWith(left)}}
 }
 
 func fakeDelegate(v speakers.SpeakerQueueView) *screentest.Fake {

@@ -5,6 +5,7 @@ package votescreen
 import (
 	"reflect"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
@@ -100,9 +101,6 @@ func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 
 // IsModal reports whether a ballot covers the screens and receives the keyboard input.
 func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
-
-// IsShown implements shell.BallotOverlay.
-func (b *Ballot) IsShown() bool { return b.isShown }
 
 // PlaceBanner implements shell.BallotOverlay.
 func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
@@ -269,7 +267,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 // model returns everything that the page depends on, except the time and turnout, which are updated in place.
 func (b *Ballot) model() any {
 	v := b.view
-	v.RemainingTime, v.VotedCount, v.VoterCount = 0, 0, 0
+	v.ClosesAt, v.VotedCount, v.VoterCount = time.Time{}, 0, 0
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
 	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
 		v.Status.ConnState = session.ConnLive
@@ -280,7 +278,7 @@ func (b *Ballot) model() any {
 // updateCounters updates the remaining time and the turnout.
 func (b *Ballot) updateCounters() {
 	if b.timeLeftChip != nil {
-		b.timeLeftChip.Set(timeLeftText(b.view.RemainingTime), widget.ChipNeutral)
+		followTimeLeft(b.timeLeftChip, b.view.ClosesAt)
 	}
 	if b.turnoutText != nil {
 		b.turnoutText.SetText(i18n.T("vote.turnout", b.view.VotedCount, b.view.VoterCount))

@@ -77,7 +77,7 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("the page of an unsent ballot shows the choice")
 	}
-	if b.dismiss(); b.IsModal() || !b.IsShown() ||
+	if b.dismiss(); b.IsModal() || !b.isShown ||
 		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("want the document, with a notice and without the choice")
 	}
@@ -102,8 +102,8 @@ func TestResultBannerLeavesWithItsItem(t *testing.T) {
 		b.Open(d.views[0].VoteRef)
 		b.minimize()
 		d.views[0].Item.IsCurrent = false
-		if b.Refresh(); b.IsShown() != stays {
-			t.Errorf("check %v: shown = %t", check, b.IsShown())
+		if b.Refresh(); b.isShown != stays {
+			t.Errorf("check %v: shown = %t", check, b.isShown)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (b *Ballot) buildMinimizedBanner() *overlayPage {
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
-		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
+		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 	if v.MayVote && v.IsWrittenOpinion {

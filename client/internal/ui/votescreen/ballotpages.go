@@ -76,7 +76,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	}
 	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.AccentColor)), buildVotingModeChip(v.Mode)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
-		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
+		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		chips = append(chips, b.timeLeftChip)
 	}
 	if v.ReminderCount > 0 && v.MayVote {

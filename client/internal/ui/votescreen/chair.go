@@ -29,6 +29,8 @@ import (
 // ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
 	ListVotes(meetingID string) votes.VoteListView
+	// ItemVotes lists the votes of one item, or of the running item for "".
+	ItemVotes(meetingID string, item meeting.ItemID) votes.VoteListView
 	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
@@ -80,30 +82,17 @@ func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
 // Close releases the panel and ignores later server replies.
 func (c *ChairPanel) Close() { c.lifecycle.End() }
 
-// currentVotes returns the votes of the current item.
-func (c *ChairPanel) currentVotes() []votes.VoteRow {
-	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.CurrentItem })
-}
-
 // Refresh loads the votes for the panel's pages and for Status.
 func (c *ChairPanel) Refresh() {
-	c.view = c.actions.ListVotes(c.meetingID)
+	c.view = c.actions.ItemVotes(c.meetingID, "")
 	if errors.Is(c.lastErr, device.ErrCloseVoteOffline) && !c.view.Status.ConnState.IsDisconnected() {
 		c.lastErr = nil
 	}
-	for _, r := range c.currentVotes() {
+	for _, r := range c.view.Votes {
 		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
 			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
-}
-
-// truncateTimeLeft reduces the remaining time to the precision that a list row shows.
-func truncateTimeLeft(vote votes.VoteRow) votes.VoteRow {
-	if vote.RemainingTime = vote.RemainingTime.Truncate(time.Second); vote.IsWrittenOpinion {
-		vote.RemainingTime = 0 // the row shows the deadline instead
-	}
-	return vote
 }
 
 func (c *ChairPanel) showCommandResult(err error) {
@@ -142,11 +131,8 @@ func voteSummary(vote votes.VoteRow) string {
 		}
 	case vote.State == meeting.AcceptingBallots:
 		parts = append(parts, i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount))
-		switch {
-		case vote.IsWrittenOpinion && !vote.Deadline.IsZero():
+		if vote.IsWrittenOpinion && !vote.Deadline.IsZero() {
 			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Deadline)))
-		case vote.HasDeadline:
-			parts = append(parts, timeLeftText(vote.RemainingTime))
 		}
 	case vote.State.IsVoid():
 		parts = append(parts, vote.Reason)
@@ -154,6 +140,22 @@ func voteSummary(vote votes.VoteRow) string {
 		parts = append(parts, translatePhrase(vote.Result.Sentence))
 	}
 	return strings.Join(parts, " · ")
+}
+
+// liveDeadline returns when a vote in the room closes, or zero. A written opinion shows its date instead.
+func liveDeadline(vote votes.VoteRow) (at time.Time) {
+	if vote.HasDeadline && !vote.IsWrittenOpinion {
+		at = vote.ClosesAt
+	}
+	return at
+}
+
+// cardChips returns the chips of a vote in a list. timeLeft belongs to the list, in which only one vote can count down.
+func cardChips(vote votes.VoteRow, timeLeft *widget.Chip) []*widget.Chip {
+	if liveDeadline(vote).IsZero() {
+		return buildVoteStatusChips(vote)
+	}
+	return append(buildVoteStatusChips(vote), timeLeft)
 }
 
 func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
@@ -186,11 +188,12 @@ func countConnectedVoters(vote votes.VoteRow) (n int, known bool) {
 }
 
 func (c *ChairPanel) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
-	i := slices.IndexFunc(c.view.Votes, func(r votes.VoteRow) bool { return r.VoteRef == vote })
+	all := c.actions.ItemVotes(c.meetingID, vote.Item).Votes
+	i := slices.IndexFunc(all, func(r votes.VoteRow) bool { return r.VoteRef == vote })
 	if i < 0 {
 		return votes.VoteRow{}, false
 	}
-	return c.view.Votes[i], true
+	return all[i], true
 }
 
 // OpenVotePage opens the page of one vote on top of the console.
@@ -200,8 +203,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 		c.actions.RefreshVoteStatus(vote)
 		r, ok := c.findVote(vote)
 		if ok {
-			c.timeLeftChip.Set(timeLeftText(r.RemainingTime), widget.ChipNeutral)
-			r.RemainingTime = 0 // do not rebuild every second, which would cancel a press in progress
+			followTimeLeft(c.timeLeftChip, liveDeadline(r))
 			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.successMessageTranslationKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
@@ -211,7 +213,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	if !c.showsTables() {
 		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
 	}
-	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
+	c.timeLeftChip = newTimeLeftChip()
 	c.voterList, c.eligibleList, c.notVotedList = namelist.New(8), namelist.New(4), namelist.New(4)
 	c.voterList.AllowsTable, c.eligibleList.AllowsTable, c.notVotedList.AllowsTable = c.isAtDesk, c.isAtDesk, c.isAtDesk
 	if refresh() {
@@ -225,7 +227,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 		chips = append(chips, chip)
 	}
 	chips = append(chips, buildVotingModeChip(vote.Mode))
-	if vote.HasDeadline && !vote.IsWrittenOpinion {
+	if !liveDeadline(vote).IsZero() {
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {

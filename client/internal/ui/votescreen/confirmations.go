@@ -36,7 +36,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 // StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted.
 // ok is false if none is needed.
 func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
-	c.view = c.actions.ListVotes(c.meetingID)
+	c.view = c.actions.ItemVotes(c.meetingID, "")
 	for _, r := range c.view.Votes {
 		switch {
 		case r.Vote != id:

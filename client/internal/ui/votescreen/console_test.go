@@ -318,7 +318,7 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	shown := b.overlay.content
 	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
-	d.views[0].RemainingTime -= time.Second
+	d.views[0].ClosesAt = d.views[0].ClosesAt.Add(-time.Second)
 	d.views[0].VotedCount++
 	b.Refresh()
 	if b.overlay.content != shown || b.view.Vote != "v1" || !isSelected(b.selection, 1) {
@@ -367,13 +367,13 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			o.view = votesView(voteRow(func(r *votes.VoteRow) {
 				*r = o.view.Votes[0]
-				r.RemainingTime -= time.Second
+				r.ClosesAt = r.ClosesAt.Add(-time.Second)
 				r.VotedCount++
 			}))
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		if !showsText(canvas, timeLeftText(75*time.Second)) || !showsText(canvas, i18n.T("vote.turnout", 15, 8)) {
+		if !showsText(canvas, i18n.T("vote.left", "1:15")) || !showsText(canvas, i18n.T("vote.turnout", 15, 8)) {
 			t.Error("time and turnout are not brought up to date")
 		}
 		tapButton(t, canvas, "vote.chair.close")

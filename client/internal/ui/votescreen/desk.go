@@ -38,12 +38,13 @@ type SecretaryPanel struct {
 	item           agenda.ItemRow
 	view           votes.VoteListView
 	lastErr        error
+	timeLeftChip   *widget.Chip
 }
 
 // NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
 // voting rules of a meeting's body.
 func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(meetingID string) admin.RulesView) *SecretaryPanel {
-	d := &SecretaryPanel{actions: actions, chairPanel: chair, component: pane.NewComponent()}
+	d := &SecretaryPanel{actions: actions, chairPanel: chair, component: pane.NewComponent(), timeLeftChip: newTimeLeftChip()}
 	chair.isAtDesk = true
 	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
 	return d
@@ -65,14 +66,15 @@ func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	d.meetingID, d.item = meetingID, item
 	d.chairPanel.meetingID = meetingID
-	d.view = d.chairPanel.actions.ListVotes(meetingID)
+	d.view = d.chairPanel.actions.ItemVotes(meetingID, item.ID)
 	d.chairPanel.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
-	model := make([]any, 0, 5*len(rows)+5)
+	var model []any
 	for _, r := range rows {
-		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
+		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt)
+		followTimeLeft(d.timeLeftChip, liveDeadline(r))
 	}
-	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.RebuildIfChanged(append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
 func (d *SecretaryPanel) showCommandResult(err error) {
@@ -86,7 +88,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	for _, r := range rows {
-		card := widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ChipsBelow: true}
+		card := widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: cardChips(r, d.timeLeftChip), ChipsBelow: true}
 		if r.State == meeting.Prepared { // the usual state here
 			card.Chips = card.Chips[1:]
 		}
@@ -109,8 +111,8 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))
 	}
-	if len(rows) < len(d.view.Votes) {
-		links.Add(widget.NewButton(i18n.T("vote.chair.all", len(d.view.Votes)), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List))
+	if len(rows) < d.view.Total {
+		links.Add(widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List))
 	}
 	if objects = append(objects, links); d.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))

@@ -25,11 +25,11 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 		f(&actions.views[0])
 		b.Refresh()
 	}
-	change(func(v *votes.BallotView) { v.VotedCount++; v.RemainingTime -= time.Second })
+	change(func(v *votes.BallotView) { v.VotedCount++; v.ClosesAt = v.ClosesAt.Add(-time.Second) })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnOffline} })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnLive, PendingCommands: 3} })
 	change(func(v *votes.BallotView) { v.ReminderCount++ })
-	change(func(v *votes.BallotView) { v.RemainingTime += 2 * time.Minute; v.VoterCount++ })
+	change(func(v *votes.BallotView) { v.ClosesAt = v.ClosesAt.Add(2 * time.Minute); v.VoterCount++ })
 	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
 	actions.views[0].State, actions.views[0].MayVote = meeting.PollClosed, false

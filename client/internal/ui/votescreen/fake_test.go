@@ -91,7 +91,7 @@ func committeePoll(mode poll.Mode) poll.Poll {
 func newlyOpenedBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.ConnLive}, Question: sampleQuestion,
 		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
+		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, ClosesAt: uitest.In(85 * time.Second), VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {

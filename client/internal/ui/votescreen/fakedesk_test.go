@@ -1,6 +1,7 @@
 package votescreen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -109,7 +110,7 @@ func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 
 func openVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.HasDeadline, r.RemainingTime, r.VotedCount = meeting.AcceptingBallots, true, 85*time.Second, 5
+		r.State, r.HasDeadline, r.ClosesAt, r.VotedCount = meeting.AcceptingBallots, true, uitest.In(85*time.Second), 5
 		r.NotYetVoted = testVoters(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
@@ -141,4 +142,10 @@ func announcedVoteRow() votes.VoteRow {
 
 func votesView(rows ...votes.VoteRow) votes.VoteListView {
 	return votes.VoteListView{CurrentItem: "i2", Votes: rows, CanPrepareVote: true}
+}
+
+func (a *fakeVotePanelActions) ItemVotes(_ string, item meeting.ItemID) votes.VoteListView {
+	v := a.view
+	v.Total, v.Votes = len(v.Votes), slices.DeleteFunc(slices.Clone(v.Votes), func(r votes.VoteRow) bool { return r.Item != cmp.Or(item, v.CurrentItem) })
+	return v
 }

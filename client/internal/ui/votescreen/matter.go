@@ -125,7 +125,6 @@ func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 		c.showCommandResult(err)
 		return
 	}
-	c.view = c.actions.ListVotes(c.meetingID)
 	c.stack.Back()
 	c.OpenVotePage(again)
 	c.Refresh()

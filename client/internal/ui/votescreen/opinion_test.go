@@ -25,7 +25,7 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.VietnamTimeZo
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.RemainingTime, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamesShownAfterResult
+		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.ClosesAt, v.Mode = "o1", true, opinionDeadline, true, uitest.In(72*time.Hour), poll.NamesShownAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark})

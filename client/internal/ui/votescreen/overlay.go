@@ -7,7 +7,9 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -16,7 +18,19 @@ import (
 
 func currentScale() float32 { return theme.Scale() }
 
-func timeLeftText(d time.Duration) string { return i18n.T("vote.left", i18n.FormatDuration(d)) }
+func newTimeLeftChip() *widget.Chip {
+	return widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
+}
+
+// followTimeLeft makes a chip count down until the next update. It does nothing if closesAt is zero.
+func followTimeLeft(chip *widget.Chip, closesAt time.Time) *widget.Chip {
+	if !closesAt.IsZero() {
+		clock.Follow(chip, closesAt, func(now time.Time) {
+			chip.Set(i18n.T("vote.left", i18n.FormatDuration(closesAt.Sub(now))), widget.ChipNeutral)
+		})
+	}
+	return chip
+}
 
 // overlay covers a window with a dark backdrop and a centred panel, or shows only a banner at the bottom. When idle it
 // is empty but never hidden. Fyne forgets a hidden object's canvas within a minute, and the window would then not

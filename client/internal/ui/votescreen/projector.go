@@ -20,10 +20,11 @@ import (
 )
 
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
-// is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
-func ProjectorView(v votes.VoteOnProjector, slideIndex int) fyne.CanvasObject {
+// is announced. The content is as large as fits; what still overflows is paged as slideIndex increases. The caller
+// keeps the text of timeLeft current.
+func ProjectorView(v votes.VoteOnProjector, slideIndex int, timeLeft *widget.Text) fyne.CanvasObject {
 	return pane.FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
-		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
+		return widget.WithPadding(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex, timeLeft)...))
 	})
 }
 
@@ -56,7 +57,7 @@ func questionStyle(question string, sizeIndex int) widget.Style {
 	return styles[min(sizeIndex, len(styles)-1)]
 }
 
-func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int) []fyne.CanvasObject {
+func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLeft *widget.Text) []fyne.CanvasObject {
 	title := i18n.T("vote.question_posed")
 	switch {
 	case v.Result != nil:
@@ -75,7 +76,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int) []fyne
 	case v.State == meeting.QuestionDisplayed:
 		objects = append(objects, projectorBallotChoiceObjects(v, slideIndex)...)
 	case v.State == meeting.AcceptingBallots:
-		objects = append(objects, projectorTurnout(v)...)
+		objects = append(objects, projectorTurnout(v, timeLeft)...)
 	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
 		objects = append(objects, widget.NewText(i18n.T("vote.counting"), widget.StyleHeading))
 	default:
@@ -127,19 +128,19 @@ func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyn
 }
 
 // projectorTurnout shows the remaining time and how many have voted, but never their choices.
-func projectorTurnout(v votes.VoteOnProjector) []fyne.CanvasObject {
+func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.HasDeadline {
-		color := theme.Foreground
-		figures = append(figures, buildLabeledNumberPanel(i18n.FormatDuration(v.RemainingTime), i18n.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, buildLabeledNumberPanel(timeLeft, i18n.T("vote.time_left"), theme.Foreground, icons.Clock))
 	}
-	figures = append(figures, buildLabeledNumberPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
+	voted := widget.NewText(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), widget.StyleLargeNumber.Colored(theme.AccentColor))
+	figures = append(figures, buildLabeledNumberPanel(voted, i18n.T("vote.have_voted"), theme.AccentColor, icons.Vote))
 	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: ballotbutton.AppearancePlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
 }
 
-func buildLabeledNumberPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
-	return widget.NewPanel(widget.Column(4, widget.Row(16, 1, widget.NewIcon(icon, color, 44), widget.NewText(number, widget.StyleLargeNumber.Colored(color))),
+func buildLabeledNumberPanel(number *widget.Text, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {
+	return widget.NewPanel(widget.Column(4, widget.Row(16, 1, widget.NewIcon(icon, color, 44), number),
 		widget.NewText(label, widget.StyleHeading.Colored(theme.SecondaryTextColor))))
 }
 

@@ -20,7 +20,7 @@ func wordsOnProjector(t *testing.T, v votes.VoteOnProjector, slideCount int) map
 	uitest.App(lightTheme)
 	seen := map[string]bool{}
 	for turn := range slideCount {
-		w := test.NewTempWindow(t, ProjectorView(v, turn))
+		w := test.NewTempWindow(t, ProjectorView(v, turn, nil))
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(1138, 560))
 		for _, x := range uitest.VisibleElements(w.Canvas()) {

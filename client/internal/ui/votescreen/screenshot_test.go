@@ -110,7 +110,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.VoteOnProjector)) votes.VoteOnProjector {
 		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
-			HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 14, VoterCount: 19}
+			HasDeadline: true, ClosesAt: uitest.In(85 * time.Second), VotedCount: 14, VoterCount: 19}
 		f(&v)
 		return v
 	}
@@ -139,7 +139,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			i18n.SetLanguage(p.language)
 			defer i18n.SetLanguage(i18n.Vietnamese)
 			uitest.App(theme.Options{Mode: theme.Light, Scale: p.scale})
-			w := test.NewTempWindow(t, ProjectorView(p.view, 0))
+			w := test.NewTempWindow(t, ProjectorView(p.view, 0, widget.NewText("1:25", widget.StyleLargeNumber)))
 			w.SetPadded(false)
 			w.Resize(p.size)
 			uitest.AssertSnapshot(t, p.name, w.Canvas(), nil)

@@ -1,6 +1,8 @@
 package votescreen
 
 import (
+	"time"
+
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -12,8 +14,8 @@ type Status struct {
 	Vote agenda.VoteRef // zero if the running item has no vote
 	// Text is the count while the vote is open, then the result, and otherwise the question.
 	Text string
-	// TimeLeft is "" unless the vote is open and has a time limit.
-	TimeLeft string
+	// ClosesAt is zero unless the vote is open and has a time limit. It is on the device's clock.
+	ClosesAt time.Time
 	// Turnout is the share of the voters who have voted. It is 0 unless a vote of the sitting is open.
 	Turnout float32
 }
@@ -21,7 +23,7 @@ type Status struct {
 // Status describes the given vote of the running item, or else the item's last vote.
 func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	var vote votes.VoteRow
-	for _, vote = range c.currentVotes() {
+	for _, vote = range c.view.Votes {
 		if vote.Vote == id {
 			break
 		}
@@ -34,9 +36,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 		if !vote.IsWrittenOpinion {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
-		if s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount); vote.HasDeadline && !vote.IsWrittenOpinion {
-			s.TimeLeft = i18n.FormatDuration(vote.RemainingTime)
-		}
+		s.Text, s.ClosesAt = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), liveDeadline(vote)
 	case vote.Result != nil:
 		s.Text = translatePhrase(vote.Result.Sentence)
 	}
@@ -44,4 +44,4 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 }
 
 // VoteCount returns the number of votes in the meeting.
-func (c *ChairPanel) VoteCount() int { return len(c.view.Votes) }
+func (c *ChairPanel) VoteCount() int { return c.view.Total }

@@ -22,16 +22,16 @@ const maxListedDisconnectedVoters = 6
 
 // OpenAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *ChairPanel) OpenAllVotes() {
-	part := pane.NewSpaceFillingComponent()
+	part, timeLeft := pane.NewSpaceFillingComponent(), newTimeLeftChip()
 	refresh := func() bool {
-		rows := make([]votes.VoteRow, len(c.view.Votes))
-		for i, r := range c.view.Votes {
+		rows := c.actions.ListVotes(c.meetingID).Votes
+		for _, r := range rows {
 			if canStartVote(r) || r.State == meeting.AcceptingBallots {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
-			rows[i] = truncateTimeLeft(r)
+			followTimeLeft(timeLeft, liveDeadline(r))
 		}
-		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
+		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows, timeLeft) })
 		return true
 	}
 	c.lastErr, c.successMessageTranslationKey = nil, ""
@@ -46,7 +46,7 @@ func canStartVote(vote votes.VoteRow) bool {
 }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
-func (c *ChairPanel) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) buildVoteList(rows []votes.VoteRow, timeLeft *widget.Chip) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	item := meeting.ItemID("")
 	for _, r := range rows {
@@ -54,7 +54,7 @@ func (c *ChairPanel) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 			item = r.Item
 			objects = append(objects, itemHeader(r, r.Item == c.view.CurrentItem))
 		}
-		objects = append(objects, c.buildVoteListRow(r))
+		objects = append(objects, c.buildVoteListRow(r, timeLeft))
 	}
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
@@ -73,8 +73,8 @@ func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 
 // buildVoteListRow builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
-func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow) fyne.CanvasObject {
-	card := voteCard(vote, func() { c.OpenVotePage(vote.VoteRef) })
+func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip) fyne.CanvasObject {
+	card := voteCard(vote, timeLeft, func() { c.OpenVotePage(vote.VoteRef) })
 	if !canStartVote(vote) {
 		return card
 	}
@@ -146,7 +146,7 @@ func didNotPass(vote votes.VoteRow) bool {
 }
 
 // voteCard returns the list card of a vote with its status.
-func voteCard(vote votes.VoteRow, open func()) *widget.Card {
+func voteCard(vote votes.VoteRow, timeLeft *widget.Chip, open func()) *widget.Card {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
-		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), ChipsBelow: theme.HasMouseDensity(), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
+		Subtitle: voteSummary(vote), Chips: cardChips(vote, timeLeft), ChipsBelow: theme.HasMouseDensity(), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
 }

@@ -142,7 +142,7 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 		a.AbsenceReason = c.excuse
 	}
 	a.Unrecorded = !a.MarkedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
-	if _, listed := h.atEnd.StandInOf(p.Person); !listed && reply.Reply == meeting.SendsSubstitute {
+	if reply.Reply == meeting.SendsSubstitute && h.atEnd.StandIns()[p.Person].Person == "" {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
 	return a

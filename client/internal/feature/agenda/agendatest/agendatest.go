@@ -10,18 +10,21 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// CommandTime is the time of all test commands.
+// CommandTime is the time of the first test command.
 var CommandTime = time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
 
 // Meeting builds a meeting state by applying commands.
 type Meeting struct {
 	t     testing.TB
 	State meeting.State
+	Now   time.Time // of the next command
+
+	earlierMeetings int
 }
 
 // New creates a draft with secretary "van", chair "tuong" and member "ngan".
 func New(t testing.TB) *Meeting {
-	m := &Meeting{t: t}
+	m := &Meeting{t: t, Now: CommandTime}
 	m.MustExecute("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: CommandTime}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
@@ -31,13 +34,18 @@ func New(t testing.TB) *Meeting {
 // MustExecute applies a command as the given person, and fails the test if it is rejected.
 func (m *Meeting) MustExecute(person meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
-	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsRoomSecretary: person == "van"}, c, CommandTime)
-	if err != nil {
+	if err := m.Execute(person, c); err != nil {
 		m.t.Fatalf("%s: %v", c.Kind(), err)
 	}
+}
+
+// Execute applies a command as the given person, or returns the refusal.
+func (m *Meeting) Execute(person meeting.PersonID, c meeting.Command) error {
+	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsRoomSecretary: person == "van"}, c, m.Now)
 	for _, e := range events {
 		m.State = meeting.Apply(m.State, e)
 	}
+	return err
 }
 
 // AddItem adds an item, with a document of the given length if pages > 0.

@@ -4,8 +4,6 @@
 package editor
 
 import (
-	"time"
-
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -122,7 +120,7 @@ func (t *tab) Object() fyne.CanvasObject { return t.content }
 func (t *tab) Refresh() {
 	ed := t.editor
 	if ed.shownTab = t; t == ed.invitationTab {
-		ed.readiness.fetchIfDue(time.Now())
+		ed.readiness.fetchIfDue()
 	}
 	t.body.Refresh()
 	progress := ed.documents.TotalProgressRow()

@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -31,15 +32,14 @@ func (c *readinessCard) isNeeded() bool {
 }
 
 // fetchIfDue counts the devices again. After a failure the card is hidden, because its numbers would be out of date.
-func (c *readinessCard) fetchIfDue(now time.Time) {
+func (c *readinessCard) fetchIfDue() {
 	if !c.isNeeded() {
 		c.counts, c.fetchedAt = admin.Readiness{}, time.Time{}
 		return
 	}
-	if now.Sub(c.fetchedAt) < readinessPollInterval {
+	if !clock.IsPollDue(&c.fetchedAt, readinessPollInterval) {
 		return
 	}
-	c.fetchedAt = now
 	h := c.editor.host
 	pane.Fetch(h, protocol.ListDevices.At(), func(all protocol.AllDevices, _ error) {
 		if counts := admin.CountReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {

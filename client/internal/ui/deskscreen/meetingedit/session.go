@@ -77,11 +77,12 @@ func (m *Session) ParticipantSummary() string {
 
 // Participant returns a participant and whether the person takes part in the meeting.
 func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) {
-	at := slices.IndexFunc(m.View.People, func(p admin.ParticipantRow) bool { return p.Person == id })
-	if at < 0 {
-		return admin.ParticipantRow{}, false
+	for i := 0; i < len(m.View.People) && id != ""; i++ {
+		if p := &m.View.People[i]; p.Person == id {
+			return *p, true
+		}
 	}
-	return m.View.People[at], true
+	return admin.ParticipantRow{}, false
 }
 
 // PresenterOrAudienceCandidates returns the participants who can be chosen to present an agenda item or be given access

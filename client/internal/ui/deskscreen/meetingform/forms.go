@@ -91,7 +91,7 @@ func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 // OpenFromList opens the form for a new meeting or, with isCopy, first the list of the meetings that the user can copy.
 func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 	own := func(rows []agenda.MeetingRow) []agenda.MeetingRow {
-		return slices.DeleteFunc(rows, func(m agenda.MeetingRow) bool {
+		return slices.DeleteFunc(slices.Clone(rows), func(m agenda.MeetingRow) bool {
 			return !m.IsInCurrentRoom() || !slices.Contains(m.Roles, meeting.Secretary)
 		})
 	}

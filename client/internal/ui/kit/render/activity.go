@@ -10,3 +10,6 @@ func NoteInput() { hadInput.Store(true) }
 
 // TakeInput reports whether NoteInput was called since the previous call.
 func TakeInput() bool { return hadInput.Swap(false) }
+
+// HasInput returns what TakeInput would return.
+func HasInput() bool { return hadInput.Load() }

@@ -41,6 +41,18 @@ type geometry struct {
 	textHeights, previousTextHeights map[shapedText]float32
 }
 
+// rowHeights caches the height of each row by the address of its first cell.
+type rowHeights struct {
+	layout rowLayout
+	byRow  map[*Cell]float32
+}
+
+// rowLayout is what a row's height depends on besides its cells and the columns.
+type rowLayout struct {
+	width, scale, checkWidth, minHeight float32
+	isActivatable                       bool
+}
+
 // shapedText is everything that the height of a wrapped text depends on.
 type shapedText struct {
 	text         string
@@ -111,13 +123,30 @@ func (t *Table) geometryFor(width float32) *geometry {
 		g.columnWidths = append(g.columnWidths, theme.Scaled(c.Width)+spare*c.Stretch/max(stretch, 1e-6))
 	}
 	_, g.headerHeight = g.placeCells(t.headerCells(g))
-	g.rowTops = append(make([]float32, 0, len(t.rows)+1), g.headerHeight)
-	for i := range t.rows {
-		_, height := g.placeCells(t.rowCells(g, i))
-		g.rowTops = append(g.rowTops, g.rowTops[i]+height)
-	}
+	t.measureRows(g)
 	t.geometry = g
 	return g
+}
+
+// measureRows sets g.rowTops. It measures only the rows whose cells are new.
+func (t *Table) measureRows(g *geometry) {
+	known := t.rowHeights
+	t.rowHeights = rowHeights{rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil}, make(map[*Cell]float32, len(t.rows))}
+	if known.layout != t.rowHeights.layout {
+		known.byRow = nil
+	}
+	g.rowTops = append(make([]float32, 0, len(t.rows)+1), g.headerHeight)
+	for i, row := range t.rows {
+		var key *Cell
+		if len(row.Cells) > 0 {
+			key = &row.Cells[0]
+		}
+		height, ok := known.byRow[key]
+		if !ok {
+			_, height = g.placeCells(t.rowCells(g, i))
+		}
+		t.rowHeights.byRow[key], g.rowTops = height, append(g.rowTops, g.rowTops[i]+height)
+	}
 }
 
 // headerCells returns the column titles. Stacked rows have a header only for selecting all rows.

@@ -37,7 +37,8 @@ type Column struct {
 type Row struct {
 	// ID identifies the row across calls of SetRows. It must be unique and not empty.
 	ID string
-	// Cells has at most one entry per column.
+	// Cells has at most one entry per column, and must not be modified after SetRows. A row that keeps this slice from one
+	// SetRows to the next is not measured again.
 	Cells []Cell
 	// Highlighted marks the row whose details are shown elsewhere on the screen.
 	Highlighted bool
@@ -125,6 +126,7 @@ type Table struct {
 	geometry *geometry // nil if it must be computed again
 	// textHeights outlives the geometry, so that SetRows shapes only the texts that changed.
 	textHeights map[shapedText]float32
+	rowHeights  rowHeights
 	header      *rowView
 	views       map[string]*rowView // the rows that are built, by ID
 	editor      *editor             // nil unless a cell is being edited
@@ -145,7 +147,7 @@ func (t *Table) SetColumns(columns ...Column) {
 	if slices.Equal(t.columns, columns) {
 		return
 	}
-	t.columns, t.geometry, t.editor = columns, nil, nil
+	t.columns, t.geometry, t.rowHeights, t.editor = columns, nil, rowHeights{}, nil
 	t.cursorColumn = min(t.cursorColumn, len(columns)-1)
 	t.Refresh()
 }

@@ -188,3 +188,18 @@ func TestDoubleClickThatOpensATableDoesNotPressIt(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyNewRowsAreMeasured(t *testing.T) {
+	f := newFixture(t, theme.Options{}, fyne.NewSize(700, 500), 500)
+	rows, height := slices.Clone(f.Rows()), f.MinSize().Height
+	rows[300].Cells = slices.Clone(rows[1].Cells)
+	if f.SetRows(rows); f.MinSize().Height <= height {
+		t.Error("a row with a longer text has kept its height")
+	}
+	if n := testing.AllocsPerRun(3, func() { f.geometry = nil; f.HeightFor(f.Size().Width) }); n > 100 {
+		t.Errorf("%v allocations for rows that were measured before", n)
+	}
+	if f.HeightFor(400) == f.HeightFor(700) {
+		t.Error("the heights do not follow the width")
+	}
+}

@@ -1,0 +1,13 @@
+package uitest
+
+import (
+	"time"
+
+	"phonghop/client/internal/ui/kit/clock"
+)
+
+// Timers stand still in tests.
+func init() { clock.Now = func() time.Time { return time.Unix(1_800_000_000, 0) } }
+
+// In returns the time at which a countdown that shows d ends.
+func In(d time.Duration) time.Time { return clock.Now().Add(d) }
