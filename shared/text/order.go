@@ -62,10 +62,30 @@ func syllableKey(syllables []string) string {
 	return b.String()
 }
 
+type letterWithTone struct {
+	letter rune
+	tone   int
+}
+
+// vietnameseLetters holds the results of splitToneMark for lower-case Vietnamese, because normalising a letter is slow.
+var vietnameseLetters = func() map[rune]letterWithTone {
+	out := map[rune]letterWithTone{'đ': {'đ', 0}}
+	for _, vowel := range "aăâeêioôơuưy" {
+		out[vowel] = letterWithTone{vowel, 0}
+		for at, mark := range toneMarksInSortOrder {
+			out[[]rune(norm.NFC.String(string(vowel) + string(mark)))[0]] = letterWithTone{vowel, at/2 + 1}
+		}
+	}
+	return out
+}()
+
 // splitToneMark separates a letter from its Vietnamese tone mark. tone is 0 if the letter has no tone mark.
 func splitToneMark(r rune) (letter rune, tone int) {
 	if r < 0x80 {
 		return r, 0
+	}
+	if known, ok := vietnameseLetters[r]; ok {
+		return known.letter, known.tone
 	}
 	var rest []rune
 	for _, d := range norm.NFD.String(string(r)) {
