@@ -16,8 +16,9 @@ trap 'rm -rf "$work"' EXIT
 # These packages have no hot loops, so inlining there only makes the program larger.
 cold='client/internal/ui/...screen... client/internal/ui/...form client/internal/feature/... shared/protocol shared/domain/meeting
     shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task'
+# no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 build() {
-    set -- -o "$work/$1" -tags "no_emoji,no_metadata$2"
+    set -- -o "$work/$1" -tags "no_emoji,no_metadata,no_animations$2"
     for pattern in $cold; do set -- "$@" -gcflags "phonghop/$pattern=-l -dwarf=false"; done
     GOOS=js GOARCH=wasm $go build "$@" -ldflags "-s -w -X main.version=$version" ./client
 }

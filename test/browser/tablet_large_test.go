@@ -60,7 +60,7 @@ func (tb *tabletBench) measureLargeMeeting(b *testing.B, binDir string) {
 
 func (r *readerBench) measureOpening() {
 	sum := values{0, 0}
-	for i, c := range []control{button("home.open_documents"), button("agenda.people"), button("desk.tab_proceedings")} {
+	for i, c := range []control{button("home.open_documents"), {"button", label("agenda.people") + " ·"}, button("desk.tab_proceedings")} {
 		var opening span
 		at := r.waitForControl(c)
 		recorded := r.recordRow(fmt.Sprint("open", i), func() { _, opening = r.step(func() { r.tap(at.x+at.w/2, at.y+at.h/2) }) })

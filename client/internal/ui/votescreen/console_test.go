@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/ballotbutton"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -381,4 +382,16 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 			t.Error("the press is ignored")
 		}
 	})
+}
+
+func TestListOfVotesCountsDown(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView(openVoteRow())}
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+	c.OpenAllVotes()
+	frozen, later := clock.Now, uitest.In(10*time.Second)
+	defer func() { clock.Now = frozen }()
+	clock.Now = func() time.Time { return later }
+	if c.stack.Refresh(); !showsText(canvas, i18n.T("vote.left", "1:15")) {
+		t.Error("the list does not show the time that is left")
+	}
 }

@@ -1,6 +1,7 @@
 package invitations
 
 import (
+	"reflect"
 	"time"
 
 	"phonghop/client/internal/core/session"
@@ -39,7 +40,7 @@ func (inv *Pages) Update() {
 		return
 	}
 	if row := inv.document(); row.State == official.Issued && row.Version != inv.issuedVersion {
-		inv.issuedVersion, inv.meetingDetailsAtLastRequest = row.Version, ""
+		inv.issuedVersion, inv.meetingDetailsAtLastRequest = row.Version, nil
 		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) }) // its e-mails are queued after the event
 	}
 	inv.reloadIfChanged()
@@ -51,7 +52,7 @@ func (inv *Pages) reloadIfChanged() {
 	if v.Status.PendingCommands > 0 { // the server does not know this device's changes yet
 		return
 	}
-	if about := invitationFingerprint(v); about != inv.meetingDetailsAtLastRequest {
+	if about := invitationFingerprint(v); !reflect.DeepEqual(about, inv.meetingDetailsAtLastRequest) {
 		inv.meetingDetailsAtLastRequest = about
 		inv.reloadStatus()
 	}

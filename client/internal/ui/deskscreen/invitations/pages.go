@@ -44,10 +44,10 @@ type Pages struct {
 	services Services
 
 	status                      pane.Remote[protocol.Invitations]
-	meetingDetailsAtLastRequest string // the meeting's details at the last request
-	issuedVersion               int    // of the official invitation at the last Update, or 0
-	latestContactEditNumber     int    // counts editContact calls; only the latest opens a form
-	isShown                     bool   // the tab was refreshed after the last Update
+	meetingDetailsAtLastRequest []any // the meeting's details at the last request
+	issuedVersion               int   // of the official invitation at the last Update, or 0
+	latestContactEditNumber     int   // counts editContact calls; only the latest opens a form
+	isShown                     bool  // the tab was refreshed after the last Update
 	// mailsAfterPublishing is true while the e-mails wait for the server to accept the command that publishes the meeting.
 	mailsAfterPublishing bool
 	options              Options

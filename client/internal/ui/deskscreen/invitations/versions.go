@@ -2,7 +2,6 @@ package invitations
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -87,18 +86,15 @@ func (inv *Pages) recordDocumentCopy() {
 	inv.loadStatus(protocol.AddInvitationCopy.With(protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, inv.meeting.ID), nil)
 }
 
-// invitationFingerprint returns a string that changes whenever the status must be fetched again. The string
+// invitationFingerprint returns a value that changes whenever the status must be fetched again. The value
 // includes the connection status. The server lacks this device's edits until the server acknowledges them, so
 // the status must be fetched again at that point.
-func invitationFingerprint(v admin.MeetingEditorView) string {
-	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason, v.IsUnitDraft}
-	for _, p := range v.People {
-		parts = append(parts, p.Participant)
-	}
+func invitationFingerprint(v admin.MeetingEditorView) []any {
+	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason, v.IsUnitDraft, v.People}
 	for _, i := range v.Items {
 		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted, i.Audience)
 	}
-	return fmt.Sprintln(parts...)
+	return parts
 }
 
 // download saves a file on the device. An empty name means the server's.
