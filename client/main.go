@@ -95,7 +95,7 @@ func run(settings settings) {
 	}
 	widget.ListenToBrowserPointers()
 	var size windowSize
-	pdfEngine := pdfrender.Start()
+	pdfEngine := pdfrender.New()
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
 		WindowSize: size.get, AllowMulticast: android.AllowMulticast, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})

@@ -15,8 +15,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 
 	"github.com/andybalholm/brotli"
@@ -55,7 +57,9 @@ type buildInfo struct {
 	fileInfo          // the program
 	Desk     fileInfo `json:"desk,omitzero"`
 	PDFium   fileInfo `json:"pdfium,omitzero"`
-	PDFFonts fileInfo `json:"pdf_fonts,omitzero"`
+	PDFFonts fileInfo `json:"pdf_fonts,omitzero"` // the index of Fonts
+
+	Fonts map[string]fileInfo `json:"fonts,omitempty"` // by file name
 }
 
 // writeWebClientFiles writes the files of the web client to outputDir. It writes built.json last, so that an
@@ -89,7 +93,7 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 		}
 	}
 	if pdfiumPath != "" {
-		if built.PDFium, built.PDFFonts, err = writePDFEngine(pdfiumPath, outputDir, quality, previous); err != nil {
+		if err := built.writePDFEngine(pdfiumPath, outputDir, quality, previous); err != nil {
 			return err
 		}
 	}
@@ -112,12 +116,35 @@ func checkDownloadSize(path string) error {
 	return err
 }
 
-func writePDFEngine(pdfiumPath, outputDir string, quality int, previous buildInfo) (pdfium, fonts fileInfo, err error) {
-	if pdfium, err = copyCompressed(pdfiumPath, filepath.Join(outputDir, "pdfium.wasm"), quality, previous.PDFium); err != nil {
-		return pdfium, fonts, err
+// indexedFont is an entry of pdf-fonts.json, which pdf-worker.js reads.
+type indexedFont struct {
+	Path  string          `json:"path"` // where pdfium finds it
+	Hash  string          `json:"hash"` // SHA-256, hex
+	Size  int             `json:"size"` // in bytes
+	Parts []pdffonts.Part `json:"parts"`
+}
+
+// writePDFEngine writes pdfium, each of its fonts and their index, and records them in b.
+func (b *buildInfo) writePDFEngine(pdfiumPath, outputDir string, quality int, previous buildInfo) (err error) {
+	if b.PDFium, err = copyCompressed(pdfiumPath, filepath.Join(outputDir, "pdfium.wasm"), quality, previous.PDFium); err != nil {
+		return err
 	}
-	fonts, err = writeCompressed(filepath.Join(outputDir, "pdf-fonts.bin"), pdffonts.Bundle(), quality, previous.PDFFonts)
-	return pdfium, fonts, err
+	b.Fonts = map[string]fileInfo{}
+	var index []indexedFont
+	fonts := pdffonts.Files()
+	for _, path := range slices.Sorted(maps.Keys(fonts)) {
+		name, font := filepath.Base(path), fonts[path]
+		if b.Fonts[name], err = writeCompressed(filepath.Join(outputDir, name), font, quality, previous.Fonts[name]); err != nil {
+			return err
+		}
+		index = append(index, indexedFont{path, b.Fonts[name].Hash, len(font), pdffonts.ListedParts(font)})
+	}
+	encoded, err := json.Marshal(index)
+	if err != nil {
+		return err
+	}
+	b.PDFFonts, err = writeCompressed(filepath.Join(outputDir, "pdf-fonts.json"), encoded, quality, previous.PDFFonts)
+	return err
 }
 
 func copyCompressed(from, to string, quality int, previous fileInfo) (fileInfo, error) {

@@ -20,6 +20,7 @@ const (
 	GetPageImage      Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}{?width,handling,render_version}"
 	GetPageTile       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/tile{?width,x,y,handling,render_version}"
 	GetPageText       Endpoint[None, PageText]                     = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/text{?render_version}"
+	GetTextRun        Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/texts{?render_version}"
 	RotatePages       Endpoint[RotatePagesRequest, UploadResponse] = "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/rotated"
 )
 

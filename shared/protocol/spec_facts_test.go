@@ -194,6 +194,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxPages": meeting.MaxPages, "MaxBytes": meeting.MaxBytes, "MaxFileName": meeting.MaxFileName,
 		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge, "WidthXL": protocol.WidthXL,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
+		"TextRunPages": protocol.TextRunPages, "TextRunBytes": protocol.TextRunBytes,
 		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "MaxTiledSidePixels": protocol.MaxTiledSidePixels,
 		"MaxQueryRunes": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxSnippetContext": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxMeetingHits": protocol.MaxMeetingHits,
 		"MaxRecusals": meeting.MaxRecusals, "MaxRecusalReason": meeting.MaxRecusalReason,

@@ -51,7 +51,7 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.followPresenter(all, 1)
-	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= referencePageCount })
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) > 0 })
 	page := 1
 	// Background events, such as the end of a download, can add work to a turn, so one cheap turn is enough.
 	b.waitFor("a page turn is cheap", func() bool {

@@ -22,7 +22,7 @@ const withoutPDFWorkerScript = `window.Worker = new Proxy(Worker, {construct(rea
 const hangingPDFWorkerScript = `const post = Worker.prototype.postMessage;
 	Worker.prototype.postMessage = function (m, transfer) { if (m.op !== "render") post.call(this, m, transfer) }`
 
-// compareScript defines compare(id, pdf, image), which renders a first page in a worker of its own. It sets
+// compareScript defines compare(id, pdf, image), which checks and renders a first page in a new worker. It sets
 // window.result to the worker's error, or to the number of values that differ from the server's image by more than its
 // compression explains. A PNG is compared by pixels, and a JPEG by the brightness of its blocks. mapWhite(id, colors)
 // sets window.result to the corner pixel of a document that is already open.
@@ -49,7 +49,9 @@ const compareScript = `(() => {
 		const context = new OffscreenCanvas(width, height).getContext("2d");
 		context.drawImage(bitmap, 0, 0);
 		const want = context.getImageData(0, 0, width, height).data;
-		const reply = await call({op: "render", id, file: decode(pdf), page: 1, pageWidth: width, pageHeight: height, turns: 0, x: 0, y: 0, width, height});
+		let reply;
+		do reply = await call({op: "check", id, file: decode(pdf), page: 1, last: 1}); while (reply.awaitsFont);
+		if (!reply.error) reply = await call({op: "render", id, file: decode(pdf), page: 1, pageWidth: width, pageHeight: height, turns: 0, x: 0, y: 0, width, height});
 		if (reply.error) return window.result = reply.error;
 		if (reply.pixels.length !== want.length) return window.result = "wrong size";
 		const differences = Int16Array.from(reply.pixels, (v, i) => v - want[i]);
@@ -78,14 +80,13 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	eval[int](b, compareScript)
-	var uploaded struct{ Hash string }
+	var hash string
 	count := 0
 	compare := func(pdf []byte) (result string) {
 		count++
-		h.call("POST", "/v1/documents?name=sample.pdf", pdf, &uploaded)
-		h.sendAsChair(meeting.AttachDocument{Item: item, Document: meeting.DocumentID("sample-" + strconv.Itoa(count)), Title: "Mẫu", Hash: uploaded.Hash, Name: "sample.pdf"})
-		image := h.fetchBody("/v1/meetings/" + h.meetingID + "/items/" + string(item) + "/documents/" + uploaded.Hash + "/pages/1?width=1600")
-		eval[int](b, fmt.Sprintf(`(compare(%q, %q, %q), 0)`, uploaded.Hash, base64.StdEncoding.EncodeToString(pdf), base64.StdEncoding.EncodeToString(image)))
+		hash = h.attachPDF(item, "sample-"+strconv.Itoa(count), "Mẫu", pdf)
+		image := h.fetchBody(h.documentPath(item, hash) + "/pages/1?width=1600")
+		eval[int](b, fmt.Sprintf(`(compare(%q, %q, %q), 0)`, hash, base64.StdEncoding.EncodeToString(pdf), base64.StdEncoding.EncodeToString(image)))
 		b.waitFor("the page is compared", func() bool { result = eval[string](b, `window.result`); return result != "" })
 		return result
 	}
@@ -106,7 +107,7 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		`{invert: true, black: [24, 24, 24], white: [226, 226, 226]}`: "24,24,24,255",
 		`{invert: false, black: [0, 0, 0], white: [249, 241, 222]}`:   "249,241,222,255",
 	} {
-		eval[int](b, fmt.Sprintf(`(mapWhite(%q, %s), 0)`, uploaded.Hash, colors))
+		eval[int](b, fmt.Sprintf(`(mapWhite(%q, %s), 0)`, hash, colors))
 		b.waitFor("white becomes "+want, func() bool { return eval[string](b, `window.result`) == want })
 	}
 	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has a shape without an appearance" {
@@ -133,11 +134,11 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	var pdfBytes int64
-	state, delegate, pages := h.meetingState(), h.personWithRole("delegate"), 0
+	state, delegate, pages, runs := h.meetingState(), h.personWithRole("delegate"), 0, 0
 	for item, content := range state.Contents {
 		for _, d := range content.Documents {
 			if v := d.LatestVersion(); state.MaySeeItem(meeting.PersonID(delegate.ID), item) {
-				pdfBytes, pages = pdfBytes+v.Bytes, pages+v.Pages
+				pdfBytes, pages, runs = pdfBytes+v.Bytes, pages+v.Pages, runs+countTextRuns(v.Pages)
 			}
 		}
 	}
@@ -145,7 +146,7 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	b.addInitScript(`performance.setResourceTimingBufferSize(10000)`)
 	b.visit(h.proxyURL + "/")
 	b.signIn(delegate)
-	b.waitFor("all page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= pages })
+	b.waitFor("all page texts are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) >= runs })
 	b.followPresenter(all, 1)
 	requests, bytes := b.documentTraffic()
 	t.Logf("%d requests with %d bytes for %d pages in PDFs of %d bytes", requests, bytes, pages, pdfBytes)

@@ -42,7 +42,7 @@ func (b *browserTab) countStoredKeys(storeName, pattern string) int {
 // Patterns of the keys of cached document parts.
 const (
 	pageImageKeyPattern  = `-(1600|2400)\.\d+$`
-	pageTextKeyPattern   = `[/]x\d+\.\d+$`
+	textRunKeyPattern    = `[/]r\d+(-pending)?\.\d+$`
 	checkedPDFKeyPattern = `[/]checked\.\d+$`
 )
 
@@ -54,11 +54,13 @@ func (b *browserTab) waitUntilPresentedDocumentIsCached() {
 	})
 }
 
+func countTextRuns(pages int) int { return (pages + protocol.TextRunPages - 1) / protocol.TextRunPages }
+
 // waitUntilAllDocumentsAreCached waits for the 77 page texts of the sample's first document. Texts are downloaded after
 // all documents.
 func (b *browserTab) waitUntilAllDocumentsAreCached() {
 	b.t.Helper()
-	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= 77 })
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) >= countTextRuns(77) })
 }
 
 // countRecordsContaining counts the records in the IndexedDB store named "small" that contain the given text.

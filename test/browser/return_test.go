@@ -19,7 +19,7 @@ func (b *browserTab) waitForAddress(want string) {
 	b.waitFor("the address is #"+strings.ReplaceAll(want, "/", " "), func() bool { return eval[string](b, `location.hash.slice(1)`) == want })
 }
 
-// watchPDFWorkerScript sets window.pdfWorkerStarted when the worker has loaded pdfium and the fonts.
+// watchPDFWorkerScript sets window.pdfWorkerStarted when the worker has loaded pdfium.
 const watchPDFWorkerScript = `window.Worker = new Proxy(Worker, {construct(real, [url]) {
 	const worker = new real(url);
 	worker.addEventListener("message", e => { window.pdfWorkerStarted ||= e.data?.supported });

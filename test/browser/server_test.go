@@ -310,6 +310,19 @@ func (srv *testServer) openMeeting() {
 		meeting.GivePresenter{Item: srv.item, To: meeting.PersonID(srv.personWithRole("chair").ID)}, meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage})
 }
 
+// attachPDF uploads a file, adds it to an agenda item, and returns its hash.
+func (srv *testServer) attachPDF(item meeting.ItemID, id, title string, pdf []byte) string {
+	srv.t.Helper()
+	var file protocol.UploadResponse
+	srv.call("POST", "/v1/documents?name="+id+".pdf", pdf, &file)
+	srv.sendAsChair(meeting.AttachDocument{Item: item, Document: meeting.DocumentID(id), Title: title, Hash: file.Hash, Name: id + ".pdf"})
+	return file.Hash
+}
+
+func (srv *testServer) documentPath(item meeting.ItemID, hash string) string {
+	return "/v1/meetings/" + srv.meetingID + "/items/" + string(item) + "/documents/" + hash
+}
+
 // presentPage sends the chair's command to present a page.
 func (srv *testServer) presentPage(page int) {
 	srv.t.Helper()

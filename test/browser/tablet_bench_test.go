@@ -59,7 +59,11 @@ var (
 // separateRows returns the measurements that start their own server and browser, and measure their own reference. They
 // use the first selected device.
 func separateRows() map[string]func(tb *tabletBench, b *testing.B, binDir string) {
-	return map[string]func(*tabletBench, *testing.B, string){}
+	return map[string]func(*tabletBench, *testing.B, string){
+		"ahead":  (*tabletBench).measureFetchingAhead,
+		"server": (*tabletBench).measureServerMemory,
+		"upload": (*tabletBench).measureUpload,
+	}
 }
 
 func init() {

@@ -43,7 +43,7 @@ func (r *readerBench) report(row *row, v ...float64) {
 
 // open shows the first page in a new browser, waits until the pack is downloaded, and returns the requests for it.
 func (r *readerBench) open(b *testing.B) []documentRequest {
-	size, pages, _ := r.files.totals()
+	size, _, _ := r.files.totals()
 	if r.srv == nil {
 		browser, end := launchBrowser(b, chromiumPath(b))
 		b.Cleanup(end)
@@ -61,7 +61,7 @@ func (r *readerBench) open(b *testing.B) []documentRequest {
 		r.addInitScript(`Object.defineProperty(window, "phonghopMirror", {get() {}, set() {}})`)
 	}
 	r.signInByCookie()
-	requests := r.waitForPack(pages)
+	requests := r.waitForPack(fixtures.Pack)
 	r.enterReader()
 	r.attach()
 	r.reportPack(r.srv.responseBytes(requests), len(requests))
@@ -113,10 +113,15 @@ func (r *readerBench) enterReader() {
 	})
 }
 
+const packQuietPeriod = 2 * time.Second
+
 // waitForPack waits until the client has requested the text of every page, which it does after the PDFs, and then has
-// made no request for two seconds.
-func (r *readerBench) waitForPack(pages int) []documentRequest {
-	count, lastRequest := 0, time.Now()
+// made no request for packQuietPeriod.
+func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentRequest {
+	count, runs, lastRequest := 0, 0, time.Now()
+	for _, d := range documents {
+		runs += countTextRuns(d.Pages)
+	}
 	for time.Since(lastRequest) < waitTimeout {
 		time.Sleep(200 * time.Millisecond)
 		requests, pending := r.traffic()
@@ -128,11 +133,11 @@ func (r *readerBench) waitForPack(pages int) []documentRequest {
 		}
 		texts := 0
 		for _, request := range requests {
-			if strings.Contains(request.path, "/text") {
+			if strings.Contains(request.path, "/texts") {
 				texts++
 			}
 		}
-		if texts >= pages && pending == 0 && time.Since(lastRequest) > 2*time.Second {
+		if texts >= runs && pending == 0 && time.Since(lastRequest) > packQuietPeriod {
 			return requests
 		}
 	}

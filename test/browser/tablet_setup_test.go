@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/test/fixtures"
 )
@@ -152,30 +151,18 @@ func (srv *testServer) replaceDocuments(files pack) {
 	srv.t.Helper()
 	prefetchedParts := []string{"/text", "?width=2400"} // the image is for the native client
 	srv.signInAs("secretary")
-	state := srv.meetingState()
-	var items []meeting.ItemID
-	for _, item := range state.Agenda {
-		for _, d := range state.Contents[item].Documents {
-			srv.sendAsChair(meeting.RemoveDocument{Item: item, Document: d.ID})
-		}
-		if !state.Items[item].Restricted {
-			items = append(items, item)
-		}
-	}
+	items := srv.removeDocuments()
 	for _, d := range fixtures.Pack {
-		var file protocol.UploadResponse
-		srv.call("POST", "/v1/documents?name="+d.ID+".pdf", files[d.ID], &file)
-		srv.sendAsChair(meeting.AttachDocument{Item: items[d.Item], Document: meeting.DocumentID(d.ID), Title: d.Title, Hash: file.Hash, Name: d.ID + ".pdf"})
+		path := srv.documentPath(items[d.Item], srv.attachPDF(items[d.Item], d.ID, d.Title, files[d.ID]))
 		for page := 1; page <= d.Pages; page++ { // so that no measurement includes the server's first rendering
-			path := "/v1/meetings/" + srv.meetingID + "/items/" + string(items[d.Item]) + "/documents/" + file.Hash + "/pages/" + strconv.Itoa(page)
 			for _, part := range prefetchedParts {
-				srv.call("GET", path+part, nil, nil)
+				srv.call("GET", path+"/pages/"+strconv.Itoa(page)+part, nil, nil)
 			}
 		}
 		// Text recognition has the lowest priority, so on a busy machine the server would look idle before it has finished.
 		for progress := (protocol.Recognition{Running: true}); progress.Running; time.Sleep(time.Second) {
 			progress = protocol.Recognition{}
-			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(items[d.Item])+"/documents/"+file.Hash+"/recognition", nil, &progress)
+			srv.call("GET", path+"/recognition", nil, &progress)
 		}
 	}
 }

@@ -4,7 +4,6 @@ package pdffonts
 
 import (
 	"encoding/binary"
-	"maps"
 	"slices"
 	"strings"
 
@@ -36,16 +35,25 @@ func Files() map[string][]byte {
 	return out
 }
 
-// Bundle returns Files as one file, sorted by path. Each path and each font follows its length in bytes, which is a
-// 32-bit big-endian number.
-func Bundle() (out []byte) {
-	files := Files()
-	for _, path := range slices.Sorted(maps.Keys(files)) {
-		for _, field := range [][]byte{[]byte(path), files[path]} {
-			out = append(binary.BigEndian.AppendUint32(out, uint32(len(field))), field...) //nolint:gosec // below 1 MB
+// Part is a piece of a font file.
+type Part struct {
+	Offset int    `json:"offset"`
+	Data   []byte `json:"data"`
+}
+
+// ListedParts returns the pieces of one of Files that pdfium reads to list the installed fonts: the table directory, and
+// the tables with the font's name, style and number of glyphs. It reads the rest only if a document needs that font.
+func ListedParts(font []byte) []Part {
+	order := binary.BigEndian
+	directory := font[:sfntHeaderSize+int(order.Uint16(font[4:]))*sfntEntrySize]
+	parts := []Part{{0, directory}}
+	for entry := range slices.Chunk(directory[sfntHeaderSize:], sfntEntrySize) {
+		if tag := string(entry[:4]); tag == "name" || tag == "OS/2" || tag == "maxp" {
+			offset := int(order.Uint32(entry[8:]))
+			parts = append(parts, Part{offset, font[offset:][:order.Uint32(entry[12:])]})
 		}
 	}
-	return out
+	return parts
 }
 
 // A TrueType file has a 12-byte header and a 16-byte entry per table: tag, checksum, offset and length. See "Table

@@ -9,12 +9,12 @@ import (
 )
 
 // prefetchStage is a step in the background processing of a document. A later stage starts only when no document has an
-// earlier stage left. The first stages of a new upload thus run first, and users can open it at once.
+// earlier stage left. Text comes first, because a search cannot wait for it, while a page is rendered when it is opened.
 type prefetchStage int
 
 const (
-	stageFirstPages  prefetchStage = iota // render the first pages
-	stageExtractText                      // extract the text of all pages
+	stageExtractText prefetchStage = iota // extract the text of all pages
+	stageFirstPages                       // render the first pages
 	stageOtherPages                       // render the remaining pages
 	stageDone
 	stageRefreshOutdatedText // extract again text stored by an older renderer version
@@ -89,7 +89,9 @@ func (p *prefetcher) remove(hash string) {
 func (p *prefetcher) isExtracting(hash string) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.ContainsFunc(p.tasks, func(t *prefetchTask) bool { return t.hash == hash && t.stage != stageOtherPages })
+	return slices.ContainsFunc(p.tasks, func(t *prefetchTask) bool {
+		return t.hash == hash && (t.stage == stageExtractText || t.stage == stageRefreshOutdatedText)
+	})
 }
 
 // nextTask returns the task with the earliest stage, or nil.

@@ -157,7 +157,7 @@ func TestTextIsExtractedInBackground(t *testing.T) {
 		}
 	}
 	order := s.fake.callOrder()
-	if order[1] != "draw 1 800 {0 0 0 0}" || s.fake.callCount("text 12") != 1 || s.fake.callCount("draw 5 800 {0 0 0 0}") != 1 {
+	if order[12] != "text 12" || order[13] != "draw 1 800 {0 0 0 0}" || s.fake.callCount("text 12") != 1 || s.fake.callCount("draw 5 800 {0 0 0 0}") != 1 {
 		t.Errorf("calls: %v", order)
 	}
 }

@@ -86,7 +86,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	secretary, hash, restrictedHash := prepareMeeting(t, r)
 	delegate, path, log := newSignedInDevice(t, r, servertest.Delegate), openDocumentPath(hash), watchAuditLog(t, r)
 
-	for _, part := range []string{"/info", "?prefetch", "/pages/1?width=800", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text"} {
+	for _, part := range []string{"/info", "?prefetch", "/pages/1?width=800", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/1/texts"} {
 		delegate.fetchBody(path + part)
 		delegate.fetchBody(path + "/pages/2?width=800")
 		log.expect(part, "delivered delegate bao-cao.pdf|Phiên họp thường kỳ")

@@ -83,6 +83,11 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 				for _, handling := range []string{"", "&handling=1"} {
 					_, data := d.fetch(path + "?q=report&library=1&layer=shared&width=200" + handling)
 					check(route, data)
+					run, _ := protocol.ParseTextRun(data) // most responses are not one
+					for _, page := range run {
+						data, _ = page.JSON()
+						check(route, data)
+					}
 				}
 				if !strings.Contains(route, "{hash}") && !strings.HasSuffix(route, "/search") {
 					break
@@ -130,7 +135,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 	before := placesWithMarker(t, devices, hash)
 	const documentPath, taskDocumentPath = "/v1/meetings/{meeting}/items/{item}/documents/{hash}", "/v1/tasks/{task}/documents/{hash}"
 	for _, place := range []string{documentPath, documentPath + "/info", documentPath + "/annotated", documentPath + "/pages/{page}/text", taskDocumentPath,
-		"/v1/search", "/v1/meetings/{meeting}/search", "/api/v1/meetings/{meeting}/files/{hash}", "data export"} {
+		documentPath + "/pages/{page}/texts", "/v1/search", "/v1/meetings/{meeting}/search", "/api/v1/meetings/{meeting}/files/{hash}", "data export"} {
 		if !slices.Contains(before, place) {
 			t.Errorf("the test cannot find an ordinary document in %s", place)
 		}
@@ -177,7 +182,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	if _, page := delegate.fetch("/read/" + testMeetingID + "/open/" + filepath.Base(base)); !bytes.Contains(page, []byte("handling=1")) {
 		t.Errorf("the page without scripts cannot show the document:\n%s", page)
 	}
-	for _, path := range []string{"?handling=1", "/annotated?layer=private&handling=1", "/original?handling=1", "/pages/1/text?handling=1"} {
+	for _, path := range []string{"?handling=1", "/annotated?layer=private&handling=1", "/original?handling=1", "/pages/1/text?handling=1", "/pages/1/texts?handling=1"} {
 		secretary.expectError("GET", base+path, nil, 403, protocol.CodeConfidential)
 	}
 }

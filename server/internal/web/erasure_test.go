@@ -83,7 +83,7 @@ func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[
 	paths := []string{"/v1/meetings", "/v1/meetings/m1", "/v1/meetings/m1/search?q=" + erasedMarker[:8], "/v1/search?q=" + erasedMarker[:8], "/v1/server-log", "/v1/erasures", "/v1/erasable-files"}
 	for _, place := range []string{"/v1/meetings/m1/items/open", "/v1/meetings/" + meeting.SharedShelfID + "/items/folder", "/v1/tasks/t"} {
 		for _, part := range []string{"", "/info", "/original", "/annotated?layer=shared", "/position-map?from=" + otherHash, "/changes?from=" + otherHash,
-			"/pages/1?width=200", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/2/text"} {
+			"/pages/1?width=200", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/2/text", "/pages/1/texts"} {
 			paths = append(paths, place+"/documents/"+hash+part)
 		}
 	}

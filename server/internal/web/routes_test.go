@@ -184,6 +184,7 @@ var routeCases = []routeCase{
 	route(protocol.GetPageImage, "H20", allowItemViewers).withQuery("width=200").servesContent(forReaders),
 	route(protocol.GetPageTile, "H21", allowItemViewers).withQuery("width=3200&x=0&y=0").servesContent(forReaders),
 	route(protocol.GetPageText, "H22", allowItemViewers).servesContent(forReaders),
+	route(protocol.GetTextRun, "H22c", allowItemViewers).servesContent(forReaders),
 	route(protocol.GetTaskFile, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders), // no task exists
 	route(protocol.GetTaskFileInfo, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
 	route(protocol.GetTaskRecognition, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),

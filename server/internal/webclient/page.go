@@ -74,7 +74,7 @@ type programLink struct {
 }
 
 func newProgramLink(f *asset) programLink {
-	return programLink{f.url, f.hash, f.uncompressedSize, len(f.brotliContent)}
+	return programLink{f.url, f.hash, f.uncompressedSize, int(f.brotliContent.Size())}
 }
 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.

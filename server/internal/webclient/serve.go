@@ -1,7 +1,6 @@
 package webclient
 
 import (
-	"bytes"
 	"compress/gzip"
 	"fmt"
 	"io"
@@ -55,15 +54,16 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 		h.Set("Content-Encoding", encoding)
 	}
 	h.Set("Accept-Ranges", "bytes")
-	if from, to, ok := parseRange(r, etag, len(body)); ok {
-		h.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", from, to, len(body)))
-		body = body[from : to+1]
-		h.Set("Content-Length", strconv.Itoa(len(body)))
+	from, length := 0, int(body.Size())
+	if first, last, ok := parseRange(r, etag, length); ok {
+		h.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", first, last, length))
+		from, length = first, last+1-first
+		h.Set("Content-Length", strconv.Itoa(length))
 		w.WriteHeader(http.StatusPartialContent)
 	} else {
-		h.Set("Content-Length", strconv.Itoa(len(body)))
+		h.Set("Content-Length", strconv.Itoa(length))
 	}
-	sendChunked(w, r, bytes.NewReader(body))
+	sendChunked(w, r, io.NewSectionReader(body, int64(from), int64(length))) // with a position of its own
 	return true
 }
 
@@ -102,7 +102,7 @@ func etagSuffix(encoding string) string {
 
 // chooseEncoding returns the best body and encoding for an Accept-Encoding header. A nil body means that the file must
 // be decompressed.
-func (f *asset) chooseEncoding(accept string) (body []byte, encoding string) {
+func (f *asset) chooseEncoding(accept string) (body *io.SectionReader, encoding string) {
 	encodings := parseAcceptEncoding(accept)
 	switch {
 	case f.brotliContent != nil && encodings["br"]:
@@ -136,7 +136,7 @@ func parseAcceptEncoding(header string) map[string]bool {
 // Browsers always accept compression.
 func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.FormatInt(f.uncompressedSize, 10))
-	body, err := gzip.NewReader(bytes.NewReader(f.gzipContent))
+	body, err := gzip.NewReader(io.NewSectionReader(f.gzipContent, 0, f.gzipContent.Size()))
 	if err != nil {
 		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)
 		return

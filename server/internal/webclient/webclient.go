@@ -14,8 +14,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -35,7 +38,7 @@ const (
 	programFile   = "phonghop.wasm"
 	deskFile      = "phonghop-desk.wasm" // the program with the secretary's and administrator's screens
 	pdfiumFile    = "pdfium.wasm"
-	pdfFontsFile  = "pdf-fonts.bin"
+	pdfFontsFile  = "pdf-fonts.json" // the index of the fonts
 	wasmExecFile  = "wasm_exec.js"
 )
 
@@ -45,6 +48,8 @@ type buildInfo struct {
 	Desk     *fileInfo `json:"desk"` // nil if the program includes the desk
 	PDFium   *fileInfo `json:"pdfium"`
 	PDFFonts *fileInfo `json:"pdf_fonts"`
+
+	Fonts map[string]*fileInfo `json:"fonts"` // pdfium's substitute fonts, by file name
 }
 
 // fileInfo describes a compressed build output.
@@ -59,6 +64,7 @@ type Client struct {
 	wasmAsset, deskAsset   *asset
 	wasmExecScriptURL      string
 	pdfiumURL, pdfFontsURL string            // empty if the build has no pdfium
+	pdfFileURLs            []string          // pdfium, the fonts and their index
 	scriptURLs             map[string]string // URLs by source file name
 	styleURL               string
 	manifestURL            string
@@ -67,12 +73,13 @@ type Client struct {
 	iconURLs               map[string]string
 }
 
-// asset is an immutable file whose name contains its hash.
+// asset is an immutable file whose name contains its hash. Large contents are read from the executable for each request, so
+// that they take no heap, and no memory at all unless a browser asks for them.
 type asset struct {
 	contentType         string
-	uncompressedContent []byte // nil if only compressed forms are stored
-	gzipContent         []byte // nil if not worth compressing
-	brotliContent       []byte
+	uncompressedContent *io.SectionReader // nil if only compressed forms are stored
+	gzipContent         *io.SectionReader // nil if not worth compressing
+	brotliContent       *io.SectionReader
 	hash                string
 	url                 string
 	uncompressedSize    int64 // uncompressed
@@ -109,12 +116,9 @@ func load(files fs.FS) (*Client, error) {
 		}
 	}
 	if info.PDFium != nil {
-		pdfium, pdfiumErr := c.addCompressedFile(files, pdfiumFile, info.PDFium)
-		fonts, fontsErr := c.addCompressedFile(files, pdfFontsFile, info.PDFFonts)
-		if err := errors.Join(pdfiumErr, fontsErr); err != nil {
+		if err := c.addPDFFiles(files, info); err != nil {
 			return nil, err
 		}
-		c.pdfiumURL, c.pdfFontsURL = pdfium.url, fonts.url
 	}
 	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
@@ -127,6 +131,22 @@ func load(files fs.FS) (*Client, error) {
 	return c, c.buildServiceWorker()
 }
 
+// addPDFFiles registers pdfium, the index of its fonts, and the fonts.
+func (c *Client) addPDFFiles(files fs.FS, built buildInfo) error {
+	all := map[string]*fileInfo{pdfiumFile: built.PDFium, pdfFontsFile: built.PDFFonts}
+	maps.Copy(all, built.Fonts)
+	urls := map[string]string{}
+	for name, info := range all {
+		f, err := c.addCompressedFile(files, name, info)
+		if err != nil {
+			return err
+		}
+		urls[name] = f.url
+	}
+	c.pdfiumURL, c.pdfFontsURL, c.pdfFileURLs = urls[pdfiumFile], urls[pdfFontsFile], slices.Sorted(maps.Values(urls))
+	return nil
+}
+
 var errInvalidBuildInfo = errors.New(buildInfoFile + " is invalid: rebuild with make browser")
 
 // addCompressedFile registers a build output that is stored only in compressed form.
@@ -135,13 +155,34 @@ func (c *Client) addCompressedFile(files fs.FS, name string, info *fileInfo) (f 
 		return nil, errInvalidBuildInfo
 	}
 	f = &asset{contentType: contentTypes[path.Ext(name)], hash: info.Hash, uncompressedSize: info.UncompressedBytes}
-	for extension, content := range map[string]*[]byte{".br": &f.brotliContent, ".gz": &f.gzipContent} {
-		if *content, err = fs.ReadFile(files, name+extension); err != nil {
+	for extension, content := range map[string]**io.SectionReader{".br": &f.brotliContent, ".gz": &f.gzipContent} {
+		if *content, err = openContent(files, name+extension); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
 	}
 	c.registerAsset(name, f)
 	return f, nil
+}
+
+// openContent opens a file for random access. Embedded files need not be closed.
+func openContent(files fs.FS, name string) (*io.SectionReader, error) {
+	file, err := files.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+	content, ok := file.(io.ReaderAt)
+	if !ok {
+		return nil, fmt.Errorf("%s: %w", name, errors.ErrUnsupported)
+	}
+	return io.NewSectionReader(content, 0, info.Size()), nil
+}
+
+func contentOf(data []byte) *io.SectionReader {
+	return io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
 }
 
 // loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
@@ -171,15 +212,16 @@ func (c *Client) loadPageAssets() error {
 // contentTypes maps file extensions to content types.
 var contentTypes = map[string]string{
 	".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml",
-	".png": "image/png", ".webmanifest": "application/manifest+json", ".wasm": "application/wasm", ".bin": "application/octet-stream",
+	".png": "image/png", ".webmanifest": "application/manifest+json", ".wasm": "application/wasm", ".json": "application/json",
+	".ttf": "font/ttf",
 }
 
 // addFile registers a small file and returns its URL.
 func (c *Client) addFile(name string, data []byte) string {
 	sum := sha256.Sum256(data)
-	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressedContent: data, uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressedContent: contentOf(data), uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
-		f.gzipContent = gzipBytes(data)
+		f.gzipContent = contentOf(gzipBytes(data))
 	}
 	return c.registerAsset(name, f)
 }

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -267,25 +268,38 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	}
 }
 
+func TestProgramsAreNotCopiedToTheHeap(t *testing.T) {
+	const size = 16 << 20
+	files := fakeBuild(t)
+	files["phonghop.wasm.br"].Data = make([]byte, size)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, err := load(files)
+	runtime.ReadMemStats(&after)
+	if allocated := after.TotalAlloc - before.TotalAlloc; err != nil || allocated > size {
+		t.Errorf("loading allocated %d bytes: %v", allocated, err)
+	}
+}
+
 func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	if links := (assetLinks{newTestClient(t)}); links.PDFium() != "" || links.PDFFonts() != "" {
 		t.Errorf("a build without pdfium offers %q and %q", links.PDFium(), links.PDFFonts())
 	}
 	files, info := fakeBuild(t), `"hash":"`+strings.Repeat("cd", 32)+`","uncompressed_bytes":`+itoa(len(fakeWasmProgram))
-	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `}}`)
+	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `},"fonts":{"Arial.ttf":{` + info + `}}}`)
 	if _, err := load(files); err == nil {
 		t.Error("a build with missing files was loaded")
 	}
-	for _, name := range []string{pdfiumFile, pdfFontsFile} {
+	for _, name := range []string{pdfiumFile, pdfFontsFile, "Arial.ttf"} {
 		files[name+".br"], files[name+".gz"] = files["phonghop.wasm.br"], files["phonghop.wasm.gz"]
 	}
 	c, err := load(files)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, url := range []string{c.pdfiumURL, c.pdfFontsURL, c.scriptURLs["pdf-worker.js"]} {
+	for _, url := range []string{c.pdfiumURL, c.pdfFontsURL, PathPrefix + "Arial-cdcdcdcdcdcdcdcd.ttf", c.scriptURLs["pdf-worker.js"]} {
 		if got := get(c, url, nil); got.Code != 200 || !bytes.Contains(c.serviceWorker, []byte(url)) {
-			t.Errorf("%q has status %d, or is not available offline", url, got.Code)
+			t.Errorf("%q has status %d, or the service worker does not know it", url, got.Code)
 		}
 	}
 	if policy := get(c, c.scriptURLs["pdf-worker.js"], nil).Header().Get("Content-Security-Policy"); !strings.Contains(policy, "default-src 'none'") {

@@ -36,13 +36,17 @@ func (c *Client) buildServiceWorker() error {
 	if err != nil {
 		return err
 	}
+	pdfList, err := json.Marshal(append([]string{}, c.pdfFileURLs...))
+	if err != nil {
+		return err
+	}
 	var rendered bytes.Buffer // the page template is part of the version
 	if err := indexTemplate.Execute(&rendered, pageData{Assets: assetLinks{c}}); err != nil {
 		return err
 	}
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
 	c.allFilesHash = hex.EncodeToString(sum[:8])
-	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list),
+	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list), "{{pdfFiles}}", string(pdfList),
 		"{{program}}", c.wasmAsset.url, "{{deskProgram}}", c.deskAsset.url).Replace(string(text)))
 	return nil
 }

@@ -124,7 +124,7 @@ func (s *Session) ShouldRenderCover(ctx context.Context, r DocumentRef) bool {
 		return false
 	}
 	select {
-	case <-s.opt.PDFEngine.Loaded():
+	case <-s.opt.PDFEngine.Load():
 	case <-ctx.Done():
 	case <-s.ctx.Done():
 	}
@@ -185,8 +185,8 @@ func (s *Session) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetch
 	return s.opt.PDFEngine.State() != pdfrender.Ready || yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
 }
 
-// checkPDF lets the engine load every page of a downloaded PDF. A document that needs the server is thus found while
-// its page images can still be downloaded.
+// checkPDF lets the engine try every page of a downloaded PDF. That downloads the fonts which it needs, and finds a
+// document that needs the server while its page images can still be downloaded.
 func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
 	if s.missingChunkCount(r, v) > 0 { // the cache is full or failing
 		return nil
@@ -202,11 +202,14 @@ func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
 }
 
 // pdfProgress expresses the download of a PDF as a number of pages. It reaches the page count only when the device can
-// render all pages. The caller holds s.mu.
-func (s *Session) pdfProgress(r DocumentRef) int {
+// render all pages. wasComplete means that it could before, and that nothing was evicted since. The caller holds s.mu.
+func (s *Session) pdfProgress(r DocumentRef, wasComplete bool) int {
 	v, ok := s.prefetchedPDF(r)
 	if !ok {
 		return 0
+	}
+	if wasComplete {
+		return v.Pages
 	}
 	count, missing := pdfChunkCount(v.Bytes), s.missingChunkCount(r, v)
 	if missing == 0 && s.opt.PDFEngine.State() == pdfrender.Ready && s.isDocumentPartCached(pdfCheckPart(r)) {

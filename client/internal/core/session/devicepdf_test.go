@@ -52,8 +52,8 @@ func (e *fakeEngine) State() (state pdfrender.State) {
 	return state
 }
 
-func (e *fakeEngine) Loaded() <-chan struct{} { return e.loaded }
-func (e *fakeEngine) CloseDocuments()         { e.configure(func() { e.hasOpenDocument = false }) }
+func (e *fakeEngine) Load() <-chan struct{} { return e.loaded }
+func (e *fakeEngine) CloseDocuments()       { e.configure(func() { e.hasOpenDocument = false }) }
 
 func (e *fakeEngine) open(doc pdfrender.Document, result *error) error {
 	data, err := io.ReadAll(doc.Open())
@@ -226,6 +226,22 @@ func TestDocumentIsIncompleteUntilEngineHasLoaded(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestMissingFontDelaysPDFWithoutFailingIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, engine := newServerWithPDF(100), newFakeEngine(pdfrender.Ready)
+		engine.checkErr, engine.renderErr = pdfrender.ErrUnavailable, pdfrender.ErrUnavailable
+		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
+		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || isComplete(s) {
+			t.Errorf("without the font: %v; complete: %t", err, isComplete(s))
+		}
+		engine.configure(func() { engine.checkErr, engine.renderErr = nil, nil })
+		time.Sleep(time.Minute)
+		if err := renderFirstPage(s); err != nil || !isComplete(s) || len(f.requestedImages()) > 0 {
+			t.Errorf("with the font: %v; complete: %t; fetched %v", err, isComplete(s), f.requestedImages())
+		}
+	})
 }
 
 func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {

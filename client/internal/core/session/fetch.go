@@ -51,8 +51,10 @@ type documentPart struct {
 	validate      func([]byte) error
 	// byteRange is the Range header for a piece of the PDF. Such a part does not depend on the renderer version.
 	byteRange string
-	// mayBeProvisional is set for infos, page texts and anchor maps; see recognitionLoop. page is set for page texts.
+	// mayBeProvisional is set for infos, page texts and anchor maps; see recognitionLoop. page is set for page texts,
+	// and is the first page of a run of them.
 	mayBeProvisional bool
+	isTextRun        bool
 	page             int
 	// rules is set when the download starts. It decides the request and how the response is cached.
 	rules fileRules
@@ -97,13 +99,6 @@ func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 	call := documentRequest(r, protocol.GetPageTile, protocol.GetTaskPageTile, strconv.Itoa(page)).
 		Number("width", int64(width)).Query("x", strconv.Itoa(x)).Query("y", strconv.Itoa(y)).Call
 	return documentPart{ref: r, cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), call: call, validate: validateImage}
-}
-
-func pageTextPart(r DocumentRef, page int) documentPart {
-	call := documentRequest(r, protocol.GetPageText, protocol.GetTaskPageText, strconv.Itoa(page)).Call
-	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), mayBeProvisional: true, page: page, call: call, validate: func(data []byte) error {
-		return json.Unmarshal(data, new(protocol.PageText))
-	}}
 }
 
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
@@ -158,24 +153,6 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 	return info, ok
 }
 
-// PageText returns a page's words and their positions. A confidential document has none.
-func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
-	if s.rulesOf(r.Hash).isConfidential {
-		return protocol.PageText{Page: page}, nil
-	}
-	data, err := s.loadDocumentPart(ctx, pageTextPart(r, page))
-	if err != nil {
-		return t, err
-	}
-	err = s.decodeDocumentPart(pageTextPart(r, page), data, &t)
-	return t, err
-}
-
-// CachedPageText is like PageText but reads only the cache, and returns the raw JSON of a protocol.PageText.
-func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
-	return s.readCachedDocumentPart(pageTextPart(r, page))
-}
-
 // AnchorMap returns the map that converts positions in an earlier document version (earlierVersionHash) to positions
 // in version r.
 func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) (m reanchor.Map, err error) {
@@ -227,7 +204,7 @@ func (s *Session) CoverImage(ctx context.Context, r DocumentRef) ([]byte, error)
 // large enough to read. It ignores images from the previous renderer version, and does not block.
 func (s *Session) CachedImageWidth(r DocumentRef, page int) int {
 	for _, width := range []int{protocol.WidthXL, protocol.WidthLarge, protocol.WidthSmall} {
-		if s.isDocumentPartCached(pageImagePart(r, page, width)) {
+		if s.isDocumentPartCached(documentPart{ref: r, cacheBaseName: pageImageCacheName(page, width)}) {
 			return width
 		}
 	}
@@ -361,16 +338,12 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 	close(f.done)
 }
 
-// onDocumentPartStored records a downloaded part and whether caching it succeeded.
+// onDocumentPartStored records a downloaded part and whether caching it succeeded. prefetchLoop publishes the progress.
 func (s *Session) onDocumentPartStored(p documentPart, err error) {
 	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.recordSaveResult(dataKindDocumentParts, err)
-	came := err == nil && s.documentDownloads.recordCachedPage(p.ref.Hash, p.cacheBaseName)
-	if came {
-		s.rebuildView()
-	}
-	s.mu.Unlock()
-	if came {
-		s.notifyChanged()
+	if err == nil {
+		s.documentDownloads.recordCachedPage(p.ref.Hash, p.cacheBaseName)
 	}
 }

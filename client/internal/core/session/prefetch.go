@@ -1,17 +1,12 @@
 package session
 
 import (
-	"cmp"
 	"fmt"
-	"iter"
 	"maps"
-	"slices"
-	"strings"
+	"sync/atomic"
 	"time"
 
-	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -24,7 +19,7 @@ type documentDownloadState struct {
 	lastEvictionCount    uint64
 	// prefetchAttemptedParts is the set of document parts that this session has already tried to prefetch. It prevents
 	// a second attempt for a part that was evicted from the cache or is unavailable.
-	prefetchAttemptedParts map[string]bool
+	prefetchAttemptedParts map[prefetchKey]bool
 	// nextPageToPrefetch maps a document and image width to the first page that the session has not tried to prefetch
 	// yet. The search for the next page starts there instead of at page 1.
 	nextPageToPrefetch map[documentAndImageWidth]int
@@ -36,10 +31,11 @@ type documentDownloadState struct {
 	// that have become final.
 	provisionalDocuments map[DocumentRef]*provisionalDocument
 	replacedParts        map[string]bool
+	lastTextRun          *atomic.Pointer[openTextRun] // needs no lock
 }
 
-// documentAndImageWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands
-// for the page texts instead of images.
+// documentAndImageWidth identifies the series of all page images of a document at one width in pixels. For other series,
+// see prefetchItem.width.
 type documentAndImageWidth struct {
 	hash  string
 	width int
@@ -47,7 +43,8 @@ type documentAndImageWidth struct {
 
 func newDocumentDownloadState() documentDownloadState {
 	return documentDownloadState{provisionalDocuments: map[DocumentRef]*provisionalDocument{}, replacedParts: map[string]bool{},
-		failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
+		lastTextRun: new(atomic.Pointer[openTextRun]), failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{},
+		cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[prefetchKey]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
 }
 
 func (f *documentDownloadState) firstUntriedPage(ref DocumentRef, width int) int {
@@ -81,30 +78,29 @@ func (f *documentDownloadState) resetPrefetchAttempts() {
 	clear(f.nextPageToPrefetch)
 }
 
-// recordCachedPage records a newly cached page and reports whether the progress changed.
-func (f *documentDownloadState) recordCachedPage(hash, name string) bool {
-	l, ok := f.progressByHash[hash]
-	if !ok || f.cachedPagesByHash[hash] == nil { // a recount is pending and will include this page
-		return false
-	}
+// recordCachedPage counts a newly cached part, if it is a page image that is large enough to read.
+func (f *documentDownloadState) recordCachedPage(hash, name string) {
 	var page, width int
-	if _, err := fmt.Sscanf(name, pageImageNameFormat, &page, &width); err != nil || width < protocol.WidthSmall || page > l.TotalPages || f.cachedPagesByHash[hash][page] {
-		return false
+	_, err := fmt.Sscanf(name, pageImageNameFormat, &page, &width)
+	if have := f.cachedPagesByHash[hash]; have != nil && err == nil && width >= protocol.WidthSmall { // nil: a recount is pending
+		have[page] = true
 	}
-	f.cachedPagesByHash[hash][page] = true
-	l.CachedPages = max(l.CachedPages, len(f.cachedPagesByHash[hash]))
-	f.progressByHash = copyMapWithEntry(f.progressByHash, hash, l)
-	return true
 }
 
-// prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
-const prefetchRetryDelay = 3 * time.Second
+const (
+	// prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
+	prefetchRetryDelay = 3 * time.Second
+	// progressInterval is how often a running download shows its progress, which makes the client redraw its window.
+	progressInterval = time.Second
+	// prefetchBatchSize is the number of parts that one walk through the plan selects.
+	prefetchBatchSize = 256
+)
 
 // prefetchItem identifies one part to prefetch.
 type prefetchItem struct {
 	ref                DocumentRef
 	page               int             // 0 means the document info
-	width              int             // 0 means the page text; see also pdfChunks
+	width              int             // of a page image, or pdfChunks, pdfCheck or textRuns
 	earlierVersionHash string          // hash of an earlier version, to fetch its anchor map
 	version            meeting.Version // set for the pieces and the check of a PDF
 }
@@ -117,8 +113,8 @@ func (w prefetchItem) toDocumentPart() documentPart {
 		return documentInfoPart(w.ref)
 	}
 	switch w.width {
-	case 0:
-		return pageTextPart(w.ref, w.page)
+	case textRuns:
+		return textRunPart(w.ref, w.page)
 	case pdfChunks:
 		return pdfChunkPart(w.ref, w.version.Bytes, w.page)
 	case pdfCheck:
@@ -128,12 +124,18 @@ func (w prefetchItem) toDocumentPart() documentPart {
 }
 
 // prefetchLoop downloads documents in the background while the server is reachable and no foreground download is
-// running.
+// running. It also loads the PDF engine, which a device does not need before the sign-in.
 func (s *Session) prefetchLoop() {
 	var again <-chan time.Time
-	var engineLoaded <-chan struct{}
-	if s.opt.PDFEngine != nil {
-		engineLoaded = s.opt.PDFEngine.Loaded()
+	if engine := s.opt.PDFEngine; engine != nil {
+		loaded := engine.Load()
+		s.wg.Go(func() {
+			select {
+			case <-loaded:
+				trySignal(s.wakePrefetchLoop)
+			case <-s.ctx.Done():
+			}
+		})
 	}
 	for {
 		select {
@@ -141,23 +143,40 @@ func (s *Session) prefetchLoop() {
 			return
 		case <-s.wakePrefetchLoop:
 		case <-again:
-		case <-engineLoaded:
-			engineLoaded = nil
 		}
 		again = nil
 		s.deleteRestrictedPDFs()
 		s.updateDownloadProgress()
-		for {
-			w, ok := s.nextPrefetch()
-			if !ok {
-				break
+		if !s.prefetchUntilChange() {
+			again = time.After(prefetchRetryDelay)
+		}
+	}
+}
+
+// prefetchUntilChange follows the plan until it ends or may have changed. It returns false after a temporary failure.
+func (s *Session) prefetchUntilChange() bool {
+	isProgressStale, shownAt := false, time.Now()
+	defer func() {
+		if isProgressStale {
+			s.updateDownloadProgress()
+		}
+	}()
+	for batch := s.nextPrefetchBatch(); len(batch) > 0; batch = s.nextPrefetchBatch() {
+		for _, item := range batch {
+			if !s.claimPrefetch(item) {
+				continue
 			}
-			if err := s.prefetch(w); err != nil && !s.shouldSkipFailedPrefetch(w, err) {
-				again = time.After(prefetchRetryDelay)
-				break
+			isProgressStale = true
+			if err := s.prefetch(item); err != nil && !s.shouldSkipFailedPrefetch(item, err) {
+				return false
+			}
+			if time.Since(shownAt) >= progressInterval {
+				s.updateDownloadProgress()
+				isProgressStale, shownAt = false, time.Now()
 			}
 		}
 	}
+	return true
 }
 
 // prefetch downloads one part, or checks a downloaded PDF.
@@ -169,7 +188,6 @@ func (s *Session) prefetch(item prefetchItem) (err error) {
 	}
 	if item.width == pdfChunks || item.width == pdfCheck {
 		s.recordPDFError(item.ref, err)
-		s.updateDownloadProgress()
 	}
 	return err
 }
@@ -195,28 +213,50 @@ func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 	return true
 }
 
-func (w prefetchItem) key() string { return w.toDocumentPart().key() }
+// prefetchKey identifies a prefetchItem, whichever meeting has its file.
+type prefetchKey struct {
+	hash, earlierVersionHash string
+	page, width              int
+}
 
-// nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
-func (s *Session) nextPrefetch() (prefetchItem, bool) {
+func (w prefetchItem) key() prefetchKey {
+	return prefetchKey{w.ref.Hash, w.earlierVersionHash, w.page, w.width}
+}
+
+// mayPrefetch reports whether prefetching may continue with the current plan. The caller holds s.mu.
+func (s *Session) mayPrefetch() bool {
+	return s.ctx.Err() == nil && s.replica.IsReady() && s.documentDownloads.foregroundFetchCount == 0 && len(s.wakePrefetchLoop) == 0
+}
+
+// nextPrefetchBatch returns the next parts that have not been tried, or none if prefetching must stop.
+func (s *Session) nextPrefetchBatch() (batch []prefetchItem) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.IsReady() || s.documentDownloads.foregroundFetchCount > 0 {
-		return prefetchItem{}, false
+	if !s.mayPrefetch() {
+		return nil
 	}
 	for w := range s.prefetchPlan() {
-		if s.documentDownloads.markPrefetchAttempted(w) && !s.hasPrefetchItem(w) {
-			return w, true
+		if s.documentDownloads.prefetchAttemptedParts[w.key()] {
+			s.documentDownloads.markPrefetchAttempted(w) // so that the next walk starts after it
+		} else if batch = append(batch, w); len(batch) == prefetchBatchSize {
+			break
 		}
 	}
-	return prefetchItem{}, false
+	return batch
+}
+
+// claimPrefetch reports whether an item of a batch is still to be downloaded, and records the attempt.
+func (s *Session) claimPrefetch(w prefetchItem) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.mayPrefetch() && s.subscribedMeetingIDs[w.ref.Meeting] && s.documentDownloads.markPrefetchAttempted(w) && !s.hasPrefetchItem(w)
 }
 
 // hasPrefetchItem reports whether the item is cached. A wider image of a page replaces a narrower one. A
 // provisional copy counts, and is left to recognitionLoop. So does a part that the rules of a confidential document
 // exclude. The caller holds s.mu.
 func (s *Session) hasPrefetchItem(w prefetchItem) bool {
-	if rules := s.rulesOf(w.ref.Hash); rules.mustNotStore || rules.isConfidential && w.page > 0 && w.width == 0 {
+	if rules := s.rulesOf(w.ref.Hash); rules.mustNotStore || rules.isConfidential && w.width == textRuns {
 		return true
 	}
 	if w.width > 0 {
@@ -269,7 +309,8 @@ func (s *Session) updateDownloadProgress() {
 			}
 			s.documentDownloads.cachedPagesByHash[hash] = have
 		}
-		fresh[hash] = DownloadProgress{CachedPages: max(len(have), s.pdfProgress(w.ref)), TotalPages: pages}
+		wasComplete := counted && s.documentDownloads.progressByHash[hash].IsComplete()
+		fresh[hash] = DownloadProgress{CachedPages: max(min(len(have), pages), s.pdfProgress(w.ref, wasComplete)), TotalPages: pages}
 	}
 	for hash := range s.documentDownloads.cachedPagesByHash {
 		if _, ok := fresh[hash]; !ok {
@@ -293,181 +334,6 @@ func (f *documentDownloadState) removeDocument(hash string) {
 	delete(f.cachedPagesByHash, hash)
 	maps.DeleteFunc(f.provisionalDocuments, func(ref DocumentRef, _ *provisionalDocument) bool { return ref.Hash == hash })
 	maps.DeleteFunc(f.nextPageToPrefetch, func(at documentAndImageWidth, _ int) bool { return at.hash == hash })
-	maps.DeleteFunc(f.prefetchAttemptedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
-}
-
-// meetingLookup returns a meeting's state as confirmed by the server, without the device's pending commands. A pending
-// command may add a document, and the server cannot serve that document until it has executed the command.
-type meetingLookup func(id string) (meeting.State, bool)
-
-// meetingsByPriority lists the subscribed meetings: those in progress first, then by start time, then the shelves.
-func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []string {
-	rank := func(id string) int {
-		m, _ := lookup(id)
-		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
-			return 0
-		}
-		if m.Purpose.IsShelf() {
-			return 2
-		}
-		return 1
-	}
-	ids := make([]string, 0, len(subscribed))
-	for id := range subscribed {
-		ids = append(ids, id)
-	}
-	slices.SortFunc(ids, func(a, b string) int {
-		x, _ := lookup(a)
-		y, _ := lookup(b)
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
-	})
-	return ids
-}
-
-// itemsByPriority lists a meeting's agenda items in download order: first the current item and the items after it, then
-// the items before it.
-func itemsByPriority(m meeting.State) []meeting.ItemID {
-	at := max(slices.Index(m.Agenda, m.Current), 0)
-	return slices.Concat(m.Agenda[at:], m.Agenda[:at])
-}
-
-// documentsByPriority yields the document version that is being presented and the latest version of every document. The
-// documents come in the order in which the user will need them. In each result, the page field holds the document's
-// page count, not a page number.
-func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed map[string]bool) iter.Seq[prefetchItem] {
-	return func(yield func(prefetchItem) bool) {
-		for _, id := range meetingsByPriority(lookup, subscribed) {
-			m, ok := lookup(id)
-			if !ok {
-				continue
-			}
-			if ref, _, pages, ok := presentedPage(id, m); ok && !yield(prefetchItem{ref: ref, page: pages}) {
-				return
-			}
-			for _, item := range itemsByPriority(m) {
-				for _, d := range m.Contents[item].Documents {
-					v := d.LatestVersion()
-					if v.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: v.Hash}, page: v.Pages}) {
-						return
-					}
-				}
-			}
-			if !yieldOfficialDocuments(id, m, me, yield) {
-				return
-			}
-		}
-	}
-}
-
-// yieldOfficialDocuments yields the official documents that wait for approval or are in force, as documentsByPriority
-// does.
-func yieldOfficialDocuments(meetingID string, m meeting.State, me meeting.PersonID, yield func(prefetchItem) bool) bool {
-	for _, v := range m.ReadableOfficialVersions(me) {
-		f := v.LatestFile()
-		if (v.State == official.Submitted || v.State == official.Issued) && !yield(prefetchItem{ref: DocumentRef{Meeting: meetingID, Item: v.Ref.RouteItem(), Hash: f.Hash}, page: f.Pages}) {
-			return false
-		}
-	}
-	return true
-}
-
-// presentedPage returns the document and page being presented in a meeting.
-func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pages int, ok bool) {
-	content := m.Contents[m.Current]
-	d, exists := content.Document(content.Shown.Document)
-	v, known := d.Version(content.Shown.Version)
-	if m.Current == "" || !exists || !known || v.Pages < 1 {
-		return ref, 0, 0, false
-	}
-	return DocumentRef{Meeting: meetingID, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
-}
-
-// prefetchPlan yields the parts to prefetch, in this order:
-//   - a small image of the presented page, then its PDF, or else that page and its neighbours
-//   - all documents, each as its PDF if the device renders it, and otherwise as page images
-//   - anchor maps, for annotations on earlier versions
-//   - page texts, for offline search
-//
-// The caller holds s.mu.
-func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
-	lookup, subscribed, imageWidth := s.prefetchLookup(), s.subscribedMeetingIDs, s.prefetchImageWidth()
-	return func(yield func(prefetchItem) bool) {
-		for _, id := range meetingsByPriority(lookup, subscribed) {
-			m, _ := lookup(id)
-			if !s.yieldPresentedPages(id, m, imageWidth, yield) {
-				return
-			}
-		}
-		for _, width := range []int{imageWidth, 0} {
-			if width == 0 && !yieldAnchorMaps(lookup, subscribed, yield) {
-				return
-			}
-			for d := range documentsByPriority(lookup, s.opt.Me.ID, subscribed) {
-				if v, ok := s.prefetchedPDF(d.ref); ok && width > 0 {
-					if !s.yieldPDF(d.ref, v, yield) {
-						return
-					}
-				} else if !yieldDocumentPages(d.ref, s.documentDownloads.firstUntriedPage(d.ref, width), d.page, width, yield) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// maxPrefetchedAnchorMaps is the number of earlier versions of a document for which the page mapping to the latest
-// version is prefetched. Mappings for older versions are fetched on demand.
-const maxPrefetchedAnchorMaps = 5
-
-func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield func(prefetchItem) bool) bool {
-	for _, id := range meetingsByPriority(lookup, subscribed) {
-		m, _ := lookup(id)
-		for _, item := range itemsByPriority(m) {
-			for _, d := range m.Contents[item].Documents {
-				now := d.LatestVersion()
-				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
-					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, earlierVersionHash: v.Hash}) {
-						return false
-					}
-				}
-			}
-		}
-	}
-	return true
-}
-
-func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
-	ref, page, pages, ok := presentedPage(meetingID, m)
-	if !ok {
-		return true
-	}
-	v, asPDF := s.prefetchedPDF(ref)
-	needsImage := !asPDF || s.opt.PDFEngine.State() != pdfrender.Ready || pdfChunkCount(v.Bytes) > maxForegroundChunks && s.missingChunkCount(ref, v) > maxForegroundChunks
-	if !yield(prefetchItem{ref: ref}) || needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
-		return false
-	}
-	if asPDF {
-		return s.yieldPDF(ref, v, yield)
-	}
-	for _, near := range []int{page, page + 1, page - 1, page + 2} {
-		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: width}) {
-			return false
-		}
-	}
-	return true
-}
-
-func yieldDocumentPages(ref DocumentRef, firstPage, pages, width int, yield func(prefetchItem) bool) bool {
-	if firstPage > pages {
-		return true
-	}
-	if !yield(prefetchItem{ref: ref}) {
-		return false
-	}
-	for page := firstPage; page <= pages; page++ {
-		if !yield(prefetchItem{ref: ref, page: page, width: width}) {
-			return false
-		}
-	}
-	return true
+	maps.DeleteFunc(f.prefetchAttemptedParts, func(key prefetchKey, _ bool) bool { return key.hash == hash })
+	f.lastTextRun.Store(nil)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -102,6 +103,7 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800); err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
+		synctest.Wait()
 		if got := s.View().DownloadProgressByHash[fakeHash(1)]; !got.IsComplete() {
 			t.Errorf("then: %v", got)
 		}
@@ -265,16 +267,37 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	}
 }
 
-// When the server's renderer version changes, the session counts its cached pages again. The test covers a page
-// download that finishes after the version change but before the recount.
+// When the server's renderer version changes, the session counts its cached pages again. A page that arrives before the
+// recount must not make the document look counted.
 func TestPageDownloadedRightAfterRendererVersionChange(t *testing.T) {
 	f := newDocumentDownloadState()
-	f.progressByHash = map[string]DownloadProgress{"a": {TotalPages: 2}}
-	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)) {
-		t.Error("it is counted twice")
+	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)); f.cachedPagesByHash["a"] != nil {
+		t.Error("the recount is skipped")
 	}
 	f.cachedPagesByHash["a"] = map[int]bool{}
-	if !f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)) || f.progressByHash["a"].CachedPages != 1 {
+	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)); !f.cachedPagesByHash["a"][1] {
 		t.Error("it is not counted")
+	}
+}
+
+// Each notification redraws the window, and each walk through the plan visits all documents.
+func TestPrefetchWorkDoesNotGrowWithThePages(t *testing.T) {
+	count := func(pages int) (notifications, walks int64) {
+		synctest.Test(t, func(t *testing.T) {
+			var changes, plans atomic.Int64
+			s := startSessionWith(t, newFakeServer(pages, pages), Options{UserCache: cache.NewMemory(1 << 20).Area("a"),
+				OnChange: func() { changes.Add(1) }, WindowSize: func() (int, int) { plans.Add(1); return 800, 600 }})
+			s.SubscribeMeetings(testMeetingID)
+			time.Sleep(time.Minute)
+			if got := s.View().DownloadProgressByHash[fakeHash(2)]; !got.IsComplete() {
+				t.Errorf("progress: %v", got)
+			}
+			notifications, walks = changes.Load(), plans.Load()
+		})
+		return notifications, walks
+	}
+	fewNotifications, fewWalks := count(2)
+	if notifications, walks := count(200); notifications > fewNotifications+20 || walks > fewWalks+20 {
+		t.Errorf("400 pages: %d notifications and %d walks; 4 pages: %d and %d", notifications, walks, fewNotifications, fewWalks)
 	}
 }

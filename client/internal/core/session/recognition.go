@@ -25,6 +25,9 @@ type provisionalDocument struct {
 
 // isProvisional reports whether data is a provisional response for p.
 func (p documentPart) isProvisional(data []byte) bool {
+	if p.isTextRun {
+		return hasPendingPage(data)
+	}
 	// The first is a field of a page text, and the second of the other parts. Within a string, quotes are escaped.
 	return p.mayBeProvisional && (bytes.Contains(data, []byte(`"pending":true`)) || bytes.Contains(data, []byte(`"provisional":true`)))
 }
@@ -127,6 +130,7 @@ func (s *Session) recognitionLoop() {
 				return
 			case <-time.After(recognitionPollInterval):
 			}
+			s.splitProvisionalRuns()
 			for ref, parts := range s.documentsToPoll() {
 				s.replaceProvisionalParts(ref, parts)
 			}
@@ -155,7 +159,9 @@ func (s *Session) replaceProvisionalParts(ref DocumentRef, parts []documentPart)
 	progress, err := Fetch(s.ctx, s.opt.Server, ref.Recognition())
 	pollAgain := progress.Running
 	for _, p := range parts {
-		if err == nil && !slices.Contains(progress.Pending, p.page) {
+		if p.isTextRun { // it arrived after splitProvisionalRuns
+			pollAgain = true
+		} else if err == nil && !slices.Contains(progress.Pending, p.page) {
 			var data []byte
 			data, err = s.downloadDocumentPart(s.ctx, p)
 			pollAgain = pollAgain || p.isProvisional(data) // an anchor map also waits for the earlier version

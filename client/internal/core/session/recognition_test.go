@@ -1,7 +1,10 @@
 package session
 
 import (
+	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	pathpkg "path"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,13 +24,62 @@ func (f *fakeServer) scanResponse(path string) []byte {
 	if strings.HasSuffix(path, "/recognition") {
 		return must(json.Marshal(f.recognition))
 	}
-	before, ok := strings.CutSuffix(path, "/text")
-	if !ok {
+	pagePath, kind := pathpkg.Split(path)
+	if kind != "text" && kind != "texts" {
 		return nil
 	}
-	page := must(strconv.Atoi(before[strings.LastIndex(before, "/")+1:]))
-	pending := slices.Contains(f.recognition.Pending, page)
-	return must(json.Marshal(protocol.PageText{Page: page, Pending: pending, Recognized: !pending}))
+	first := must(strconv.Atoi(pathpkg.Base(pagePath)))
+	var info protocol.DocumentInfo
+	_ = json.Unmarshal(f.documentInfo(path), &info)
+	var run []byte
+	for page := first; page <= min(info.Pages, first+protocol.TextRunPages-1); page++ {
+		pending := slices.Contains(f.recognition.Pending, page)
+		text := must(json.Marshal(protocol.PageText{Page: page, Pending: pending, Recognized: !pending}))
+		if kind == "text" {
+			return text
+		}
+		var packed bytes.Buffer
+		w := must(gzip.NewWriterLevel(&packed, gzip.HuffmanOnly))
+		_, _ = w.Write(text)
+		_ = w.Close()
+		run = protocol.CompressedText{Pending: pending, Gzip: packed.Bytes()}.AppendTo(run)
+	}
+	return run
+}
+
+func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const pages = 2*protocol.TextRunPages + 1
+		f, area := newFakeServer(pages, 3), cache.NewMemory(1<<20).Area("a")
+		f.recognition = &protocol.Recognition{}
+		s, ref := startSession(t, f, area, nil), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+		s.SubscribeMeetings(testMeetingID)
+		readAll := func(when string) {
+			time.Sleep(time.Minute)
+			for page := 1; page <= pages; page++ {
+				if got, err := s.PageText(t.Context(), ref, page); err != nil || got.Page != page {
+					t.Fatalf("%s, page %d: %+v, %v", when, page, got, err)
+				}
+			}
+		}
+		readAll("online")
+		if n := strings.Count(strings.Join(f.requestedDocumentPaths(), " "), "/text"); n != 3+1 {
+			t.Errorf("%d requests for texts, want one per run", n)
+		}
+		f.configure(func() { f.recognition, f.rendererVersion = nil, 2 }) // the new texts do not arrive
+		f.dropConnections(0)
+		readAll("after an upgrade")
+		s.Close()
+		f.configure(func() { f.unreachable = true })
+		s = startSession(t, f, area, nil)
+		readAll("offline")
+		if err := area.DeleteDocuments(ref.Hash); err != nil {
+			t.Fatal(err)
+		}
+		if _, ok := s.CachedPageText(ref, pages); ok {
+			t.Error("the run that was read last outlives its document")
+		}
+	})
 }
 
 func TestPendingTextIsReplacedInTheCache(t *testing.T) {
@@ -55,7 +107,7 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 			}
 			return len(paths)
 		}
-		step("without Tesseract", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 3)
+		step("without Tesseract", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 1)
 		if n := step("later", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 0); n > 0 {
 			t.Errorf("%d requests to a server that recognises nothing", n)
 		}

@@ -177,14 +177,15 @@ func readResponseBody(ctx context.Context, resp *httpmsg.Response, maxBytes int6
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return nil, errorFromResponse(resp)
 	}
-	data, err := io.ReadAll(io.LimitReader(resp.Body, maxBytes+1))
-	if err != nil {
+	// In a browser, each read is a call to JavaScript, and a buffer that grows in steps needs many.
+	body := bytes.NewBuffer(make([]byte, 0, min(max(resp.ContentLength, 0), maxBytes)+bytes.MinRead))
+	if _, err := body.ReadFrom(io.LimitReader(resp.Body, maxBytes+1)); err != nil {
 		return nil, wrapTransportError(ctx, err)
 	}
-	if int64(len(data)) > maxBytes {
+	if int64(body.Len()) > maxBytes {
 		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
 	}
-	return data, nil
+	return body.Bytes(), nil
 }
 
 // errorCodeByHTTPStatus maps HTTP statuses to error codes for responses without an error body, such as those from a

@@ -17,7 +17,7 @@ const (
 	uploadResponseTimeout = 10 * time.Minute // from the end of an upload to the response
 	maxResponseBytes      = 16 << 20         // for a JSON response
 	maxFileBytes          = 500 << 20        // for a file that is held in memory, such as an uploaded original
-	maxImageBytes         = 32 << 20         // for a page image
+	maxImageBytes         = 32 << 20         // for a part of a document
 	maxRetryAfter         = time.Hour
 )
 

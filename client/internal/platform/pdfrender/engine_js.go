@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/color"
 	"io"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"syscall/js"
@@ -16,10 +17,18 @@ import (
 // timeoutSeconds limits one call to the worker.
 const timeoutSeconds = 10
 
+// How long a call waits for fonts. The download continues afterwards.
+const (
+	renderFontWait   = time.Second // the server's image is then the faster way to the page
+	checkFontWait    = 10 * time.Second
+	fontPollInterval = 100 * time.Millisecond
+)
+
 // workerEngine is the Engine of a browser. The messages that it exchanges with the worker are described in
 // pdf-worker.js.
 type workerEngine struct {
-	config  js.Value      // the page's data attributes, with the URLs of the worker's files
+	config  js.Value // the page's data attributes, with the URLs of the worker's files
+	start   sync.Once
 	state   atomic.Int64  // a State
 	loaded  chan struct{} // closed when state leaves Loading
 	busy    chan struct{} // holds a token while a call is running
@@ -35,18 +44,14 @@ type worker struct {
 	replies chan js.Value
 }
 
-// Start starts loading pdfium in the background. It returns nil if the page does not offer pdfium or the browser has no
-// web workers.
-func Start() Engine {
+// New returns an engine that downloads nothing before it is used. It returns nil if the page does not offer pdfium or the
+// browser has no web workers.
+func New() Engine {
 	config := js.Global().Get("document").Get("body").Get("dataset")
 	if !config.Get("pdfium").Truthy() || !js.Global().Get("Worker").Truthy() {
 		return nil
 	}
-	e := &workerEngine{config: config, loaded: make(chan struct{}), busy: make(chan struct{}, 1)}
-	w := e.startWorker()
-	e.current.Store(w)
-	e.usable = w.started
-	return e
+	return &workerEngine{config: config, loaded: make(chan struct{}), busy: make(chan struct{}, 1)}
 }
 
 func (e *workerEngine) startWorker() (w *worker) {
@@ -107,11 +112,22 @@ func (w *worker) post(message map[string]any) {
 // State implements Engine.
 func (e *workerEngine) State() State { return State(e.state.Load()) }
 
-// Loaded implements Engine.
-func (e *workerEngine) Loaded() <-chan struct{} { return e.loaded }
+// Load implements Engine.
+func (e *workerEngine) Load() <-chan struct{} {
+	e.start.Do(func() {
+		w := e.startWorker()
+		e.current.Store(w)
+		e.usable = w.started
+	})
+	return e.loaded
+}
 
 // CloseDocuments implements Engine.
-func (e *workerEngine) CloseDocuments() { e.current.Load().post(map[string]any{"op": "close"}) }
+func (e *workerEngine) CloseDocuments() {
+	if w := e.current.Load(); w != nil {
+		w.post(map[string]any{"op": "close"})
+	}
+}
 
 // Render implements Engine.
 func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bitmap, error) {
@@ -121,7 +137,7 @@ func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bit
 		channels := func(c color.NRGBA) []any { return []any{c.R, c.G, c.B} }
 		message["colors"] = map[string]any{"invert": r.Colors.InvertLightness, "black": channels(r.Colors.Black), "white": channels(r.Colors.White)}
 	}
-	reply, err := e.callWithDocument(ctx, doc, message)
+	reply, err := e.callWithFonts(ctx, doc, message, renderFontWait)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +147,7 @@ func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bit
 // Check implements Engine. Each call to the worker checks only a few pages, so that rendering does not wait long.
 func (e *workerEngine) Check(ctx context.Context, doc Document, pageCount int) error {
 	for page := 1; page <= pageCount; {
-		reply, err := e.callWithDocument(ctx, doc, map[string]any{"op": "check", "page": page, "last": pageCount})
+		reply, err := e.callWithFonts(ctx, doc, map[string]any{"op": "check", "page": page, "last": pageCount}, checkFontWait)
 		if err != nil {
 			return err
 		}
@@ -140,17 +156,36 @@ func (e *workerEngine) Check(ctx context.Context, doc Document, pageCount int) e
 	return nil
 }
 
+// callWithFonts is like callWithDocument, but repeats the call while the worker downloads a font for doc. It returns
+// ErrUnavailable after it has waited that long for fonts. Other calls can run meanwhile.
+func (e *workerEngine) callWithFonts(ctx context.Context, doc Document, message map[string]any, wait time.Duration) (js.Value, error) {
+	for ; ; wait -= fontPollInterval {
+		reply, err := e.callWithDocument(ctx, doc, maps.Clone(message))
+		switch {
+		case err != nil || !reply.Get("error").Truthy():
+			return reply, err
+		case !reply.Get("awaitsFont").Truthy():
+			return reply, fmt.Errorf("%w: %s", ErrFailed, reply.Get("error").String())
+		case wait <= 0:
+			return reply, ErrUnavailable
+		}
+		select {
+		case <-time.After(fontPollInterval):
+		case <-ctx.Done():
+			return reply, ctx.Err()
+		}
+	}
+}
+
 // callWithDocument sends a message about doc, and sends it again with the file if the worker does not have that.
 func (e *workerEngine) callWithDocument(ctx context.Context, doc Document, message map[string]any) (js.Value, error) {
+	e.Load()
 	message["id"] = doc.ID
 	reply, err := e.call(ctx, message)
 	if err == nil && reply.Get("needsFile").Truthy() {
 		if message["file"], err = readIntoArray(doc); err == nil {
 			reply, err = e.call(ctx, message)
 		}
-	}
-	if err == nil && reply.Get("error").Truthy() {
-		err = fmt.Errorf("%w: %s", ErrFailed, reply.Get("error").String())
 	}
 	return reply, err
 }

@@ -2,5 +2,5 @@
 
 package pdfrender
 
-// Start returns nil, because native clients show the server's page images.
-func Start() Engine { return nil }
+// New returns nil, because native clients show the server's page images.
+func New() Engine { return nil }

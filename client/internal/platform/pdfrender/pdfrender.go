@@ -1,4 +1,4 @@
-// Package pdfrender renders PDF pages on the device. In a browser, [Start] returns an [Engine] that runs the server's
+// Package pdfrender renders PDF pages on the device. In a browser, [New] returns an [Engine] that runs the server's
 // build of pdfium in a web worker (pdf-worker.js in package webclient). Its results are [Bitmap] values, whose pixels
 // go to the GPU without passing through the Go heap. Native clients have no engine.
 package pdfrender
@@ -13,7 +13,7 @@ import (
 
 // Errors of an Engine. After either of them, the caller uses the server's page images.
 var (
-	// ErrUnavailable means that the device cannot render at the moment.
+	// ErrUnavailable means that the device cannot render at the moment, for example because a font has not arrived.
 	ErrUnavailable = errors.New("pdfrender: cannot render on this device")
 	// ErrFailed means that the document is the cause: it cannot be opened, needs too much time or memory, or has
 	// annotations that only the server can draw.
@@ -25,7 +25,7 @@ type State int
 
 // Engine states.
 const (
-	Loading     State = iota // pdfium is being downloaded or compiled
+	Loading     State = iota // pdfium has not been downloaded and compiled yet
 	Ready                    // pages can be rendered
 	Unsupported              // this browser cannot run pdfium
 )
@@ -35,11 +35,13 @@ const (
 type Engine interface {
 	// State returns the current state without blocking.
 	State() State
-	// Loaded returns a channel that is closed when the state is no longer Loading.
-	Loaded() <-chan struct{}
+	// Load starts downloading pdfium, unless that has begun. It returns a channel that is closed when the state is no
+	// longer Loading. Render and Check call it.
+	Load() <-chan struct{}
 	// Render renders a region of a page. The caller must release the result.
 	Render(ctx context.Context, doc Document, request Request) (Bitmap, error)
-	// Check loads the first pageCount pages without drawing them, and returns ErrFailed if one needs the server.
+	// Check tries the first pageCount pages, and returns ErrFailed if one needs the server. After it has succeeded, the
+	// device has all fonts that these pages need.
 	Check(ctx context.Context, doc Document, pageCount int) error
 	// CloseDocuments drops all documents from the engine's memory, without blocking. They are read again when needed.
 	CloseDocuments()

@@ -3,9 +3,9 @@ package api
 import (
 	"bytes"
 	"compress/gzip"
+	"context"
 	"encoding/json"
 	"errors"
-	"net/http"
 	"strconv"
 	"sync"
 
@@ -18,6 +18,7 @@ import (
 func (h *DocumentHandler) registerPageText(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetPageText, h.servePageText, httpx.Route{Summary: "Get a page's text"})
 	httpx.Handle(r, protocol.GetTaskPageText, h.servePageText, httpx.Route{Summary: "Get a page's text of a task's file"})
+	httpx.Handle(r, protocol.GetTextRun, h.serveTextRun, httpx.Route{Summary: "Get the texts of consecutive pages", Produces: "application/octet-stream"})
 }
 
 func (h *DocumentHandler) servePageText(r httpx.Request) error {
@@ -25,32 +26,56 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	r.Writer.Header().Add("Vary", "Accept-Encoding")
-	key := pageKey{file.hash, page}
-	if body := h.compressedTexts.get(key); body != nil && acceptsGzip(r) {
-		setImmutableCacheHeaders(r)
-		return sendCompressedJSON(r, body)
-	}
-	found, err := h.Documents.Text(r.Context(), file.hash, page)
+	text, err := h.compressedText(r.Context(), pageKey{file.hash, page})
 	if err != nil {
 		return err
 	}
-	isFinal := found.Scan != document.ScanPending
-	if isFinal {
-		setImmutableCacheHeaders(r)
+	body, header := text.Gzip, r.Writer.Header()
+	if acceptsGzip(r) {
+		header.Set("Content-Encoding", "gzip")
+	} else if body, err = text.JSON(); err != nil {
+		return err
 	}
-	if !acceptsGzip(r) {
-		r.WriteJSON(http.StatusOK, found.PageText(page))
-		return nil
-	}
-	body, err := compressJSON(found.PageText(page))
+	header.Add("Vary", "Accept-Encoding")
+	sendText(r, "application/json", body, !text.Pending)
+	return nil
+}
+
+// serveTextRun sends a protocol.TextRun that starts at the page in the URL path.
+func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
+	file, first, err := h.authorizePage(r, confidential.FormExact)
 	if err != nil {
 		return err
 	}
-	if isFinal {
-		h.compressedTexts.put(key, body)
+	var body []byte
+	isFinal := true
+	for i := 0; i < protocol.TextRunPages && len(body) < protocol.TextRunBytes; i++ {
+		text, err := h.compressedText(r.Context(), pageKey{file.hash, first + i})
+		if i > 0 && errors.Is(err, &document.Refusal{Code: document.CodeNoSuchPage}) {
+			break
+		} else if err != nil {
+			return err
+		}
+		body, isFinal = text.AppendTo(body), isFinal && !text.Pending
 	}
-	return sendCompressedJSON(r, body)
+	sendText(r, "application/octet-stream", body, isFinal)
+	return nil
+}
+
+// compressedText returns the text of a page. The caller has authorised the request.
+func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out protocol.CompressedText, err error) {
+	if out.Gzip = h.compressedTexts.get(key); out.Gzip != nil {
+		return out, nil
+	}
+	found, err := h.Documents.Text(ctx, key.hash, key.page)
+	if err != nil {
+		return out, err
+	}
+	out.Pending = found.Scan == document.ScanPending
+	if out.Gzip, err = compressJSON(found.PageText(key.page)); err == nil && !out.Pending {
+		h.compressedTexts.put(key, out.Gzip)
+	}
+	return out, err
 }
 
 // compressJSON encodes value and compresses it with gzip. Use it only for responses that hold no data from the request,
@@ -67,13 +92,13 @@ func compressJSON(value any) ([]byte, error) {
 // gzipWriters reuses compressors, because each allocates about 1 MB.
 var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
 
-func sendCompressedJSON(r httpx.Request, body []byte) error {
-	h := r.Writer.Header()
-	h.Set("Content-Type", "application/json")
-	h.Set("Content-Encoding", "gzip")
-	h.Set("Content-Length", strconv.Itoa(len(body)))
+func sendText(r httpx.Request, contentType string, body []byte, isFinal bool) {
+	if isFinal {
+		setImmutableCacheHeaders(r)
+	}
+	r.Writer.Header().Set("Content-Type", contentType)
+	r.Writer.Header().Set("Content-Length", strconv.Itoa(len(body)))
 	_, _ = r.Writer.Write(body) // a disconnected client will retry
-	return nil
 }
 
 // maxCompressedTextBytes holds about 2,000 typed pages.

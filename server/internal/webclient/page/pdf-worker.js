@@ -1,10 +1,10 @@
 // Web worker that renders PDF pages with the same WebAssembly build of pdfium, the same fonts and the same calls as the
 // server (package document/pdf). Its caller is package pdfrender of the client, which sends one call at a time:
 //
-//   {op: "start", pdfium, fonts}   URLs; replies {supported}
+//   {op: "start", pdfium, fonts}   URLs of pdfium and of the index of its fonts; replies {supported}
 //   {op: "render", id, page, pageWidth, pageHeight, turns, x, y, width, height, colors}   replies {pixels}, in RGBA order
 //   {op: "recycle", band}          returns the array of a band; no reply
-//   {op: "check", id, page, last}  loads some pages; replies {next}, the first page that was not checked
+//   {op: "check", id, page, last}  tries some pages; replies {next}, the first page that was not checked
 //   {op: "close"}                  drops all documents; no reply
 //
 // A region of more than bandPixels is sent in horizontal bands instead, as {band, top, rows, width, height}, followed by an
@@ -12,7 +12,8 @@
 // in an array and in the browser's upload buffer. boot.js copies the bands to a texture.
 //
 // "render" and "check" reply {needsFile} if document id is not open, and are then repeated with the PDF as "file". They
-// reply {error} if the document cannot be rendered here.
+// reply {error} if the document cannot be rendered here. With {awaitsFont} as well, that lasts only until a font has arrived:
+// each font is downloaded when pdfium first reads it.
 //
 // Documents are untrusted. Each has its own instance of pdfium, which can only read the fonts.
 "use strict";
@@ -21,10 +22,12 @@ const maxMemoryBytes = 384 << 20; // per document
 const maxOpenDocuments = 3; // two side by side, and one that is being checked
 const idleMillis = 30000; // after this time, only the last document stays open
 const checkMillis = 20; // per "check" call
+const checkSidePixels = 64;
 const bandPixels = 1 << 20;
 
 let pdfium; // the compiled module
-let fonts; // Map from path to bytes
+let fonts; // Map from path to Font
+const awaitedFonts = new Map(); // by document id
 const documents = new Map(); // by id, least recently used first
 let idleTimer;
 let closeCount = 0;
@@ -35,6 +38,7 @@ onmessage = async ({ data: m }) => {
   if (m.op === "start") start(m);
   else if (m.op === "close") {
     documents.clear();
+    awaitedFonts.clear();
     closeCount++;
   } else if (m.op === "recycle") {
     freeBands.push(m.band);
@@ -51,8 +55,15 @@ const tryTableModule = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1,
 async function start(m) {
   try {
     if (!WebAssembly.validate(new Uint8Array(tryTableModule))) throw new Error("WebAssembly has no try_table");
-    pdfium = await WebAssembly.compile(await load(m.pdfium, m));
-    fonts = unpackFonts(await load(m.fonts, m));
+    pdfium = await WebAssembly.compile(await load(m.pdfium));
+    const index = JSON.parse(new TextDecoder().decode(await load(m.fonts)));
+    fonts = new Map(index.map((entry) => [entry.path, new Font(entry, m.fonts)]));
+    // Cached documents may need the fonts that this device has used before, also after an upgrade has changed them.
+    const stored = await storedURLs();
+    for (const font of fonts.values()) {
+      if (stored.includes(font.url)) font.adopt(await loadStored(font.url));
+      if (stored.map(withoutHash).includes(withoutHash(font.url))) font.load();
+    }
     postMessage({ supported: true });
   } catch (err) {
     console.info("phonghop: this browser shows the server's page images: " + err.message);
@@ -60,52 +71,92 @@ async function start(m) {
   }
 }
 
-// load returns a file from Cache Storage, or downloads and stores it. Where the certificate warning was passed by hand,
-// there is no HTTP cache and no service worker to do that. A stored file must have the hash that its URL contains.
-async function load(url, current) {
+// Font is a substitute font. Until it is downloaded, it has only the parts that pdfium reads to list it.
+class Font {
+  // The first argument is an entry of the index; see indexedFont in packaging/browser.
+  constructor({ path, hash, size, parts }, indexURL) {
+    this.url = indexURL.replace(/[^/]*$/, path.split("/").pop().replace(".ttf", "-" + hash.slice(0, 16) + ".ttf"));
+    this.size = size;
+    this.parts = parts.map(({ offset, data }) => ({ offset, bytes: Uint8Array.from(atob(data), (c) => c.charCodeAt(0)) }));
+    this.state = "listed"; // then "loading", and "loaded" or "refused"
+  }
+
+  adopt(buffer) {
+    if (buffer) Object.assign(this, { parts: [{ offset: 0, bytes: new Uint8Array(buffer) }], state: "loaded" });
+  }
+
+  load() {
+    if (this.state !== "listed") return;
+    this.state = "loading";
+    load(this.url).then((buffer) => this.adopt(buffer), () => { this.state = "refused"; });
+  }
+
+  // bytesFrom returns the available bytes from a position on. They may end before the file does, and the C library then asks
+  // for the rest only if it needs it. If there are none, it starts the download, and aborts the running call to pdfium.
+  bytesFrom(position) {
+    if (position >= this.size) return new Uint8Array(0);
+    const part = this.parts.find(({ offset, bytes }) => position >= offset && position < offset + bytes.length);
+    if (part) return part.bytes.subarray(position - part.offset);
+    this.load();
+    throw Object.assign(new Error("cannot load " + this.url), { font: this });
+  }
+}
+
+// The files are kept in Cache Storage. Where the certificate warning was passed by hand, there is no HTTP cache and no
+// service worker. See also updatePDFFiles in worker.js.
+const cacheName = "phonghop-pdf";
+const withoutHash = (url) => url.replace(/-[0-9a-f]{16}\./, ".");
+
+// storedURLs lists the stored files, oldest first.
+async function storedURLs() {
   try {
-    const stored = await (await caches.match(url, { ignoreVary: true })).arrayBuffer();
+    return (await (await caches.open(cacheName)).keys()).map((key) => new URL(key.url).pathname);
+  } catch (err) { // no Cache Storage
+    return [];
+  }
+}
+
+// loadStored returns a stored file if it has the hash that its URL contains, and otherwise undefined.
+async function loadStored(url) {
+  try {
+    const stored = await (await caches.match(url, { cacheName, ignoreVary: true })).arrayBuffer();
     const sum = new DataView(await crypto.subtle.digest("SHA-256", stored));
     if (url.includes("-" + sum.getBigUint64(0).toString(16).padStart(16, "0") + ".")) return stored;
   } catch (err) { /* not stored, or no Cache Storage */ }
-  const body = await download(url);
-  store(url, new Response(body), [current.pdfium, current.fonts]).catch(() => { /* downloaded again next time */ });
+}
+
+// load returns a stored file, or downloads and stores it.
+async function load(url) {
+  const stored = await loadStored(url), body = stored ?? await download(url);
+  await keep(url, stored ? undefined : body).catch(() => { /* downloaded again next time */ });
   return body;
 }
 
-async function store(url, response, currentURLs) {
-  const cache = await caches.open("phonghop-pdf");
-  for (const old of await cache.keys()) if (!currentURLs.includes(new URL(old.url).pathname)) await cache.delete(old);
-  await cache.put(url, response);
+// keep stores a file if body is given, and deletes its other versions but the latest: an offline start runs the previous
+// client until the service worker has installed this one.
+async function keep(url, body) {
+  const cache = await caches.open(cacheName);
+  const others = (await storedURLs()).filter((other) => other !== url && withoutHash(other) === withoutHash(url));
+  for (const old of others.slice(0, -1)) await cache.delete(old, { ignoreVary: true });
+  if (body) await cache.put(url, new Response(body));
 }
 
 // download retries until the network or the server is back.
 async function download(url) {
   for (let delay = 1000; ; delay = Math.min(2 * delay, 30000)) {
     const response = await fetch(url, { priority: "low", redirect: "error" }).catch(() => null);
-    if (response && !response.ok && response.status < 500) throw new Error("status " + response.status);
+    if (response && !response.ok && response.status < 500 && response.status !== 429) throw new Error("status " + response.status);
     const body = response && response.ok && await response.arrayBuffer().catch(() => null);
     if (body) return body;
     await new Promise((resolve) => setTimeout(resolve, delay));
   }
 }
 
-// unpackFonts reads the format of pdffonts.Bundle.
-function unpackFonts(buffer) {
-  const view = new DataView(buffer), files = new Map();
-  let at = 0;
-  const next = () => {
-    const field = new Uint8Array(buffer, at + 4, view.getUint32(at));
-    at += 4 + field.length;
-    return field;
-  };
-  while (at < buffer.byteLength) files.set(new TextDecoder().decode(next()), next());
-  return files;
-}
-
 async function handle(m) {
   const closeCountBefore = closeCount;
   let doc = documents.get(m.id);
+  if (awaitedFonts.get(m.id)?.state === "loading") return { error: "a font is being downloaded", awaitsFont: true };
+  awaitedFonts.delete(m.id);
   if (!doc && !m.file) return { needsFile: true };
   documents.delete(m.id); // a document that fails is not put back, because its instance may be corrupt
   try {
@@ -119,7 +170,8 @@ async function handle(m) {
     idleTimer = setTimeout(keepNewest, idleMillis, 1);
     return reply;
   } catch (err) {
-    return { error: String(err) };
+    if (err.font) awaitedFonts.set(m.id, err.font);
+    return { error: String(err), awaitsFont: !!err.font && err.font.state !== "refused" };
   }
 }
 
@@ -130,6 +182,7 @@ function keepNewest(count) {
 // Constants of pdfium's API.
 const renderFlags = 0x01 | 0x10; // FPDF_ANNOT | FPDF_REVERSE_BYTE_ORDER
 const shapeSubtypes = [4, 7, 8]; // FPDF_ANNOT_LINE, FPDF_ANNOT_POLYGON, FPDF_ANNOT_POLYLINE
+const imageObjectType = 3; // FPDF_PAGEOBJ_IMAGE
 const formFillInfoBytes = 512; // at least the size of FPDF_FORMFILLINFO
 
 class PDFDocument {
@@ -187,8 +240,20 @@ class PDFDocument {
 
   check({ page, last }) {
     const deadline = performance.now() + checkMillis;
-    do this.loadPage(page++); while (page <= last && performance.now() < deadline);
+    do this.checkPage(page++); while (page <= last && performance.now() < deadline);
     return { next: page };
+  }
+
+  // checkPage draws a small picture of a page, because pdfium loads the fonts for missing glyphs and annotations only then.
+  // It leaves out the page's images, which have no fonts and take long to decode.
+  checkPage(number) {
+    this.loadPage(number);
+    const api = this.api, side = checkSidePixels;
+    const images = Array.from({ length: api.FPDFPage_CountObjects(this.page) }, (_, i) => api.FPDFPage_GetObject(this.page, i))
+      .filter((object) => api.FPDFPageObj_GetType(object) === imageObjectType);
+    for (const image of images) api.FPDFPageObj_SetIsActive(image, 0);
+    this.draw({ pageWidth: side, pageHeight: side, turns: 0, x: 0, y: 0, width: side, height: side }, new Uint8Array(4 * side * side));
+    for (const image of images) api.FPDFPageObj_SetIsActive(image, 1);
   }
 
   async render(m) {
@@ -263,10 +328,10 @@ function importsFor(memory) {
 // lookUp returns the font file or directory at a path, or undefined.
 function lookUp(path) {
   path = path.split("/").filter((part) => part && part !== ".").join("/");
-  if (fonts.has(path)) return { type: fileType.file, bytes: fonts.get(path), position: 0 };
+  if (fonts.has(path)) return { type: fileType.file, font: fonts.get(path), size: fonts.get(path).size, position: 0 };
   const prefix = path && path + "/";
   const names = new Set([...fonts.keys()].filter((p) => p.startsWith(prefix)).map((p) => p.slice(prefix.length).split("/")[0]));
-  return names.size ? { type: fileType.directory, bytes: [], prefix, names: [...names] } : undefined;
+  return names.size ? { type: fileType.directory, size: 0, prefix, names: [...names] } : undefined;
 }
 
 // fontFileSystem implements the WASI calls with which pdfium finds and reads fonts.
@@ -279,7 +344,7 @@ function fontFileSystem(memory) {
   const find = (directory, at, length) => lookUp(directory.prefix + new TextDecoder().decode(bytes(at, length)));
   const stat = (file, out) => {
     bytes(out, 64).fill(0)[16] = file.type;
-    return put64(out + 32, file.bytes.length);
+    return put64(out + 32, file.size);
   };
   return {
     environ_sizes_get: (count, size) => put32(count, 0) + put32(size, 0),
@@ -302,13 +367,13 @@ function fontFileSystem(memory) {
       return put32(out, lastDescriptor);
     }),
     fd_seek: withFile((file, offset, whence, out) => {
-      file.position = Math.max(0, Number(offset) + [0, file.position, file.bytes.length][whence]);
+      file.position = Math.max(0, Number(offset) + [0, file.position, file.size][whence]);
       return put64(out, file.position);
     }),
     fd_read: withFile((file, vectors, count, out) => {
-      const from = file.position;
+      const from = file.position, available = file.font.bytesFrom(from);
       for (let at = vectors; at < vectors + 8 * count; at += 8) {
-        const part = file.bytes.subarray(file.position, file.position + view().getUint32(at + 4, true));
+        const part = available.subarray(file.position - from).subarray(0, view().getUint32(at + 4, true));
         bytes(view().getUint32(at, true), part.length).set(part);
         file.position += part.length;
       }

@@ -5,7 +5,9 @@ const version = "{{version}}";
 const files = {{files}};
 // Only one of the two programs is cached. boot.js adds the query on a device that uses the desk.
 const programs = ["{{program}}", "{{deskProgram}}"];
-const neededFiles = files.filter((f) => !programs.includes(f)).concat(programs[location.search === "?desk" ? 1 : 0]);
+// pdfium and its fonts are fetched by pdf-worker.js, after the sign-in, into a cache of their own.
+const pdfFiles = {{pdfFiles}};
+const neededFiles = files.filter((f) => !programs.includes(f) && !pdfFiles.includes(f)).concat(programs[location.search === "?desk" ? 1 : 0]);
 const cacheName = "phonghop-client-" + version;
 const pageTimeout = 4000; // ms to wait for the page on a stalled network
 
@@ -24,7 +26,16 @@ async function install() {
   const response = await fetch("/", { cache: "no-cache", credentials: "omit" });
   if (!isThisVersion(response)) throw new Error("the server has another version");
   await Promise.all([cache.put("/", response), ...neededFiles.map((f) => cache.match(f).then((cached) => cached || cache.add(f)))]);
+  await updatePDFFiles();
   await self.skipWaiting();
+}
+
+// updatePDFFiles fetches those of pdfFiles that the device has in another version. Otherwise its documents would not open if
+// this version first starts offline.
+async function updatePDFFiles() {
+  const withoutHash = (url) => url.replace(/-[0-9a-f]{16}\./, ".");
+  const cache = await caches.open("phonghop-pdf"), stored = (await cache.keys()).map((key) => new URL(key.url).pathname);
+  for (const f of pdfFiles) if (!stored.includes(f) && stored.map(withoutHash).includes(withoutHash(f))) await cache.add(f);
 }
 
 async function activate() {
