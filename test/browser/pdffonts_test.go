@@ -7,16 +7,18 @@ import (
 	"github.com/chromedp/cdproto/network"
 )
 
-// unembeddedFontsPDF needs two substitute fonts: one for Times New Roman Bold, and Arial for a letter that Courier lacks.
+// unembeddedFontsPDF needs two substitute fonts: Times New Roman Bold for its text, and Arial for a stamp.
 // pdfium reads the second only while it draws.
 const unembeddedFontsPDF = `%PDF-1.4
 1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
 2 0 obj <</Type/Pages/Kids[3 0 R]/Count 1>> endobj
-3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<<
-/A<</Type/Font/Subtype/TrueType/BaseFont/TimesNewRoman,Bold/Encoding/WinAnsiEncoding>>
-/B<</Type/Font/Subtype/Type1/BaseFont/Courier/Encoding<</Differences[65/uni1EC7]>>>>>>>>>> endobj
-4 0 obj <</Length 69>> stream
-BT /A 150 Tf 60 620 Td (UBND) Tj /B 300 Tf 0 -400 Td (AAA) Tj ET     
+3 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Annots[<</Subtype/Stamp/Rect[60 200 560 400]/AP<</N 5 0 R>>>>]
+/Resources<</Font<</A<</Type/Font/Subtype/TrueType/BaseFont/TimesNewRoman,Bold/Encoding/WinAnsiEncoding>>>>>>>> endobj
+4 0 obj <</Length 35>> stream
+BT /A 150 Tf 60 620 Td (UBND) Tj ET
+endstream endobj
+5 0 obj <</Subtype/Form/BBox[0 0 500 200]/Resources<</Font<</B<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>/Length 33>> stream
+BT /B 150 Tf 0 40 Td (KHAN) Tj ET
 endstream endobj
 trailer <</Root 1 0 R>>
 `
@@ -53,6 +55,9 @@ func (b *browserTab) makePDFFilesOutdated() {
 func TestPDFiumIsFetchedAfterSignInAndFontsWhenNeeded(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
+	h.signInAs("secretary")
+	secretaryToken := h.sessionToken
+	h.clientID += "-chair"
 	h.signInChair()
 	h.openMeeting()
 	b := newTab(t, startBrowser(t, h), portraitTablet)
@@ -72,7 +77,7 @@ func TestPDFiumIsFetchedAfterSignInAndFontsWhenNeeded(t *testing.T) {
 	}
 
 	checked := b.countStoredKeys("pages", checkedPDFKeyPattern)
-	h.signInAs("secretary")
+	h.sessionToken = secretaryToken
 	h.attachPDF(h.item, "fonts", "Công văn", []byte(unembeddedFontsPDF))
 	b.waitFor("the new PDF is checked", func() bool { return b.countStoredKeys("pages", checkedPDFKeyPattern) > checked })
 	if got := b.storedPDFFiles(); got != allNeededPDFFiles {

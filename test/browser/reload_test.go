@@ -73,14 +73,14 @@ func (b *browserTab) countRecordsContaining(text string) int {
 // record name, which follows the integrity header at the start of each record.
 func (b *browserTab) countOutboxes() int {
 	b.t.Helper()
-	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
+	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(8, 15)) === "outbox/"`)
 }
 
 // countPendingPageTurns counts the stored outboxes that hold an unacknowledged command to show the given page. It
 // ignores other pending commands, such as reading positions.
 func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
-	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
+	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(8)), at = t.indexOf("{");
 		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
 }
 

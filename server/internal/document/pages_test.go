@@ -262,3 +262,33 @@ func TestTextIsReturnedWhenSaveFails(t *testing.T) {
 		t.Error("background extraction ignored the save error")
 	}
 }
+
+// slowStore is a Store whose PutText waits until unblock is closed.
+type slowStore struct {
+	Store
+	unblock chan struct{}
+}
+
+func (s slowStore) PutText(ctx context.Context, hash string, page int, text Text) error {
+	<-s.unblock
+	return s.Store.PutText(ctx, hash, page, text)
+}
+
+func TestExtractionContinuesWhileTextIsSaved(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		unblock := make(chan struct{})
+		s := newService(t, func(c *Config) { c.Store = slowStore{c.Store, unblock} })
+		doc := s.upload(t, "70 pages")
+		synctest.Wait()
+		if got := len(s.fake.callOrder()) - 1; got != textPagesPerStep { // after "inspect"
+			t.Errorf("%d pages were extracted before the first was saved", got)
+		}
+		close(unblock)
+		if err := s.WaitIdle(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := s.Coverage(t.Context(), []string{doc.Hash}); err != nil || got[doc.Hash].ExtractedPages != 70 {
+			t.Errorf("coverage: %v, %v", got, err)
+		}
+	})
+}

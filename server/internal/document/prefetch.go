@@ -22,6 +22,7 @@ const (
 
 const (
 	priorityPageCount = 10
+	textPagesPerStep  = 32 // also limits the pages that wait to be saved
 	// If background work fails and the document is not the cause, the work is retried after retryDelay. After
 	// maxAttempts failures in a row, the document is not processed again until the server restarts.
 	retryDelay  = 10 * time.Second
@@ -164,7 +165,7 @@ func (p *prefetcher) queueUnfinishedDocuments() {
 	}
 }
 
-// runTaskStep processes one page and handles errors.
+// runTaskStep processes the next page or pages, and handles errors.
 func (p *prefetcher) runTaskStep(t *prefetchTask) {
 	err := p.processNextPage(t)
 	var refusal *Refusal
@@ -195,7 +196,7 @@ func (p *prefetcher) sleep(d time.Duration) {
 	}
 }
 
-// processNextPage processes the task's next page, or starts its next stage.
+// processNextPage processes the task's next page or pages, or starts its next stage.
 func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	s := p.service
 	record, err := s.loadRecord(p.ctx, t.hash)
@@ -208,7 +209,10 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	case t.stage == stageFirstPages && t.nextPage <= min(priorityPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
 		err = p.render(imageRequest{hash: t.hash, page: t.nextPage, width: WidthSmall})
 	case t.stage == stageExtractText && t.nextPage <= pages:
-		_, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true)
+		last := min(t.nextPage+textPagesPerStep-1, pages)
+		if err = s.extractTexts(p.ctx, t.hash, t.nextPage, last); err == nil {
+			t.nextPage = last
+		}
 	case t.stage == stageRefreshOutdatedText && t.nextPage <= pages:
 		if _, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true); err == nil {
 			p.sleep(textRefreshInterval)

@@ -6,10 +6,11 @@
 package cache
 
 import (
-	"bytes"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"errors"
+	"hash/crc32"
 	"io/fs"
 	"slices"
 	"sync"
@@ -149,19 +150,18 @@ func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 // unencryptedFileMagic starts every unencrypted file and includes the format version.
 const unencryptedFileMagic = "PHC1"
 
+// addChecksum uses a CRC, because it must only detect corruption, and SHA-256 in a browser takes 15 ms per MB.
 func addChecksum(data []byte) []byte {
-	sum := sha256.Sum256(data)
-	return slices.Concat([]byte(unencryptedFileMagic), sum[:], data)
+	return slices.Concat([]byte(unencryptedFileMagic), binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE(data)), data)
 }
 
 func verifyChecksum(raw []byte) ([]byte, bool) {
-	const head = len(unencryptedFileMagic) + sha256.Size
+	const head = len(unencryptedFileMagic) + crc32.Size
 	if len(raw) < head || string(raw[:len(unencryptedFileMagic)]) != unencryptedFileMagic {
 		return nil, false
 	}
 	data := raw[head:]
-	sum := sha256.Sum256(data)
-	return data, bytes.Equal(sum[:], raw[len(unencryptedFileMagic):head])
+	return data, binary.BigEndian.Uint32(raw[len(unencryptedFileMagic):]) == crc32.ChecksumIEEE(data)
 }
 
 // get reads a file. ok is false if it is missing or corrupt.
