@@ -42,7 +42,7 @@ func (b *browserTab) countStoredKeys(storeName, pattern string) int {
 // Patterns of the keys of cached document parts.
 const (
 	pageImageKeyPattern  = `-(1600|2400)\.\d+$`
-	pageTextKeyPattern   = `[/]x\d+\.\d+$`
+	textRunKeyPattern    = `[/]r\d+(-pending)?\.\d+$`
 	checkedPDFKeyPattern = `[/]checked\.\d+$`
 )
 
@@ -54,11 +54,13 @@ func (b *browserTab) waitUntilPresentedDocumentIsCached() {
 	})
 }
 
+func countTextRuns(pages int) int { return (pages + protocol.TextRunPages - 1) / protocol.TextRunPages }
+
 // waitUntilAllDocumentsAreCached waits for the 77 page texts of the sample's first document. Texts are downloaded after
 // all documents.
 func (b *browserTab) waitUntilAllDocumentsAreCached() {
 	b.t.Helper()
-	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", pageTextKeyPattern) >= 77 })
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) >= countTextRuns(77) })
 }
 
 // countRecordsContaining counts the records in the IndexedDB store named "small" that contain the given text.
@@ -71,14 +73,14 @@ func (b *browserTab) countRecordsContaining(text string) int {
 // record name, which follows the integrity header at the start of each record.
 func (b *browserTab) countOutboxes() int {
 	b.t.Helper()
-	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
+	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(8, 15)) === "outbox/"`)
 }
 
 // countPendingPageTurns counts the stored outboxes that hold an unacknowledged command to show the given page. It
 // ignores other pending commands, such as reading positions.
 func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
-	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
+	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(8)), at = t.indexOf("{");
 		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
 }
 

@@ -60,9 +60,12 @@ var (
 // use the first selected device.
 func separateRows() map[string]func(tb *tabletBench, b *testing.B, binDir string) {
 	return map[string]func(*tabletBench, *testing.B, string){
-		"large": (*tabletBench).measureLargeMeeting,
-		"start": measureFirstVisit,
-		"ink":   measureInk,
+		"large":  (*tabletBench).measureLargeMeeting,
+		"start":  measureFirstVisit,
+		"ink":    measureInk,
+		"ahead":  (*tabletBench).measureFetchingAhead,
+		"server": (*tabletBench).measureServerMemory,
+		"upload": (*tabletBench).measureUpload,
 	}
 }
 
