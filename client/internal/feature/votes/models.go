@@ -182,6 +182,8 @@ type VoteRow struct {
 	VotedCount, VoterCount int
 	NotYetVoted            []VoterRow
 	BallotsReceived        int
+	// LoadingCount counts those of NotYetVoted who have IsLoading set.
+	LoadingCount int
 	// DisconnectedVoterNames names the voters who were offline when the time ran out.
 	DisconnectedVoterNames []string
 	Reason                 string

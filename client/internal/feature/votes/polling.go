@@ -212,7 +212,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
-	here, isKnown := status.view.Connected, status.loaded && out.UserManagesVote // others are not told who is connected
+	here, isKnown := status.view, status.loaded && out.UserManagesVote // others are not told who is connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.CannotPassReason = p.WhyCannotPass(roll)
@@ -223,6 +223,11 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	out.Electors = c.voterRows(v, roll.Electors(), here, isKnown, absent)
 	if v.State == meeting.AcceptingBallots {
 		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, isKnown, absent)
+		for _, voter := range out.NotYetVoted {
+			if voter.IsLoading && !v.Plan.InAdvance {
+				out.LoadingCount++
+			}
+		}
 	}
 	for _, who := range v.OfflineVoters {
 		out.DisconnectedVoterNames = append(out.DisconnectedVoterNames, c.PersonName(who))

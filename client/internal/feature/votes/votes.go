@@ -11,6 +11,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // ActiveBallots lists the votes in which the user may vote now, or needs to know why not. It also lists the votes for
@@ -231,11 +232,11 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 })
 
 // voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, connected []meeting.PersonID, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
-	out, isConnected, isAbsent := make([]VoterRow, 0, len(people)), setOf(connected), setOf(absent)
+func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, status protocol.VoteView, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
+	out, isConnected, isLoading, isAbsent := make([]VoterRow, 0, len(people)), setOf(status.Connected), setOf(status.Loading), setOf(absent)
 	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
 		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: isConnected[id], ConnectionKnown: connectionsKnown,
-			Absent: isAbsent[id], Voted: v.Voted.Has(id)})
+			IsLoading: isLoading[id], Absent: isAbsent[id], Voted: v.Voted.Has(id)})
 	}
 	return out
 }

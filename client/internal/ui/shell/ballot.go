@@ -21,6 +21,8 @@ type BallotOverlay interface {
 	// PlaceBanner moves the collapsed overlay away from the controls of screen, which has the overlay's size.
 	// The overlay calls onChanged when that banner appears, changes or goes.
 	PlaceBanner(screen fyne.CanvasObject, onChanged func())
+	// IsShown reports whether the overlay shows a vote, collapsed or not.
+	IsShown() bool
 	// IsModal reports whether the overlay covers the screens and receives key events.
 	IsModal() bool
 	// Back goes one step back within the overlay and reports whether there was a step.

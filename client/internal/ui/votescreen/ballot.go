@@ -102,6 +102,9 @@ func (b *Ballot) Object() fyne.CanvasObject { return b.overlay }
 // IsModal reports whether a ballot covers the screens and receives the keyboard input.
 func (b *Ballot) IsModal() bool { return b.isShown && !b.minimized }
 
+// IsShown implements shell.BallotOverlay.
+func (b *Ballot) IsShown() bool { return b.isShown }
+
 // PlaceBanner implements shell.BallotOverlay.
 func (b *Ballot) PlaceBanner(screen fyne.CanvasObject, onChanged func()) {
 	b.overlay.screen, b.overlay.onChanged = screen, onChanged

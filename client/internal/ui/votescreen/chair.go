@@ -341,7 +341,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 		rows[i] = namelist.Row{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
 			if e.ConnectionKnown && !e.Connected {
-				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}
+				data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
 			}
 			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 		}}

@@ -24,7 +24,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	var disconnected []string
 	for _, v := range vote.NotYetVoted {
 		if v.ConnectionKnown && !v.Connected && !vote.IsWrittenOpinion {
-			disconnected = append(disconnected, v.Name)
+			disconnected = append(disconnected, disconnectedName(v))
 		}
 	}
 	if len(disconnected) > 0 {

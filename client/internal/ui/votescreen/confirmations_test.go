@@ -19,12 +19,15 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.QuestionDisplayed, true })
 	open := openVoteRow()
 	open.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true}, {Name: "Bình", ConnectionKnown: true, Connected: true}, {Name: "Cúc"}}
+	loading := openVoteRow()
+	loading.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true, IsLoading: true}}
 	for name, p := range map[string]struct {
 		row  votes.VoteRow
 		help string
 	}{
 		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
 		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_disconnected", "An")},
+		"one is loading": {loading, i18n.T("vote.chair.close_help", 1) + " " + i18n.T("vote.chair.close_disconnected", "An (đang tải chương trình)")},
 		"to be told":     {talliedVoteRow(), ""},
 		"nothing to ask": {sure, ""},
 	} {

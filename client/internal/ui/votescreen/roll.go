@@ -61,7 +61,21 @@ func connectionCell(voter votes.VoterRow) table.Cell {
 	if !voter.ConnectionKnown || voter.Connected {
 		return table.Cell{}
 	}
-	return table.Cell{Text: i18n.T("vote.chair.not_here"), Color: theme.SecondaryTextColor}
+	return table.Cell{Text: disconnectedLabel(voter), Color: theme.SecondaryTextColor}
+}
+
+func disconnectedLabel(voter votes.VoterRow) string {
+	if voter.IsLoading {
+		return i18n.T("vote.chair.loading")
+	}
+	return i18n.T("vote.chair.not_here")
+}
+
+func disconnectedName(voter votes.VoterRow) string {
+	if voter.IsLoading {
+		return i18n.T("vote.chair.name_loading", voter.Name)
+	}
+	return voter.Name
 }
 
 func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
@@ -74,7 +88,7 @@ func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 	if voter.ConnectionKnown {
 		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
 		if !voter.Connected {
-			device = widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)
+			device = widget.NewChip(disconnectedLabel(voter), widget.ChipOffline)
 		}
 		data.Chips = append(data.Chips, device)
 	}

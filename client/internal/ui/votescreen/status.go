@@ -37,6 +37,9 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
 		s.Text, s.ClosesAt = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), liveDeadline(vote)
+		if vote.LoadingCount > 0 {
+			s.Text = i18n.JoinWithDots(s.Text, i18n.N("vote.chair.loading_count", vote.LoadingCount))
+		}
 	case vote.Result != nil:
 		s.Text = translatePhrase(vote.Result.Sentence)
 	}

@@ -128,7 +128,7 @@ func disconnectedVotersText(vote votes.VoteRow) string {
 	var names []string
 	for _, e := range vote.Electors {
 		if e.ConnectionKnown && !e.Connected {
-			names = append(names, e.Name)
+			names = append(names, disconnectedName(e))
 		}
 	}
 	switch n := len(names); {
