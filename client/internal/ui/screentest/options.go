@@ -40,9 +40,6 @@ func (*FakeBallotOverlay) PlaceBanner(fyne.CanvasObject, func()) {}
 
 func (*FakeBallotOverlay) IsModal() bool { return false }
 
-// IsShown implements shell.BallotOverlay.
-func (*FakeBallotOverlay) IsShown() bool { return false }
-
 func (*FakeBallotOverlay) Back() bool { return false }
 
 func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.ReportsUnsentInput }
