@@ -204,3 +204,24 @@ func TestModelsDoNotChangeBeforeTheNextTimedChange(t *testing.T) {
 		o.Now = now
 	})
 }
+
+// Memoised rows try their commands on the reduced context.
+func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
+	playRandomMeetings(t, 40, func(rt *rapid.T, o *office) {
+		o.publish()
+		full := agenda.NewMeetingContext(o.view, "m", o.Now)
+		reduced, i, who := full.ForDecisions(), firstItem, agendatest.Member(2)
+		reduced.Now = full.Now
+		v, _ := o.State.Contents[i].FindVote("v")
+		for _, c := range []meeting.Command{
+			meeting.GivePresenter{Item: i, To: who}, meeting.PrepareVote{Item: i, Vote: "v", Plan: v.Plan}, meeting.RemoveVote{Item: i, Vote: "v"},
+			meeting.PoseVote{Item: i, Vote: "v"}, meeting.OpenVote{Item: i, Vote: "v"}, meeting.RemindVoters{Item: i, Vote: "v"},
+			meeting.CloseVote{Item: i, Vote: "v"}, meeting.CancelVote{Item: i, Vote: "v", Reason: "-"}, meeting.AnnounceVote{Item: i, Vote: "v"},
+			meeting.RepeatVote{Item: i, Vote: "v", NewID: "w"}, meeting.AppointTellers{Item: i, Vote: "v"},
+		} {
+			if want := full.WouldCommandChangeState(c); reduced.WouldCommandChangeState(c) != want {
+				rt.Fatalf("%s: only the full context says %t", c.Kind(), want)
+			}
+		}
+	})
+}

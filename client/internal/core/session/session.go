@@ -352,8 +352,10 @@ func (s *Session) applyEffects(e replica.Effects) {
 	for _, stream := range e.ChangedStreams {
 		s.cacheSaveState.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
-			s.cacheSaveState.saveImmediately = true // the user may have lost access
-			s.memo.Clear()
+			s.cacheSaveState.saveImmediately = true                                      // the user may have lost access
+			if name, _ := protocol.ParseStream(stream); name.Kind != meeting.StreamInk { // no memoised input has ink
+				s.memo.Clear()
+			}
 		}
 	}
 	for _, l := range e.LostStreams {

@@ -36,7 +36,9 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.WouldAcceptCommand(meeting.SetGuestPresence{Item: cur, As: attendance.CalledIntoRoom})}
+	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur)}
+	// With an open vote in the state, trying the command would go through the whole voter roll.
+	out.CanCallIn = c.ForPeople().WouldAcceptCommand(meeting.SetGuestPresence{Item: cur, As: attendance.CalledIntoRoom})
 	for _, p := range c.Participants() {
 		if p.HasRole(meeting.Guest) && slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
