@@ -3,6 +3,7 @@ package feature_test
 import (
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"reflect"
 	"slices"
 	"strings"
@@ -85,8 +86,7 @@ func TestCheckInChangesOneRow(t *testing.T) {
 }
 
 // play makes one random change. Most commands are valid at some time.
-func (o *office) play(t *testing.T, rt *rapid.T, step int) {
-	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(rt, "n") }
+func (o *office) play(t *testing.T, pick func(n int) int, step int) {
 	who, other, item := agendatest.Member(pick(6)), agendatest.Member(pick(6)), agendatest.Item(pick(4)/3)
 	tryAll := func(commands ...meeting.Command) {
 		c := commands[pick(len(commands))]
@@ -133,8 +133,9 @@ func playRandomMeetings(t *testing.T, steps int, check func(*rapid.T, *office)) 
 	rapid.Check(t, func(rt *rapid.T) {
 		m := *start
 		o := newOffice(t, &m, rapid.SampledFrom([]meeting.PersonID{"van", "tuong", agendatest.Member(1)}).Draw(rt, "user"))
+		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(rt, "seed"), 0)) //nolint:gosec // rapid's own choices favour the first cases
 		for step := range steps {
-			o.play(t, rt, step)
+			o.play(t, random.IntN, step)
 			check(rt, o)
 		}
 	})

@@ -23,7 +23,7 @@ func Member(n int) meeting.PersonID { return meeting.PersonID(fmt.Sprint("p", n)
 func Item(n int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("i", n)) }
 
 // NewSitting is like New for a meeting that is open, with the first item running and the chair presenting. Every item has
-// a document "doc" of 20 pages and a prepared vote "v" of one minute. Every member has a seat, and all but each fourth,
+// a document "doc" of 20 pages and a prepared vote "v" of 45 seconds. Every member has a seat, and all but each fourth,
 // starting with member 0, are present.
 func NewSitting(t testing.TB, size Size) *Meeting {
 	m := New(t)
@@ -37,7 +37,7 @@ func NewSitting(t testing.TB, size Size) *Meeting {
 		}
 	}
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	plan.Question, plan.Seconds, plan.AllowLate, plan.WaitForOffline = "Thông qua?", 60, true, false
+	plan.Question, plan.Seconds, plan.AllowLate, plan.WaitForOffline = "Thông qua?", 45, true, false
 	for n := range size.Items {
 		m.AddItem(Item(n), 20)
 		m.MustExecute("van", meeting.PrepareVote{Item: Item(n), Vote: "v", Plan: plan})
