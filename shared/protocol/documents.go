@@ -24,6 +24,14 @@ const (
 	RotatePages       Endpoint[RotatePagesRequest, UploadResponse] = "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/rotated"
 )
 
+// Limits of the response of GetTextRun. See [H22c].
+const (
+	// TextRunPages is the number of pages in a full run. With typed pages it has about 300 kB.
+	TextRunPages = 32
+	// TextRunBytes is the size after which no further page is added to a run.
+	TextRunBytes = 4 << 20
+)
+
 type (
 	// UploadResponse is the response of POST /v1/documents.
 	UploadResponse struct {

@@ -84,6 +84,7 @@ func TestPDFiumIsFetchedAfterSignInAndFontsWhenNeeded(t *testing.T) {
 		t.Errorf("the device stores %s, want %s", got, allNeededPDFFiles)
 	}
 
+	b.waitStableThreeSeconds() // the meeting is saved after a delay
 	b.makePDFFilesOutdated()
 	b.reload()
 	b.waitFor("the PDF worker has updated the files", func() bool { return b.storedPDFFiles() == allNeededPDFFiles })

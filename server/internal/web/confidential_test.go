@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
 // contentMarker is in the bytes, the text and the outline of the confidential file, and nowhere else.
@@ -83,7 +84,7 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 				for _, handling := range []string{"", "&handling=1"} {
 					_, data := d.fetch(path + "?q=report&library=1&layer=shared&width=200" + handling)
 					check(route, data)
-					run, _ := protocol.ParseTextRun(data) // most responses are not one
+					run, _ := textrun.Parse(data) // most responses are not one
 					for _, page := range run {
 						data, _ = page.JSON()
 						check(route, data)

@@ -8,6 +8,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
 func TestTextRunHoldsTheTextsOfConsecutivePages(t *testing.T) { // [H22c]
@@ -17,7 +18,7 @@ func TestTextRunHoldsTheTextsOfConsecutivePages(t *testing.T) { // [H22c]
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "long", Hash: hash, Name: "long.pdf"})
 	for first, want := range map[int]int{1: protocol.TextRunPages, 33: 8, 40: 1} {
 		_, body := secretary.fetch(fmt.Sprintf("%s/pages/%d/texts", openDocumentPath(hash), first))
-		run, err := protocol.ParseTextRun(body)
+		run, err := textrun.Parse(body)
 		if err != nil || len(run) != want {
 			t.Fatalf("from page %d: %d pages, want %d: %v", first, len(run), want, err)
 		}

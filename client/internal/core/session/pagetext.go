@@ -7,9 +7,10 @@ import (
 	"strconv"
 
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
-// Page texts are prefetched and cached in runs (protocol.TextRun), which are stored as they arrive. A page's text is a part
+// Page texts are prefetched and cached in runs (textrun.Run), which are stored as they arrive. A page's text is a part
 // of its own only if the user needed it before its run, or if it was pending in that run.
 
 // textRuns is the value of prefetchItem.width for the runs. The item's page is the number of a run, from 1.
@@ -23,7 +24,7 @@ func textRunPart(r DocumentRef, number int) documentPart {
 	call := protocol.GetTextRun.At(r.Meeting, string(r.Item), r.Hash, strconv.Itoa(first)).Call
 	return documentPart{ref: r, cacheBaseName: "r" + strconv.Itoa(number), mayBeProvisional: true, isTextRun: true, page: first, call: call,
 		validate: func(data []byte) error {
-			_, err := protocol.ParseTextRun(data)
+			_, err := textrun.Parse(data)
 			return err
 		}}
 }
@@ -87,11 +88,11 @@ func (s *Session) textInCachedRun(r DocumentRef, page int, renderVersion int64) 
 // cache means to verify or decrypt all of its pages.
 type openTextRun struct {
 	document, name string // in the cache
-	pages          protocol.TextRun
+	pages          textrun.Run
 }
 
 // cachedTextRun returns a run or its provisional copy, or nil if neither is cached.
-func (s *Session) cachedTextRun(p documentPart, renderVersion int64) protocol.TextRun {
+func (s *Session) cachedTextRun(p documentPart, renderVersion int64) textrun.Run {
 	document := s.cacheKey(p.ref.Hash)
 	for _, name := range []string{p.cacheName(renderVersion), p.provisionalCopy().cacheName(renderVersion)} {
 		if !s.opt.UserCache.HasDocumentPart(document, name) {
@@ -101,7 +102,7 @@ func (s *Session) cachedTextRun(p documentPart, renderVersion int64) protocol.Te
 			return last.pages
 		}
 		data, _ := s.opt.UserCache.GetDocumentPart(document, name)
-		if pages, err := protocol.ParseTextRun(data); err == nil {
+		if pages, err := textrun.Parse(data); err == nil {
 			s.documentDownloads.lastTextRun.Store(&openTextRun{document, name, pages})
 			return pages
 		}
@@ -110,8 +111,8 @@ func (s *Session) cachedTextRun(p documentPart, renderVersion int64) protocol.Te
 }
 
 func hasPendingPage(encodedRun []byte) bool {
-	run, _ := protocol.ParseTextRun(encodedRun) // it has been validated
-	return slices.ContainsFunc(run, func(page protocol.CompressedText) bool { return page.Pending })
+	run, _ := textrun.Parse(encodedRun) // it has been validated
+	return slices.ContainsFunc(run, func(page textrun.Page) bool { return page.Pending })
 }
 
 // splitProvisionalRuns tracks the pending pages of provisional runs instead of the runs. Each page is then replaced as soon

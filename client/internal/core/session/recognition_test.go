@@ -14,6 +14,7 @@ import (
 
 	"phonghop/client/internal/core/cache"
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
 // scanResponse answers a request about a scanned document, or returns nil. The caller holds f.mu.
@@ -42,7 +43,7 @@ func (f *fakeServer) scanResponse(path string) []byte {
 		w := must(gzip.NewWriterLevel(&packed, gzip.HuffmanOnly))
 		_, _ = w.Write(text)
 		_ = w.Close()
-		run = protocol.CompressedText{Pending: pending, Gzip: packed.Bytes()}.AppendTo(run)
+		run = textrun.Page{Pending: pending, Gzip: packed.Bytes()}.AppendTo(run)
 	}
 	return run
 }

@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
 func (h *DocumentHandler) registerPageText(r *httpx.Router) {
@@ -41,7 +42,7 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 	return nil
 }
 
-// serveTextRun sends a protocol.TextRun that starts at the page in the URL path.
+// serveTextRun sends a textrun.Run that starts at the page in the URL path.
 func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 	file, first, err := h.authorizePage(r, confidential.FormExact)
 	if err != nil {
@@ -63,7 +64,7 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 }
 
 // compressedText returns the text of a page. The caller has authorised the request.
-func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out protocol.CompressedText, err error) {
+func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out textrun.Page, err error) {
 	if out.Gzip = h.compressedTexts.get(key); out.Gzip != nil {
 		return out, nil
 	}

@@ -1,4 +1,4 @@
-package protocol_test
+package textrun_test
 
 import (
 	"bytes"
@@ -6,15 +6,16 @@ import (
 	"testing"
 
 	"phonghop/shared/protocol"
+	"phonghop/shared/textrun"
 )
 
-func FuzzParseTextRun(f *testing.F) {
-	page := protocol.CompressedText{Pending: true, Gzip: []byte("abc")}.AppendTo(nil)
+func FuzzParse(f *testing.F) {
+	page := textrun.Page{Pending: true, Gzip: []byte("abc")}.AppendTo(nil)
 	for _, seed := range [][]byte{nil, page, page[:4], page[:7], bytes.Repeat(page, protocol.TextRunPages+1), {2, 0, 0, 0, 0}, {0, 255, 255, 255, 255}} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		run, err := protocol.ParseTextRun(data)
+		run, err := textrun.Parse(data)
 		var again []byte
 		for _, page := range run {
 			again = page.AppendTo(again)
@@ -25,13 +26,13 @@ func FuzzParseTextRun(f *testing.F) {
 	})
 }
 
-func TestCompressedTextIsBounded(t *testing.T) { // [H22c]
+func TestPageIsBounded(t *testing.T) { // [H22c]
 	for size, isValid := range map[int]bool{100: true, 17 << 20: false} {
 		var packed bytes.Buffer
 		w := gzip.NewWriter(&packed)
 		_, _ = w.Write(make([]byte, size))
 		_ = w.Close()
-		if data, err := (protocol.CompressedText{Gzip: packed.Bytes()}).JSON(); (err == nil && len(data) == size) != isValid {
+		if data, err := (textrun.Page{Gzip: packed.Bytes()}).JSON(); (err == nil && len(data) == size) != isValid {
 			t.Errorf("%d bytes were read as %d: %v", size, len(data), err)
 		}
 	}
