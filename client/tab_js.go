@@ -78,7 +78,7 @@ func connectToTab(d *device.Device, ui *app.App) (stop func()) {
 		}
 		if stage != last {
 			last = stage
-			startPage().Call("setSignedIn", stage == device.StageSignedIn)
+			startPage().Call("setSignedIn", stage == device.StageSignedIn, string(d.SignIn().Usage))
 		}
 		if stage != device.StageSignedIn {
 			browserTab{}.Uncover()

@@ -11,7 +11,7 @@ const (
 	SignIn             Endpoint[SignInRequest, Session]  = "POST /v1/sessions"
 	SignOut            Endpoint[None, None]              = "DELETE /v1/sessions/current"
 	IssueCacheKey      Endpoint[None, CacheKey]          = "POST /v1/sessions/current/cache-key"
-	GetMe              Endpoint[None, roster.Person]     = "GET /v1/me"
+	GetMe              Endpoint[None, Me]                = "GET /v1/me"
 	IssueAdmissionCode Endpoint[None, SignInUnblockCode] = "POST /v1/people/{person}/admission"
 	IssueSocketTicket  Endpoint[None, SocketTicket]      = "POST /v1/socket-ticket"
 	OpenSocket         Endpoint[None, None]              = "GET /v1/socket{?ticket}"
@@ -43,6 +43,13 @@ type (
 		ID     string `json:"id"` // random; persists across restarts
 		Name   string `json:"name,omitempty"`
 		Shared bool   `json:"shared,omitempty"` // used by several people
+	}
+
+	// Me is the signed-in person.
+	Me struct {
+		roster.Person
+		// SharedDevice is Device.Shared of the sign-in.
+		SharedDevice bool `json:"shared_device,omitempty"`
 	}
 
 	// Session is the response to a sign-in.

@@ -261,6 +261,9 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 			t.Errorf("%s: the stroke changes at the lift, or is not drawn by the browser", tool)
 		}
 	}
+	b.write(20, 600)
+	h.openVote("v", []person{h.personWithRole("delegate")})
+	b.waitFor("the ballot ends the stroke", func() bool { return !b.isVisible("#live-strokes canvas") })
 	b.assertNoConsoleErrors()
 }
 

@@ -294,3 +294,47 @@ func TestStartShowsNothingAfterSigningOut(t *testing.T) {
 		t.Errorf("the cookie is no longer valid (%d), so this test shows nothing", status)
 	}
 }
+
+func TestStartRecoversFromALostRequestAndAnError(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	member := h.personWithRole("delegate")
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.addInitScript(holdProgramScript + `;{
+		const real = fetch; let isLost = false;
+		window.fetch = (to, o) => String(to).endsWith("/now") && !isLost ? (isLost = true, Promise.reject(new TypeError())) : real(to, o);
+	}`)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForSheet(1)
+	b.tapElement(inPages(".sheet"))
+	b.waitFor("the page is enlarged", func() bool { return eval[float64](b, inPages(".sheet")+`.width`) > 1.5*float64(b.width) })
+	b.tapElement(inPages(".bar .go"))
+	b.waitForHTML(".turns", label("noscript.next"))
+	b.saveScreenshot("start-own-page")
+	eval[int](b, inPages("[rel=next]")+`.href = "/read/nothing", 0`)
+	b.tapElement(inPages("[rel=next]"))
+	b.waitForHTML("[role=alert]", label("refusal.not_found"))
+	b.releaseProgram()
+	b.assertNoConsoleErrors()
+}
+
+func TestFirstTabLearnsThatTheDeviceIsShared(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	browser, member := startBrowser(t, h), h.personWithRole("delegate")
+	first := newTab(t, browser, phone.lowDPI())
+	first.addInitScript(holdProgramScript)
+	first.navigate(h.proxyURL + "/")
+	first.waitForHTML("#names", member.Name)
+	second := newTab(t, browser, phone.lowDPI())
+	second.addInitScript(holdProgramScript)
+	second.navigate(h.proxyURL + "/")
+	second.signInOnPages(member, member.PIN, "shared")
+	second.waitForHTML("main[data-person]", member.Name)
+	second.closeTab()
+	first.releaseProgram()
+	first.waitFor("the device is shared", func() bool { return first.countRecordsContaining(`"shared_device":true`) > 0 })
+}

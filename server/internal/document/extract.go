@@ -29,13 +29,18 @@ func (s *Service) getOrExtractText(ctx context.Context, hash string, page int, b
 // extractTexts stores the text of the pages first to last in the background. It saves a page while it extracts the next.
 func (s *Service) extractTexts(ctx context.Context, hash string, first, last int) error {
 	var saving sync.WaitGroup
+	var oneAtATime sync.Mutex // so that a meeting's command waits for at most one of these writes
 	errs := make([]error, last+1-first)
 	for i := range errs {
 		found, err := s.findText(ctx, hash, first+i, true)
 		if errs[i] = err; err != nil {
 			break
 		}
-		saving.Go(func() { errs[i] = found.save() })
+		saving.Go(func() {
+			oneAtATime.Lock()
+			defer oneAtATime.Unlock()
+			errs[i] = found.save()
+		})
 	}
 	saving.Wait()
 	return cmp.Or(errs...)

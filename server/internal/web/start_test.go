@@ -22,6 +22,7 @@ type startTransport struct {
 
 func (t *startTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set("X-Phonghop-Start", "poll")
+	r.Header.Set(protocol.DeviceKeyHeader, "secret")
 	r.Header.Set("If-None-Match", t.etag)
 	resp, err := t.RoundTripper.RoundTrip(r)
 	if err == nil {
@@ -35,7 +36,7 @@ func signInOnStartPage(t *testing.T, r *servertest.Room, person, usage string) (
 	b := newNoScriptBrowser(t, r)
 	start := &startTransport{RoundTripper: b.http.Transport}
 	b.http.Transport = start
-	form := url.Values{"person": {person}, "pin": {servertest.PIN}, "usage": {usage}, "device": {"tablet-7"}, "device_key": {"secret"}}
+	form := url.Values{"person": {person}, "pin": {servertest.PIN}, "usage": {usage}, "device": {"tablet-7"}}
 	if status, page := b.send("/read/sign-in", form, b.baseURL); status != http.StatusOK || !strings.Contains(page, `data-person="`+person+`"`) {
 		t.Fatalf("sign in: %d %s", status, page)
 	}
@@ -46,7 +47,10 @@ func TestStartPageSignsInAsTheClientsDevice(t *testing.T) { // [H6]
 	r := servertest.New(t)
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	for usage, isShared := range map[string]bool{"personal": false, "shared": true, "": true} {
-		_, start := signInOnStartPage(t, r, servertest.Delegate, usage)
+		b, start := signInOnStartPage(t, r, servertest.Delegate, usage)
+		if _, me := b.open("/v1/me"); strings.Contains(me, `"shared_device":true`) != isShared {
+			t.Errorf("%q: the client is told %s", usage, me)
+		}
 		if got := secretary.listSignIns("person=delegate")[0].Device; got.ID != "tablet-7" || got.Shared != isShared {
 			t.Errorf("%q: signed in on %+v", usage, got)
 		}
@@ -82,5 +86,21 @@ func TestWhoeverRunsAVoteSeesWhichBrowsersAreLoading(t *testing.T) { // [Q7]
 	r.AdvanceClock(11 * time.Second)
 	if got := loading(h.chair); len(got) > 0 {
 		t.Errorf("after the browser was closed, the chair sees %v loading", got)
+	}
+}
+
+func TestStartPageLeavesALostDeviceToTheClient(t *testing.T) { // [H6]
+	r := servertest.New(t)
+	b, _ := signInOnStartPage(t, r, servertest.Delegate, "personal")
+	admin := newSignedInDevice(t, r, servertest.Secretary)
+	admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+admin.devicesOf(servertest.Delegate)[0].ID, nil, nil)
+	for _, path := range []string{"/read", "/read/sign-in"} {
+		if status, page := b.open(path); status != http.StatusConflict || page != "" {
+			t.Errorf("%s: %d %s", path, status, page)
+		}
+	}
+	form := url.Values{"person": {servertest.Chair}, "pin": {servertest.PIN}, "device": {"tablet-7"}}
+	if status, _ := b.send("/read/sign-in", form, b.baseURL); status != http.StatusConflict {
+		t.Errorf("a new sign-in: %d", status)
 	}
 }

@@ -148,7 +148,7 @@ func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 }
 
 // unencryptedFileMagic starts every unencrypted file and includes the format version.
-const unencryptedFileMagic = "PHC1"
+const unencryptedFileMagic = "PHC2"
 
 // addChecksum uses a CRC, because it must only detect corruption, and SHA-256 in a browser takes 15 ms per MB.
 func addChecksum(data []byte) []byte {
@@ -306,6 +306,9 @@ func (s *Store) mutexForName(name string) *sync.Mutex {
 func (s *Store) removeFromIndex(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if _, ok := s.indexByFileName[name]; ok && isPageFileName(name) {
+		s.evictionCount++
+	}
 	s.removeFromIndexLocked(name)
 }
 
@@ -348,8 +351,8 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	return len(victims) > 0
 }
 
-// EvictedPageCount returns the number of evicted pages. When it changes, earlier results of HasDocumentPart may be
-// stale.
+// EvictedPageCount returns a number that grows whenever a page is evicted, deleted, or found unreadable or unwritten. Earlier
+// results of HasDocumentPart may then be stale.
 func (s *Store) EvictedPageCount() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()

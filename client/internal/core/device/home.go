@@ -18,11 +18,8 @@ import (
 // PageSignIn is a sign-in that the browser's start page made with the device's ID and key, while it was downloading the
 // client. The device continues that session as if it had made the sign-in.
 type PageSignIn struct {
-	// Person is "" unless the server has accepted the sign-in.
-	Person meeting.PersonID `json:"person"`
-	// Shared is the user's answer about the device. It also applies if the server's response was lost.
-	Shared bool      `json:"shared"`
-	At     time.Time `json:"at"`
+	Person meeting.PersonID `json:"person"` // "" if there was no such sign-in
+	At     time.Time        `json:"at"`
 	// PIN lets the idle lock be lifted offline. It is "" if the page was reloaded after the sign-in.
 	PIN       string              `json:"pin"`
 	PINResets []protocol.PINReset `json:"pin_resets"`
@@ -71,11 +68,11 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 		return false
 	}
 	if me.ID != room.LastUser.ID {
-		room = knownRoom{SharedDevice: d.opt.SharedDevice || page.Shared}
+		room = knownRoom{SharedDevice: d.opt.SharedDevice}
 	}
-	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me
+	room.ID, room.Name, room.Address, room.LastUser = info.Room, info.Name, target.baseURL, me.Person
+	room.SharedDevice = me.SharedDevice || room.SharedDevice && me.ID != page.Person
 	if me.ID == page.Person {
-		room.SharedDevice = page.Shared
 		d.rememberUsage(room)
 		d.continuePageSignIn(page, info.Profile.Policy().IdleLock > 0)
 	}

@@ -54,9 +54,11 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
-		if room.LastUser, err = session.Fetch(ctx, server, protocol.GetMe.At()); err != nil {
+		var me protocol.Me
+		if me, err = session.Fetch(ctx, server, protocol.GetMe.At()); err != nil {
 			return err
 		}
+		room.LastUser = me.Person
 	}
 	return d.replaceLogin(login, room, server)
 }

@@ -156,7 +156,13 @@ func (s *Session) prefetchLoop() {
 // prefetchUntilChange follows the plan until it ends or may have changed. It returns false after a temporary failure.
 func (s *Session) prefetchUntilChange() bool {
 	isProgressStale, shownAt := false, time.Now()
+	var postponed []prefetchItem // checks that wait for a font, and must not hold up the downloads
 	defer func() {
+		s.mu.Lock()
+		for _, item := range postponed {
+			s.documentDownloads.unmarkPrefetchAttempted(item)
+		}
+		s.mu.Unlock()
 		if isProgressStale {
 			s.updateDownloadProgress()
 		}
@@ -167,7 +173,11 @@ func (s *Session) prefetchUntilChange() bool {
 				continue
 			}
 			isProgressStale = true
-			if err := s.prefetch(item); err != nil && !s.shouldSkipFailedPrefetch(item, err) {
+			if item.width == pdfCheck {
+				if len(postponed) > 0 || isTemporary(s.prefetch(item)) {
+					postponed = append(postponed, item)
+				}
+			} else if err := s.prefetch(item); err != nil && !s.shouldSkipFailedPrefetch(item, err) {
 				return false
 			}
 			if time.Since(shownAt) >= progressInterval {
@@ -176,7 +186,7 @@ func (s *Session) prefetchUntilChange() bool {
 			}
 		}
 	}
-	return true
+	return len(postponed) == 0
 }
 
 // prefetch downloads one part, or checks a downloaded PDF.

@@ -6,7 +6,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/letterhead"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // letterheadRetryDelay is how long Letterhead waits before it repeats a failed download.
@@ -42,7 +41,7 @@ func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash strin
 		*load = loaded
 		svc.mu.Unlock()
 		svc.device.MarkChanged()
-		if session.CodeOf(err) == protocol.CodeNotFound { // it was just attached, and the server does not have the command yet
+		if err != nil { // for example, it was just attached, and the server does not have the command yet
 			time.AfterFunc(letterheadRetryDelay, svc.device.MarkChanged)
 		}
 	})

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/exportscreen"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/libraryscreen"
@@ -198,6 +199,9 @@ func (a *App) AfterDraw() {
 		a.Tasks.NotifyUpdates()
 	}
 	a.Covers.Update()
+	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok && a.Shell.IsBallotOpen() {
+		mainthread.Do(r.PageView().InterruptOverlay) // a browser would draw the stroke over the ballot
+	}
 	a.finishResuming()
 	a.saveRoute()
 	a.deleteOutdatedPicture()

@@ -122,7 +122,7 @@ func (v *View) Close() {
 // SetFingerWrites sets whether a finger or the mouse uses the tool. A pen always does, and turns this off.
 func (v *View) SetFingerWrites(enabled bool) {
 	if v.inkRouter.FingerWrites = enabled; !enabled {
-		v.interruptGesture()
+		v.InterruptGesture()
 		v.ClearSelection()
 	}
 }
@@ -185,7 +185,7 @@ func (v *View) update() {
 	target := v.inkState.Target
 	target.IsShared = false
 	if page != v.pageNumber || target != v.target {
-		v.interruptGesture()
+		v.InterruptGesture()
 		v.pageNumber, v.target = page, target
 		v.erasedStrokeIDs, v.erasedStrokeFragments = map[string]bool{}, nil
 		v.ClearSelection()
@@ -208,9 +208,9 @@ func (v *View) update() {
 	v.scheduleTileRequest()
 }
 
-// interruptGesture ends the current gesture on a page change. A freehand stroke is saved on the page where it was
+// InterruptGesture ends the current gesture. A freehand stroke is saved on the page where it was
 // drawn.
-func (v *View) interruptGesture() {
+func (v *View) InterruptGesture() {
 	if w, ok := v.gesture.(*freehandGesture); ok {
 		v.gesture = nil
 		w.finish()

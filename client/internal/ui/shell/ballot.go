@@ -41,16 +41,17 @@ func (s *Shell) HasUnsentBallot() bool {
 // IsBallotShown reports whether a vote covers the screen or a part of it.
 func (s *Shell) IsBallotShown() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsShown() }
 
-func (s *Shell) isBallotOpen() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsModal() }
+// IsBallotOpen reports whether a vote covers the whole screen.
+func (s *Shell) IsBallotOpen() bool { return s.ballotOverlay != nil && s.ballotOverlay.IsModal() }
 
 func (s *Shell) refreshBallot() {
 	if s.ballotOverlay == nil || s.signInStage != device.StageSignedIn {
 		return
 	}
-	before := s.isBallotOpen()
+	before := s.IsBallotOpen()
 	s.ballotOverlay.Refresh()
 	s.toast.AvoidControls()
-	if s.isBallotOpen() && !before {
+	if s.IsBallotOpen() && !before {
 		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
 		if menu, ok := s.Window.Canvas().Overlays().Top().(*widget.Dialog); ok && menu.IsSheet() {
 			menu.Hide() // other dialogs may hold typed text
@@ -65,7 +66,7 @@ func (s *Shell) OpenVote(vote agenda.VoteRef) {
 	}
 	s.ballotOverlay.Open(vote)
 	s.toast.AvoidControls()
-	if s.isBallotOpen() {
+	if s.IsBallotOpen() {
 		s.Window.Canvas().Unfocus()
 	}
 }

@@ -89,7 +89,7 @@ func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 
 // acceptsKeyboardInput reports whether a view is shown and no ballot or dialog covers it.
 func (s *Shell) acceptsKeyboardInput() bool {
-	return len(s.viewStack) > 0 && !s.isBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
+	return len(s.viewStack) > 0 && !s.IsBallotOpen() && s.Window.Canvas().Overlays().Top() == nil
 }
 
 // keyReceiver returns the console or the view that gets shortcuts, or nil if a page covers the view.

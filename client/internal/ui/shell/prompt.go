@@ -44,5 +44,5 @@ func (s *Shell) updatePrompts() {
 // CanShowPrompts reports whether prompts and notifications may be shown: a user is signed in, the window is not the
 // projector, and no ballot is open.
 func (s *Shell) CanShowPrompts() bool {
-	return s.signInStage == device.StageSignedIn && !s.Options.ShowProjectorView && !s.isBallotOpen()
+	return s.signInStage == device.StageSignedIn && !s.Options.ShowProjectorView && !s.IsBallotOpen()
 }

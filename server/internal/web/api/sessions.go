@@ -69,8 +69,8 @@ func (h *PeopleHandler) issueCacheKey(r httpx.Request) (protocol.CacheKey, error
 	return protocol.CacheKey{Key: key}, err
 }
 
-func (h *PeopleHandler) getCurrentPerson(r httpx.Request) (roster.Person, error) {
-	return r.Caller.Person, nil
+func (h *PeopleHandler) getCurrentPerson(r httpx.Request) (protocol.Me, error) {
+	return protocol.Me{Person: r.Caller.Person, SharedDevice: r.Caller.Session.Device.Shared}, nil
 }
 
 func parseDayParam(query url.Values, name string) (time.Time, error) {

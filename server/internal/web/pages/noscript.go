@@ -2,11 +2,13 @@ package pages
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 
+	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
@@ -26,6 +28,20 @@ const startHeader = "X-Phonghop-Start"
 
 func isStart(r *http.Request) bool { return r.Header.Get(startHeader) != "" }
 
+// refuseIfWipeIsDue responds with 409 to a start request of a device that must wipe its data, and reports whether it did. A
+// new sign-in would replace the cookie, and the client would never get the order.
+func (h *Handler) refuseIfWipeIsDue(w http.ResponseWriter, r *http.Request) bool {
+	if !isStart(r) {
+		return false
+	}
+	var revoked *account.SessionRevokedError
+	_, err := h.Auth.Authenticate(r)
+	if errors.As(err, &revoked) {
+		w.WriteHeader(http.StatusConflict)
+	}
+	return revoked != nil
+}
+
 // signedInPageFunc renders a page for a signed-in user. If it returns an error, the error page is shown.
 type signedInPageFunc func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error
 
@@ -36,7 +52,7 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 		caller, err := h.Auth.AuthenticatePage(r, r.Pattern != presentedPageRoute && r.Header.Get(startHeader) != "poll")
 		switch {
 		case err != nil && h.IsSignInRequired(r, err):
-			h.showSignInPage(w, r, httpx.Error{Status: http.StatusOK})
+			h.showSignIn(w, r)
 			return
 		case err == nil:
 			if isStart(r) {

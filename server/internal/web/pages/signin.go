@@ -25,7 +25,7 @@ var signInPage = newPageTemplate("sign-in", `<body><main{{if .AsksPIN}} class="n
 {{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}
 {{if .AsksPIN}}`+pinForm+`{{else}}`+signInError+nameList+`{{end}}
 {{if not .IsStart}}<p class="help"><a href="/">{{.T "noscript.full"}}</a></p>
-{{else if .AsksPIN}}<p class="help"><a href="/">{{.T "browser.other_sign_in"}}</a></p>{{end}}</main></body>`)
+{{else}}<p class="help"><a href="/">{{.T "browser.other_sign_in"}}</a></p>{{end}}</main></body>`)
 
 const signInError = `{{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}`
 
@@ -49,7 +49,7 @@ const pinForm = `<form id="sign-in" method="post" action="/read/sign-in" autocom
 <label for="again">{{.T "signin.new_pin_again"}}</label><input id="again" name="again" type="password" autocomplete="new-password" required maxlength="128">
 {{end}}{{if .AsksCode}}<label for="code">{{.T "signin.code"}}</label><input id="code" name="code" autocomplete="one-time-code" required maxlength="32">
 {{end}}<button>{{.T "signin.enter"}}</button></form>
-{{if not .UsesPassword}}<p class="help"><a href="/read/sign-in?person={{.Selected.ID}}&password=1">{{.T "signin.use_password"}}</a></p>{{end}}`
+{{if not .UsesPassword}}<p class="help"><a href="/read/sign-in?person={{or .Selected.ID .TypedName}}&password=1">{{.T "signin.use_password"}}</a></p>{{end}}`
 
 type signInPageData struct {
 	commonPageData
@@ -72,7 +72,9 @@ const maxNamesListed = 80
 
 func (h *Handler) showSignIn(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
-	h.showSignInPage(w, r, httpx.Error{Status: http.StatusOK})
+	if !h.refuseIfWipeIsDue(w, r) {
+		h.showSignInPage(w, r, httpx.Error{Status: http.StatusOK})
+	}
 }
 
 // showSignInPage shows the names or the form. refusal is the outcome of the previous attempt, or only a status.
@@ -92,7 +94,7 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 		data.ErrorText += " " + data.T("signin.device_code") + ": " + refusal.What
 	}
 	room, person := h.Registry.Roster().State(), formOrQuery(r, "person")
-	if _, key := browserDeviceIDAndKey(r); !h.Auth.MaySeeNames(r, key) {
+	if _, key := browserDeviceIDAndKey(r); !h.Auth.MaySeeNames(r, cmp.Or(r.Header.Get(protocol.DeviceKeyHeader), key)) {
 		if data.TypedName == "" && text.ValidID(person) {
 			data.TypedName = person // a seat card names its person by ID, which is accepted as a name
 		}
@@ -122,6 +124,9 @@ const maxFormBytes = 4 << 10
 
 func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
+	if h.refuseIfWipeIsDue(w, r) {
+		return
+	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	if err := r.ParseForm(); err != nil {
 		h.showErrorPage(w, r, httpx.NewBadRequestError("form"))
@@ -135,7 +140,7 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	request := protocol.SignInRequest{Person: form.Get("person"), Name: form.Get("name"), PIN: strings.TrimSpace(form.Get("pin")),
 		NewPIN: strings.TrimSpace(form.Get("new_pin")), Code: form.Get("code"), Device: protocol.Device{Name: "HTML", Shared: true}}
 	if isStart(r) { // the session is for the client, which continues it
-		request.Device, request.DeviceKey = protocol.Device{ID: form.Get("device"), Shared: form.Get("usage") != "personal"}, form.Get("device_key")
+		request.Device, request.DeviceKey = protocol.Device{ID: form.Get("device"), Shared: form.Get("usage") != "personal"}, r.Header.Get(protocol.DeviceKeyHeader)
 	} else {
 		request.Device.ID, request.DeviceKey = browserDeviceIDAndKey(r)
 		setDeviceCookie(w, r, request.DeviceKey)

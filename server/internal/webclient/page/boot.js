@@ -216,7 +216,7 @@
     return load(imports).catch(function (err) {
       // An interrupted download is a TypeError, or a CompileError in some browsers.
       var network = err instanceof TypeError || err instanceof WebAssembly.CompileError;
-      if (!network || attempt >= maxRetries) throw err;
+      if (!network || attempt >= maxRetries && !start.isCovered()) throw err; // the HTML pages keep working meanwhile
       showStatus(config.retrying);
       return waitOrOnline(1000 << Math.min(attempt, 3)).then(function () { return loadWithRetry(imports, attempt + 1); });
     });
@@ -330,7 +330,7 @@
   // for a moment. Otherwise they appear only if the program is late, because the browser has deleted its copy.
   function loadProgram(imports) {
     var isFirstVisit = lastProgramURL() !== config.program, hasLastPage = start.showLastPage();
-    var late = setTimeout(start.showPages, hasLastPage ? 8000 : 3000);
+    var late = setTimeout(start.showPages, hasLastPage ? 8000 : 3000, true);
     var ready = isFirstVisit ? Promise.race([start.showPages(), waitOrOnline(1500)]) : Promise.resolve();
     return ready.then(function () { return loadWithRetry(imports, 0); }).then(function (result) {
       clearTimeout(late);

@@ -64,6 +64,8 @@ async function start(m) {
       if (stored.includes(font.url)) font.adopt(await loadStored(font.url));
       if (stored.map(withoutHash).includes(withoutHash(font.url))) font.load();
     }
+    // Without Cache Storage, as over plain HTTP, a document that an earlier run has checked could lack its fonts offline.
+    if (!await self.caches?.open(cacheName).catch(() => null)) for (const font of fonts.values()) font.adopt(await load(font.url));
     postMessage({ supported: true });
   } catch (err) {
     console.info("phonghop: this browser shows the server's page images: " + err.message);

@@ -7,12 +7,13 @@
   var maxCoverMillis = 15000; // from the client's first frame
   // Keys in localStorage.
   var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
+  var usageKey = "phonghop-usage";
 
   var root = null; // the shadow root, once the pages are requested
   var shown = { url: "", etag: "", data: {} }; // data holds the data attributes of the page's main element
   var sheet = null; // the image of the document page
   var request = null, pollTimer = 0; // request is the AbortController of the running request
-  var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false;
+  var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false, skipsSignIn = false;
   var pin = ""; // for the client's idle lock; never stored
   var onReady = null, isHandedOver = false, givesPlace = false;
   var onUncovered = null, isUncovered = false;
@@ -33,12 +34,13 @@
     return Array.from(crypto.getRandomValues(new Uint8Array(16)), function (b) { return (256 + b).toString(16).slice(1); }).join("");
   }
 
-  var device = read(deviceKey) || { id: randomID(), key: randomID() }, signIn = read(signInKey);
-  write(deviceKey, device);
+  var device = read(deviceKey), signIn = null;
+  if (!device) write(deviceKey, device = { id: randomID(), key: randomID() });
 
-  // showPages shows the HTML pages, and resolves when the first one has arrived or failed.
-  function showPages() {
+  // showPages shows the HTML pages, and resolves when the first one has arrived or failed. With onlySignedIn, it shows no sign-in.
+  function showPages(onlySignedIn) {
     if (root || isClosed || isHandedOver || query.has("projector") || query.has("desk") || !host.attachShadow || !window.AbortController) return Promise.resolve();
+    skipsSignIn = !!onlySignedIn;
     root = host.attachShadow({ mode: "open" });
     root.addEventListener("click", onClick);
     root.addEventListener("submit", onSubmit);
@@ -55,6 +57,7 @@
 
   function onClick(e) {
     var link = e.target.closest("a");
+    if (e.target === sheet) host.classList.toggle("large"); // the page has no pinch, whose zoom the client could not undo
     if (!link) return;
     e.preventDefault();
     if (link.pathname !== "/") {
@@ -74,12 +77,7 @@
       open(formURL(form));
       return;
     }
-    if (form.id === "sign-in") {
-      fields.set("device", device.id);
-      fields.set("device_key", device.key);
-      // Recorded before the request, because the cookie may arrive although the response does not.
-      write(signInKey, signIn = { shared: fields.get("usage") !== "personal", at: new Date() });
-    }
+    if (form.id === "sign-in") fields.set("device", device.id);
     form.querySelector("button").disabled = true;
     load(form.getAttribute("action"), "open", fields).then(function () { form.querySelector("button").disabled = false; });
   }
@@ -90,21 +88,23 @@
 
   // load requests a page, in place of any running request, and shows it. With fields, it submits a form.
   function load(url, cause, fields) {
-    var headers = { "X-Phonghop-Start": cause };
+    var headers = { "X-Phonghop-Start": cause, "X-Phonghop-Device-Key": device.key };
     if (cause === "poll" && shown.etag) headers["If-None-Match"] = shown.etag;
     if (request) request.abort();
     clearTimeout(pollTimer);
     var mine = request = new AbortController(), timeout = setTimeout(function () { mine.abort(); }, requestTimeoutMillis);
     isRequestByUser = cause === "open";
     return fetch(url, { method: fields ? "POST" : "GET", body: fields, headers: headers, cache: "no-store", signal: mine.signal }).then(function (response) {
+      if (response.status === 409 && response.headers.get("Content-Length") === "0") return close(); // the client must wipe this device
       return response.text().then(function (html) { if (request === mine && response.status !== 304) return receive(url, response, html, fields); });
     }).catch(function () {
       if (request === mine) showOffline();
     }).then(function () {
       clearTimeout(timeout);
-      if (request !== mine) return;
-      request = null;
-      if (shown.data.person || host.hidden) pollTimer = setTimeout(load, pollMillis, shown.url, "poll");
+      if (request === mine) {
+        request = null;
+        if (shown.data.person || host.hidden || lastPage) pollTimer = setTimeout(load, pollMillis, shown.url, "poll");
+      }
       checkReady();
     });
   }
@@ -113,30 +113,33 @@
     var page = new DOMParser().parseFromString(html, "text/html"), main = page.querySelector("main"), style = page.querySelector("style");
     var address = new URL(response.url);
     if (response.status >= 500 || address.origin !== location.origin || !main || !style) throw new Error("not a page of the room");
-    if (fields && response.redirected && shown.data.person) return load(shown.url, "open"); // stay on the page after checking in
-    if (fields && main.dataset.person) {
+    var isSignInPage = !!main.querySelector("#sign-in, #names"), isSignIn = !!fields && fields.has("pin");
+    if (isSignInPage && skipsSignIn && !shown.data.person) return close();
+    if (fields && !isSignIn && response.redirected) return load(shown.url, "open"); // stay on the page after checking in
+    if (isSignIn && main.dataset.person) {
       pin = (fields.get("new_pin") || fields.get("pin")).trim();
-      signIn.person = main.dataset.person;
-      signIn.pin_resets = JSON.parse(main.dataset.pinResets);
-      write(signInKey, signIn);
+      write(signInKey, signIn = { person: main.dataset.person, at: new Date().toISOString(), pin_resets: JSON.parse(main.dataset.pinResets) });
       write(signedOutKey, null);
     }
-    var running = main.querySelectorAll("[data-now]"), isFirstPage = main.dataset.person && !shown.data.person;
-    if (isFirstPage && running.length === 1 && !isFollowed) {
-      isFollowed = true;
+    var previous = shown, running = main.querySelectorAll("[data-now]");
+    shown = { url: address.pathname + address.search, etag: response.headers.get("ETag"), data: Object.assign({}, main.dataset) };
+    if (!isSignInPage && !shown.data.person) { // an error, which the next poll replaces
+      shown = { url: previous.url === url ? "/read" : previous.url, etag: "", data: previous.data };
+    } else if (running.length === 1 && !isFollowed) {
       shown.url = running[0].dataset.now; // polled, also if this request fails
+      shown.etag = "";
+      isFollowed = true;
       return load(shown.url, "open");
     }
     if (!root.firstChild) root.appendChild(style);
-    var isSamePage = url === shown.url;
-    shown = { url: address.pathname + address.search, etag: response.headers.get("ETag"), data: Object.assign({}, main.dataset) };
-    show(main, isSamePage);
+    show(main, url === previous.url);
   }
 
   function show(main, isSamePage) {
     var old = root.querySelector("main"), names = root.getElementById("names"), newNames = main.querySelector("#names");
     removeLastPage();
     host.hidden = false;
+    if (root.getElementById("offline")) root.getElementById("offline").remove();
     if (names && newNames) return names.replaceWith(newNames); // the search field keeps the keyboard
     var paper = old && old.querySelector(".paper"), top = paper ? paper.scrollTop : 0;
     var oldImage = root.querySelector(".sheet"), image = main.querySelector(".sheet"), isSameImage = requestImage(image);
@@ -150,6 +153,8 @@
       paper.scrollTop = isSameImage || keepsOld ? top : 0;
     }
     if (!isSamePage) host.scrollTop = 0;
+    var usage = main.querySelector("[name=usage][value=" + (query.has("shared") ? "shared" : read(usageKey)) + "]");
+    if (usage && !main.querySelector("[name=usage]:checked")) usage.checked = true;
     var field = main.querySelector("[role=alert] ~ #pin");
     if (field) field.focus();
     if (performance.mark) performance.mark("phonghop-html");
@@ -186,7 +191,7 @@
     if (!main || root.getElementById("offline")) return;
     var notice = Object.assign(document.createElement("p"), { id: "offline", className: "wrong", textContent: config.offline });
     notice.setAttribute("role", "alert");
-    (root.querySelector(".notices") || main).prepend(notice);
+    main.prepend(notice);
   }
 
   // whenReady resolves when the client may start. It does not interrupt a sign-in that the user has begun.
@@ -199,10 +204,11 @@
 
   function checkReady() {
     if (!onReady || isHandedOver) return;
-    var mustWait = !host.hidden && (request && isRequestByUser || isTouched && !shown.data.person);
+    var mustWait = !host.hidden && (!!request && isRequestByUser || isTouched && !shown.data.person);
     host.classList.toggle("ready", mustWait);
     if (mustWait) return;
     isHandedOver = true;
+    host.classList.add("waiting");
     if (!shown.data.person) stopRequests();
     if (hasNavigated) history.replaceState(null, "", location.pathname + location.search);
     givesPlace = !!shown.data.person && !location.hash;
@@ -254,7 +260,7 @@
   function place() {
     var d = shown.data, paper = root && root.querySelector(".paper"), margin = 12;
     if (!givesPlace || isClosed) return null;
-    var viewport = paper && d.page ? { page: Number(d.page), y: paper.scrollTop - margin } : undefined;
+    var viewport = paper && d.page && !host.classList.contains("large") ? { page: Number(d.page), y: paper.scrollTop - margin } : undefined;
     return d.follows ? { person: d.person, meeting: d.follows, viewport: viewport } : { person: d.person, address: d.address, viewport: viewport };
   }
 
@@ -305,11 +311,13 @@
     place: function () { return JSON.stringify(place()); },
     // takeSignIn returns the sign-in that these pages have made, as a device.PageSignIn.
     takeSignIn: function () {
-      var result = JSON.stringify(signIn && Object.assign({ pin: pin }, signIn));
+      var stored = read(signInKey) || signIn; // another tab may have made it
+      var result = JSON.stringify(stored && Object.assign({ pin: signIn && signIn.at === stored.at ? pin : "" }, stored));
       pin = "";
       return result;
     },
-    setSignedIn: function (isSignedIn) {
+    setSignedIn: function (isSignedIn, usage) {
+      if (usage) write(usageKey, usage);
       write(signedOutKey, !isSignedIn);
       write(signInKey, null);
       if (!isSignedIn) write(lastPageKey, null);

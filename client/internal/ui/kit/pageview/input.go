@@ -60,8 +60,12 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 	}
 }
 
-// drawingOverlay is an overlay that accepts drawing. Its method reports whether a pointer-down event starts a stroke.
-type drawingOverlay interface{ StartsStroke(e pointer.Event) bool }
+// drawingOverlay is an overlay that accepts drawing.
+type drawingOverlay interface {
+	// StartsStroke reports whether a pointer-down event starts a stroke.
+	StartsStroke(e pointer.Event) bool
+	InterruptGesture()
+}
 
 // turnToPageOfStroke makes an adjacent page the current one, without moving it, if the pointer starts a stroke on it. It
 // returns false if the view's owner has refused.

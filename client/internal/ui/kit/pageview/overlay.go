@@ -49,6 +49,13 @@ type Overlay interface {
 // SetOverlay sets the overlay. Call it before the view is first drawn.
 func (v *PageView) SetOverlay(o Overlay) { v.overlay = o }
 
+// InterruptOverlay ends what the user is drawing, as if the pen had lifted.
+func (v *PageView) InterruptOverlay() {
+	if o, ok := v.overlay.(drawingOverlay); ok {
+		o.InterruptGesture()
+	}
+}
+
 // Repaint repaints the view so that changes to the overlay become visible. Refreshing a new overlay object is not
 // enough, because Fyne cannot find the window of an object that it has not painted yet.
 func (v *PageView) Repaint() {
