@@ -91,7 +91,7 @@ const (
 	// prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
 	prefetchRetryDelay = 3 * time.Second
 	// progressInterval is how often a running download shows its progress, which makes the client redraw its window.
-	progressInterval = time.Second
+	progressInterval = 3 * time.Second
 	// prefetchBatchSize is the number of parts that one walk through the plan selects.
 	prefetchBatchSize = 256
 )

@@ -21,7 +21,7 @@
 const maxMemoryBytes = 384 << 20; // per document
 const maxOpenDocuments = 3; // two side by side, and one that is being checked
 const idleMillis = 30000; // after this time, only the last document stays open
-const checkMillis = 20; // per "check" call
+const checkMillis = 50; // per "check" call
 const checkSidePixels = 64;
 const bandPixels = 1 << 20;
 
