@@ -280,6 +280,8 @@ type fakeDrawingOverlay struct {
 	strokeCount int
 }
 
+func (*fakeDrawingOverlay) InterruptGesture() {}
+
 func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 	ink, page := p.RouteEvent(e)
 	for _, i := range ink {
