@@ -26,24 +26,26 @@ func (s *Service) getOrExtractText(ctx context.Context, hash string, page int, b
 	return found.text, err
 }
 
-// extractTexts stores the text of the pages first to last in the background. It saves a page while it extracts the next.
+// extractTexts stores the text of the pages first to last in the background. It saves a page while it extracts the next,
+// but only one at a time, so that a meeting's command waits for at most one of these writes.
 func (s *Service) extractTexts(ctx context.Context, hash string, first, last int) error {
+	unsaved := make(chan foundText, last+1-first)
 	var saving sync.WaitGroup
-	var oneAtATime sync.Mutex // so that a meeting's command waits for at most one of these writes
-	errs := make([]error, last+1-first)
-	for i := range errs {
-		found, err := s.findText(ctx, hash, first+i, true)
-		if errs[i] = err; err != nil {
-			break
+	var extractErr, saveErr error
+	saving.Go(func() {
+		for found := range unsaved {
+			saveErr = cmp.Or(saveErr, found.save())
 		}
-		saving.Go(func() {
-			oneAtATime.Lock()
-			defer oneAtATime.Unlock()
-			errs[i] = found.save()
-		})
+	})
+	for page := first; page <= last && extractErr == nil; page++ {
+		var found foundText
+		if found, extractErr = s.findText(ctx, hash, page, true); extractErr == nil {
+			unsaved <- found
+		}
 	}
+	close(unsaved)
 	saving.Wait()
-	return cmp.Or(errs...)
+	return cmp.Or(saveErr, extractErr)
 }
 
 // foundText is the text of a page that may not be stored yet. Saving it is not part of the job that extracts it, so that a
