@@ -46,7 +46,7 @@ var (
 	programsFlag  = flag.String("programs", "", "`folder` with phonghop-server and phonghop; without it BenchmarkTablet is skipped")
 	devicesFlag   = newChoice("devices", "emulated devices", "landscape", "portrait", "phone")
 	subjectsFlag  = newChoice("subjects", "measured programs", string(ours), string(pdfjs))
-	rowsFlag      = newChoice("rows", "measurements", append(slices.Clone(browserRows), "native", "room")...)
+	rowsFlag      = newChoice("rows", "measurements", slices.Concat(browserRows, []string{"native", "room"}, slices.Sorted(maps.Keys(separateRows())))...)
 	slowdownsFlag = newChoice("slowdowns", "CPU throttling rates", "1", "4")
 	stepsFlag     = flag.Int("steps", 5, "page turns or jumps per median")
 	pagesFlag     = flag.Int("pages", 300, "pages to read before memory is measured")
@@ -67,11 +67,6 @@ func separateRows() map[string]func(tb *tabletBench, b *testing.B, binDir string
 		"server": (*tabletBench).measureServerMemory,
 		"upload": (*tabletBench).measureUpload,
 	}
-}
-
-func init() {
-	rowsFlag.all = append(rowsFlag.all, slices.Sorted(maps.Keys(separateRows()))...)
-	rowsFlag.selected = rowsFlag.all
 }
 
 var benchDevices = map[string]device{

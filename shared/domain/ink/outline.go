@@ -178,13 +178,15 @@ func (p Path) OutlineIn(clip Box, tolerance float64) (out []Polygon) {
 	if p.Closed {
 		v = append(v[:len(v):len(v)], v[0])
 	}
-	for from, to := 0, 0; from < len(v)-1; from = to + 1 {
-		for to = from; to < len(v)-1 && mayReach(v[to], v[to+1], clip); {
+	for from := 0; from < len(v)-1; {
+		to := from
+		for to < len(v)-1 && mayReach(v[to], v[to+1], clip) {
 			to++
 		}
 		if to > from {
 			out = append(out, Path{Vertices: v[from : to+1]}.Outline(tolerance)...)
 		}
+		from = to + 1
 	}
 	return out
 }

@@ -7,7 +7,9 @@ import (
 )
 
 // Timers stand still in tests.
-func init() { clock.Now = func() time.Time { return time.Unix(1_800_000_000, 0) } }
+func init() { //nolint:gochecknoinits // every package with screen tests needs it before it builds a model
+	clock.Now = func() time.Time { return time.Unix(1_800_000_000, 0) }
+}
 
 // In returns the time at which a countdown that shows d ends.
 func In(d time.Duration) time.Time { return clock.Now().Add(d) }
