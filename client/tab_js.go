@@ -64,7 +64,7 @@ func continueStartPage(o *device.Options) {
 	_ = json.Unmarshal([]byte(startPage().Call("takeSignIn").String()), &o.PageSignIn) // without it, the cookie still works
 }
 
-// connectToTab tells the start page whether somebody is signed in, and saves the screen when the tab is hidden.
+// connectToTab tells the start page whether a user is signed in, and saves the screen when the tab is hidden.
 func connectToTab(d *device.Device, ui *app.App) (stop func()) {
 	startPage().Call("onHidden", js.FuncOf(func(js.Value, []js.Value) any {
 		go mainthread.Do(ui.SaveScreen) // it has run when this callback returns, because Go returns only once it is idle

@@ -6,7 +6,7 @@ import (
 	"phonghop/client/internal/ui/kit/clock"
 )
 
-// Timers stand still in tests.
+// Tests use a fixed time, so that timer labels are deterministic.
 func init() { //nolint:gochecknoinits // every package with screen tests needs it before it builds a model
 	clock.Now = func() time.Time { return time.Unix(1_800_000_000, 0) }
 }
