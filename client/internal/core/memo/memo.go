@@ -14,17 +14,19 @@ type Table struct {
 	mu      sync.Mutex
 	entries map[slot]entry
 	builds  map[string]int
+	clears  int
 }
 
 type slot struct{ name, key string }
 
 type entry struct{ in, out any }
 
-// Clear drops all results and the inputs that they refer to.
+// Clear drops all results and the inputs that they refer to. Results that are being built are not kept either.
 func (t *Table) Clear() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.entries = nil
+	t.clears++
 }
 
 // Builds returns how often each Func has been run, by its name.
@@ -61,6 +63,7 @@ func (f Func[In, Out]) Get(t *Table, key string, in In) Out {
 	at := slot{f.name, key}
 	t.mu.Lock()
 	e, isKnown := t.entries[at]
+	clears := t.clears
 	t.mu.Unlock()
 	next := entry{in, e.out} // an equal input replaces the old one, so that the next comparison is shallow
 	isCurrent := isKnown && reflect.DeepEqual(next.in, e.in)
@@ -75,7 +78,10 @@ func (f Func[In, Out]) Get(t *Table, key string, in In) Out {
 	if t.builds == nil {
 		t.builds = map[string]int{}
 	}
-	if t.entries[at] = next; !isCurrent {
+	if clears == t.clears {
+		t.entries[at] = next
+	}
+	if !isCurrent {
 		t.builds[f.name]++
 	}
 	return next.out.(Out) //nolint:forcetypeassert // a name belongs to one Func

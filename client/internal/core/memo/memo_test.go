@@ -19,3 +19,12 @@ func TestBuildsOncePerInputAndKey(t *testing.T) {
 		t.Errorf("%v builds, %d entries", table.Builds(), len(table.entries))
 	}
 }
+
+var clearing = New("clearing", func(t *Table) bool { t.Clear(); return true })
+
+func TestResultBuiltDuringClearIsNotKept(t *testing.T) {
+	var table Table
+	if clearing.Get(&table, "a", &table); len(table.entries) != 0 {
+		t.Error("the table still refers to an input from before Clear")
+	}
+}
