@@ -338,3 +338,34 @@ func TestFirstTabLearnsThatTheDeviceIsShared(t *testing.T) {
 	first.releaseProgram()
 	first.waitFor("the device is shared", func() bool { return first.countRecordsContaining(`"shared_device":true`) > 0 })
 }
+
+func TestStartShowsASmallImageBeforeTheSharpOne(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript + `;{
+		const decode = HTMLImageElement.prototype.decode, released = new Promise(resolve => { window.releaseSharp = resolve });
+		HTMLImageElement.prototype.decode = function () { return released.then(() => decode.call(this)) };
+	}`)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForSheet(1)
+	h.presentPage(2)
+	b.waitForSheet(2)
+	eval[int](b, inPages(".paper")+`.scrollTop = 120`)
+	sheet := inPages(".sheet")
+	bounds := func() string {
+		return eval[string](b, `(r => [r.x, r.y, r.width, r.height].map(Math.round).join())(`+sheet+`.getBoundingClientRect())`)
+	}
+	if source := eval[string](b, sheet+`.currentSrc`); !strings.HasSuffix(source, "width=800") {
+		t.Errorf("the first image is %s", source)
+	}
+	small := bounds()
+	eval[int](b, `releaseSharp(), 0`)
+	b.waitFor("the page is sharp", func() bool { return eval[bool](b, sheet+`.currentSrc.endsWith("width=1600")`) })
+	if sharp := bounds(); sharp != small {
+		t.Errorf("the image moved from %s to %s", small, sharp)
+	}
+}

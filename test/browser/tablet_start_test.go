@@ -20,6 +20,7 @@ const scriptFreePages subject = "the script-free pages"
 var (
 	rowUntilNames  = &row{"First visit on 1.25 Mbit/s, until the names, ms", scriptFreePages, true, 3, 0}
 	rowUntilPage   = &row{"First visit on 1.25 Mbit/s, until the presented page, ms", scriptFreePages, true, 2, 0}
+	rowUntilSharp  = &row{"First visit on 1.25 Mbit/s, until that page is sharp, ms", scriptFreePages, false, 0, 0}
 	rowUntilClient = &row{"First visit on 1.25 Mbit/s, until the client takes over, ms", "", false, 0, 0}
 	rowReload      = &row{"Reload, until the page is visible, ms (wall / main / all)", pdfjs, true, 1, 0}
 	rowOpenMemory  = &row{"Memory at rest on the first page, with the GPU process, MB", pdfjs, true, 2, 0}
@@ -69,6 +70,7 @@ func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
 				eval[int](tab, `location.assign(`+inPages("[data-now]")+`.dataset.now), 0`)
 			}
 			results.set(rowUntilPage, s, until(hasLoadedSheet(1)))
+			results.set(rowUntilSharp, s, until(hasLoadedSheet(1)+` && `+inPages(".sheet")+`.srcset.includes("1600w")`))
 			if s == ours && slowdown == 1 {
 				results.set(rowUntilClient, s, until(`document.querySelector("#boot.gone")`))
 			}

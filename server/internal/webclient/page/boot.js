@@ -326,12 +326,12 @@
     } catch (e) { /* the program detects missing WebGL itself */ }
   }
 
-  // loadProgram resolves to the instantiated program. On a first visit the HTML pages come first, and have the link to themselves
-  // for a moment. Otherwise they appear only if the program is late, because the browser has deleted its copy.
+  // loadProgram resolves to the instantiated program. The last page's picture comes first. So do the HTML pages on a first visit,
+  // which have the link to themselves for a moment. Otherwise they appear only if the program is late, because the browser has deleted its copy.
   function loadProgram(imports) {
-    var isFirstVisit = lastProgramURL() !== config.program, hasLastPage = start.showLastPage();
-    var late = setTimeout(start.showPages, hasLastPage ? 8000 : 3000, true);
-    var ready = isFirstVisit ? Promise.race([start.showPages(), waitOrOnline(1500)]) : Promise.resolve();
+    var isFirstVisit = lastProgramURL() !== config.program, lastPage = start.showLastPage();
+    var late = setTimeout(start.showPages, lastPage ? 8000 : 3000, true);
+    var ready = Promise.race([isFirstVisit ? start.showPages() : lastPage, waitOrOnline(1500)]);
     return ready.then(function () { return loadWithRetry(imports, 0); }).then(function (result) {
       clearTimeout(late);
       mark("loaded");

@@ -5,13 +5,14 @@
   var config = document.body.dataset, host = document.getElementById("start"), query = new URLSearchParams(location.search);
   var pollMillis = 1500, requestTimeoutMillis = 20000;
   var maxCoverMillis = 15000; // from the client's first frame
+  var maxPictureScale = 1.5; // pixels of the last page's picture per CSS pixel; encoding it delays a reload
   // Keys in localStorage.
   var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
   var usageKey = "phonghop-usage";
 
   var root = null; // the shadow root, once the pages are requested
   var shown = { url: "", etag: "", data: {} }; // data holds the data attributes of the page's main element
-  var sheet = null; // the image of the document page
+  var sheet = null, sharpSheet = null; // the image of the document page, and the one that will replace it
   var request = null, pollTimer = 0; // request is the AbortController of the running request
   var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false, skipsSignIn = false;
   var pin = ""; // for the client's idle lock; never stored
@@ -161,15 +162,20 @@
   }
 
   // requestImage makes sheet a loading copy of image, which may be null. It reports whether sheet already was that image.
+  // The smallest size comes first, because the program's download takes half of the link. A confidential page is requested once.
   function requestImage(image) {
     if (image && sheet && sheet.getAttribute("src") === image.getAttribute("src")) return true;
-    if (sheet && !sheet.complete) ["srcset", "src"].forEach(function (name) { sheet.removeAttribute(name); }); // stops the download
+    [sheet, sharpSheet].forEach(stopDownload);
     var mine = sheet = image && document.importNode(image);
     if (!mine) return false;
+    var smallest = mine.srcset.split(",")[0];
+    if (!("confidential" in mine.dataset) && innerWidth * devicePixelRatio > parseInt(smallest.split(" ")[1], 10)) mine.srcset = smallest;
     mine.onload = function () {
       var old = root.querySelector(".sheet.old");
       mine.classList.toggle("wide", mine.naturalWidth > mine.naturalHeight);
-      if (!old || sheet !== mine) return;
+      if (sheet !== mine) return;
+      if (mine.srcset === smallest) sharpen(mine, image);
+      if (!old) return;
       old.parentNode.scrollTop = 0;
       old.replaceWith(mine);
     };
@@ -179,6 +185,20 @@
       shown.etag = ""; // the next poll tries again
     };
     return false;
+  }
+
+  // sharpen replaces small with a copy of image once that has arrived. If it does not arrive, small stays.
+  function sharpen(small, image) {
+    var sharp = sharpSheet = document.importNode(image);
+    sharp.decode().then(function () {
+      if (sheet !== small) return;
+      sharp.className = small.className;
+      small.replaceWith(sheet = sharp);
+    }, function () {});
+  }
+
+  function stopDownload(image) {
+    if (image && !image.complete) ["srcset", "src"].forEach(function (name) { image.removeAttribute(name); });
   }
 
   function showOffline() {
@@ -268,17 +288,22 @@
     try { return sessionStorage.getItem("phonghop-route"); } catch (e) { return null; }
   }
 
-  // showLastPage shows the stored picture if it is of this tab's place, and reports whether it did. The picture is used only once.
+  // showLastPage shows the stored picture if it is of this tab's place. It returns a promise that resolves once the picture is
+  // drawn, or null if there is none. The picture is used only once.
   function showLastPage() {
     var stored = read(lastPageKey), now = Date.now();
     write(lastPageKey, null);
     if (!stored || read(signedOutKey) || stored.route !== routeOfTab() || stored.hash !== location.hash || stored.window !== windowSize() ||
-      now < stored.at || stored.until && now >= stored.until) return false;
+      now < stored.at || stored.until && now >= stored.until) return null;
     lastPage = Object.assign(new Image(), { id: "last-page", alt: "", src: stored.picture });
     ["left", "top", "width", "height"].forEach(function (name) { lastPage.style[name] = stored.area[name] + "px"; });
     host.hidden = false;
     document.body.appendChild(lastPage);
-    return true;
+    return lastPage.decode().then(nextFrame, removeLastPage).then(nextFrame);
+  }
+
+  function nextFrame() {
+    return new Promise(function (resolve) { requestAnimationFrame(resolve); });
   }
 
   function removeLastPage() {
@@ -296,9 +321,10 @@
     client();
     if (!pictureRequest) return;
     window.fyneDrawFrame(); // WebGL keeps a frame only until the end of the task that drew it
-    var source = document.querySelector("body > canvas"), area = pictureRequest.area, scale = source.width / source.clientWidth;
+    var source = document.querySelector("body > canvas"), area = pictureRequest.area;
+    var scale = Math.min(source.width / source.clientWidth, maxPictureScale);
     var copy = Object.assign(document.createElement("canvas"), { width: area.width * scale, height: area.height * scale });
-    copy.getContext("2d").drawImage(source, -area.left * scale, -area.top * scale);
+    copy.getContext("2d").drawImage(source, -area.left * scale, -area.top * scale, source.clientWidth * scale, source.clientHeight * scale);
     write(lastPageKey, { picture: copy.toDataURL("image/jpeg", 0.75), area: area, until: pictureRequest.until, at: Date.now(),
       route: routeOfTab(), hash: location.hash, window: windowSize() });
     copy.width = 0;
