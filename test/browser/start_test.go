@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
 
 	"phonghop/shared/domain/meeting"
@@ -368,4 +369,81 @@ func TestStartShowsASmallImageBeforeTheSharpOne(t *testing.T) {
 	if sharp := bounds(); sharp != small {
 		t.Errorf("the image moved from %s to %s", small, sharp)
 	}
+}
+
+func TestClientKeepsTheSignInAfterALostRequest(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript + `;{
+		const real = fetch;
+		window.fetch = (to, o) => String(to).endsWith("/v1/me") && !window.isLost ? (window.isLost = true, Promise.reject(new TypeError())) : real(to, o);
+	}`)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForHTML("main[data-person]", member.Name)
+	b.releaseProgram()
+	b.waitFor("the client is signed in", func() bool { return strings.Contains(eval[string](b, `document.title`), member.Name) })
+	if !eval[bool](b, `!!window.isLost`) {
+		t.Error("no request was lost")
+	}
+}
+
+func TestStartUsesTheLanguageAndThemeOfTheClient(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.addInitScript(holdProgramScript)
+	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: b.userAgent, AcceptLanguage: "en"})
+	callCDP(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}}})
+	expect := func(query, title, loading, background string) {
+		t.Helper()
+		b.navigate(h.proxyURL + "/" + query)
+		b.waitForHTML("h1", title)
+		got := eval[string](b, `["start", "boot"].map(id => getComputedStyle(document.getElementById(id)).backgroundColor).join()`)
+		if !strings.HasPrefix(got, background) || !strings.HasPrefix(b.text("#boot-text"), loading) {
+			t.Errorf("%q: backgrounds %s, status %q", query, got, b.text("#boot-text"))
+		}
+	}
+	const light, dark = "rgb(246, 245, 241),rgb(255, 255, 255)", "rgb(22, 25, 29),rgb(30, 34, 39)"
+	expect("", label("signin.choose_name"), label("browser.loading"), light)
+	expect("?look=en+0+100", "name", "Loading", dark)
+	eval[int](b, `localStorage.setItem("fyne-preferences.json", '{"language": "en", "theme-mode": 2}'), 0`)
+	callCDP(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{})
+	expect("", "name", "Loading", dark)
+	expect("?lang=vi", label("signin.choose_name"), label("browser.loading"), dark)
+}
+
+func TestStartDoesNotFollowAnotherMeetingThanTheLinkedOne(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript)
+	b.navigate(h.proxyURL + "/?open=another")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForHTML("h1", label("noscript.meetings"))
+	b.navigate(h.proxyURL + "/?check_in=" + h.meetingID)
+	b.waitForSheet(1)
+}
+
+func TestStartLocksWithoutANetwork(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	b, member := newTab(t, startBrowser(t, h), phone.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript + `;{
+		const get = Headers.prototype.get; // as at Level 2 outside a sitting
+		Headers.prototype.get = function (name) { return name === "X-Phonghop-Idle-Limit" ? "300" : get.call(this, name) };
+	}`)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForSheet(1)
+	h.proxy.setDisconnected(true)
+	b.waitForHTML("#offline", label("browser.offline"))
+	b.waitForSheet(1)
+	eval[int](b, `(now => { Date.now = () => now() + 300000 })(Date.now), 0`)
+	b.waitFor("only the notice is left", func() bool { return eval[string](b, inPages("main")+`.textContent`) == label("browser.offline") })
 }

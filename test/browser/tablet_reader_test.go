@@ -337,7 +337,7 @@ func (r *readerBench) measureMemoryAndIdle() {
 // reloadWithContinuousLayout stores the preference for stacked pages, and restarts the client on the first page.
 func (r *readerBench) reloadWithContinuousLayout() {
 	r.show(typedDocument, 1)
-	r.addInitScript(`localStorage.setItem("fyne-preferences.json", JSON.stringify({...JSON.parse(localStorage.getItem("fyne-preferences.json")), layout: 3}))`)
+	r.addInitScript(`localStorage.setItem("fyne-preferences.json", JSON.stringify({...JSON.parse(localStorage.getItem("fyne-preferences.json")), "page-layout": 3}))`)
 	eval[int](r.browserTab, `(history.replaceState(null, "", "/"), 0)`)
 	r.reload()
 	r.enterReader()

@@ -52,6 +52,10 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		return clean != nil && cachedParts(t, dir) >= 5
 	})
 
+	if _, ok := reader.Device.MayStorePicture(m.documentHash); !ok {
+		t.Error("no picture of an ordinary file may be stored")
+	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Recall: meeting.RecallAfterItem}}))
 	reader.waitFor("only watermarked pages", func() bool {
 		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
@@ -59,6 +63,9 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	})
 	if _, ok := s.CachedPageText(ref, 1); ok {
 		t.Error("the device still has the text")
+	}
+	if _, ok := reader.Device.MayStorePicture(m.documentHash); ok {
+		t.Error("a picture of the file may still be stored")
 	}
 
 	reader.Device.Close() // the device misses the recall

@@ -9,15 +9,18 @@ import (
 	"time"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/security"
 	"phonghop/shared/protocol"
 )
 
 // startTransport sends requests as the client's start page does, and remembers the last response.
 type startTransport struct {
 	http.RoundTripper
-	etag    string
-	cookies []*http.Cookie
+	etag, idleLimit string
+	cookies         []*http.Cookie
 }
 
 func (t *startTransport) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -27,15 +30,22 @@ func (t *startTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	resp, err := t.RoundTripper.RoundTrip(r)
 	if err == nil {
 		t.etag, t.cookies = resp.Header.Get("ETag"), append(t.cookies, resp.Cookies()...)
+		t.idleLimit = resp.Header.Get("X-Phonghop-Idle-Limit")
 	}
 	return resp, err
 }
 
-func signInOnStartPage(t *testing.T, r *servertest.Room, person, usage string) (*noScriptBrowser, *startTransport) {
+func newStartPage(t *testing.T, r *servertest.Room) (*noScriptBrowser, *startTransport) {
 	t.Helper()
 	b := newNoScriptBrowser(t, r)
 	start := &startTransport{RoundTripper: b.http.Transport}
 	b.http.Transport = start
+	return b, start
+}
+
+func signInOnStartPage(t *testing.T, r *servertest.Room, person, usage string) (*noScriptBrowser, *startTransport) {
+	t.Helper()
+	b, start := newStartPage(t, r)
 	form := url.Values{"person": {person}, "pin": {servertest.PIN}, "usage": {usage}, "device": {"tablet-7"}}
 	if status, page := b.send("/read/sign-in", form, b.baseURL); status != http.StatusOK || !strings.Contains(page, `data-person="`+person+`"`) {
 		t.Fatalf("sign in: %d %s", status, page)
@@ -60,7 +70,7 @@ func TestStartPageSignsInAsTheClientsDevice(t *testing.T) { // [H6]
 	}
 }
 
-func TestWhoeverRunsAVoteSeesWhichBrowsersAreLoading(t *testing.T) { // [Q7]
+func TestVoteStatusListsLoadingBrowsers(t *testing.T) { // [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
 	b, _ := signInOnStartPage(t, r, "voter-00", "personal")
@@ -102,5 +112,72 @@ func TestStartPageLeavesALostDeviceToTheClient(t *testing.T) { // [H6]
 	form := url.Values{"person": {servertest.Chair}, "pin": {servertest.PIN}, "device": {"tablet-7"}}
 	if status, _ := b.send("/read/sign-in", form, b.baseURL); status != http.StatusConflict {
 		t.Errorf("a new sign-in: %d", status)
+	}
+}
+
+func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
+	r := servertest.New(t)
+	prepareMeeting(t, r)
+	s := newStrictRoom(t, r, security.Level3)
+	b, start := newStartPage(t, r)
+	if _, page := b.open("/read"); strings.Contains(page, "Đỗ Khắc Tường") {
+		t.Error("an unapproved device sees the names")
+	}
+	form := url.Values{"name": {"Đỗ Khắc Tường"}, "pin": {servertest.PIN}, "new_pin": {ownPIN}, "again": {ownPIN}, "usage": {"personal"}, "device": {"tablet-7"}}
+	_, page := b.send("/read/sign-in", form, b.baseURL)
+	var list protocol.Security
+	s.admin.callJSON("GET", "/v1/security", nil, &list)
+	if d := list.Devices[0]; d.Approved || !strings.Contains(page, d.Code) {
+		t.Fatalf("the page lacks the code of %+v: %s", d, page)
+	}
+	s.admin.callJSON("PUT", "/v1/security/devices/"+list.Devices[0].ID, nil, nil)
+	if _, page := b.send("/read/sign-in", form, b.baseURL); !strings.Contains(page, `data-person="`+servertest.Chair) || start.idleLimit != "300" {
+		t.Fatalf("after the approval, with an idle limit of %q: %s", start.idleLimit, page)
+	}
+	client := newSignedInDevice(t, r, "")
+	client.token = start.cookies[0].Value
+	client.runCommand(testMeetingID, meeting.OpenSitting{})
+	if b.open("/read"); start.idleLimit != "0" {
+		t.Errorf("the idle limit during a sitting is %q", start.idleLimit)
+	}
+}
+
+func TestStartPageSendsTheSetupOfTOTPToTheClient(t *testing.T) { // [G32]
+	r := servertest.New(t)
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+		t.Fatal(err)
+	}
+	b, _ := newStartPage(t, r)
+	form := url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "new_pin": {adminPassword}, "again": {adminPassword}, "device": {"tablet-7"}}
+	if _, page := b.send("/read/sign-in", form, b.baseURL); strings.Count(page, "Đăng nhập cách khác") != 2 {
+		t.Errorf("the error does not name the link to the client: %s", page)
+	}
+}
+
+func TestListOfSeveralRunningMeetingsHasNoCheckIn(t *testing.T) { // [C20]
+	r := servertest.New(t)
+	h := newVoteFixture(t, r, 1)
+	b, _ := signInOnStartPage(t, r, servertest.Delegate, "personal")
+	if _, page := b.open("/read/" + testMeetingID); !strings.Contains(page, "/check-in") {
+		t.Fatalf("the agenda has no check-in: %s", page)
+	}
+	if _, page := b.open("/read"); !strings.Contains(page, "/check-in") {
+		t.Fatalf("the list of one running meeting has no check-in: %s", page)
+	}
+	h.secretary.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Họp giao ban"}})
+	for _, p := range []meeting.Participant{{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}, {Person: servertest.Delegate}, {Person: "voter-00"}} {
+		h.secretary.runCommand("other", meeting.SetParticipant{Participant: p})
+	}
+	h.secretary.runCommand("other", meeting.AddItem{ID: "first", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	h.secretary.runCommand("other", meeting.Publish{})
+	h.chair.runCommand("other", meeting.OpenSitting{})
+	if _, page := b.open("/read"); strings.Contains(page, "/check-in") || strings.Count(page, "data-now") != 2 {
+		t.Errorf("the list of two running meetings: %s", page)
+	}
+	h.openVote("v", poll.NamesShownLive)
+	voter := newNoScriptBrowser(t, r)
+	voter.signIn("voter-00")
+	if _, page := voter.open("/read"); !strings.Contains(page, "(Phiên họp thường kỳ)") {
+		t.Errorf("the notice of the vote does not name its meeting: %s", page)
 	}
 }

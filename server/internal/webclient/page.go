@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"html/template"
 	"net/http"
 	"regexp"
@@ -28,11 +29,9 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "mirror.js"}}"></script><script defer src="{{.Assets.Script "start.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
 </head><body {{with .Assets.Program}}data-program="{{.URL}}" data-hash="{{.Hash}}" data-bytes="{{.Bytes}}" data-wire="{{.CompressedBytes}}"{{end}}
  {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
- data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
+ data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
- data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
- data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
- data-offline="{{.T "browser.offline"}}" data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
+ data-texts="{{.ScriptTexts}}">
 <div id="live-strokes"></div><div id="start" hidden></div>
 <main id="boot"><img src="{{.Assets.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
 <progress id="boot-progress" max="1" value="0" aria-label="{{.T "browser.loading"}}"></progress><p id="boot-text" role="status">{{.T "browser.loading"}}</p>
@@ -47,11 +46,32 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 type pageData struct {
 	Room   string
 	Assets assetLinks
-	texts  map[string]string
+	texts  []map[string]string // by language, the browser's first
 }
 
-// T returns the translated text for key.
-func (d pageData) T(key string) string { return d.texts[key] }
+// T returns the text for key in the browser's language.
+func (d pageData) T(key string) string { return d.texts[0][key] }
+
+// scriptTextKeys maps the names under which the scripts use texts to their translation keys.
+var scriptTextKeys = map[string]string{
+	"lang": "language.code", "loading": "browser.loading", "starting": "browser.starting", "network": "browser.network",
+	"broken": "browser.broken", "noWasm": "browser.no_wasm", "noWebgl": "browser.no_webgl", "again": "browser.again", "help": "browser.help",
+	"offline": "browser.offline", "captive": "browser.captive", "retrying": "browser.retrying", "plain": "noscript.title",
+}
+
+// ScriptTexts returns the scripts' texts as JSON, by language code. Only the browser knows the language that the user has chosen.
+func (d pageData) ScriptTexts() (string, error) {
+	all := map[string]map[string]string{}
+	for _, texts := range d.texts {
+		named := map[string]string{}
+		for name, key := range scriptTextKeys {
+			named[name] = texts[key]
+		}
+		all[named["lang"]] = named
+	}
+	encoded, err := json.Marshal(all)
+	return string(encoded), err
+}
 
 // assetLinks gives the template the URLs and sizes of the client's files.
 type assetLinks struct{ client *Client }
@@ -95,9 +115,9 @@ func contentSecurityPolicy(host, styleSource string) string {
 		"connect-src 'self'" + socket + " " + protocol.SignServiceOrigin + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
-// Page serves the start page with the given translated texts. Browsers must revalidate the cached page on each visit,
+// Page serves the start page. texts has the translations of each language, the browser's first. Browsers must revalidate the cached page on each visit,
 // so they load the new client after a server upgrade. styleSource allows the inline CSS of the HTML pages that start.js shows.
-func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string, styleSource string) {
+func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts []map[string]string, styleSource string) {
 	var out bytes.Buffer
 	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {
 		http.Error(w, "cannot render the page", http.StatusInternalServerError)

@@ -65,7 +65,7 @@ func get(c *Client, address string, header map[string]string) *httptest.Response
 			w.WriteHeader(http.StatusNotFound)
 		}
 	} else {
-		c.Page(w, r, `Phòng "1" <b>`, map[string]string{"language.code": "vi", "browser.loading": "Đang tải"}, "'sha256-x'")
+		c.Page(w, r, `Phòng "1" <b>`, []map[string]string{{"language.code": "vi", "browser.loading": "Đang tải"}}, "'sha256-x'")
 	}
 	return w
 }

@@ -41,7 +41,7 @@ func (c *Client) buildServiceWorker() error {
 		return err
 	}
 	var rendered bytes.Buffer // the page template is part of the version
-	if err := indexTemplate.Execute(&rendered, pageData{Assets: assetLinks{c}}); err != nil {
+	if err := indexTemplate.Execute(&rendered, pageData{Assets: assetLinks{c}, texts: []map[string]string{nil}}); err != nil {
 		return err
 	}
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))

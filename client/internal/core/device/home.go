@@ -49,23 +49,27 @@ func (d *Device) enterHomeRoomOrStartSignIn() {
 }
 
 // resumeCookieLogin enters the room that served the web page if the browser's cookie is valid, and reports whether it
-// entered. If the user signed out while offline, it first sends that sign-out to the server.
-func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
+// entered. If the user signed out while offline, it first sends that sign-out to the server. It returns an error if the server
+// could not say whether the cookie is valid.
+func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget, server *session.Server, info protocol.RoomInfo) (resumed bool, err error) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	page := d.pageSignIn
 	d.mu.Unlock()
 	if room.SignOutPending && page.Person == "" {
 		if err := server.Send(ctx, protocol.SignOut.At().Call, nil); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
-			return false // the next sign-in will replace the old one
+			return false, nil // the next sign-in will replace the old one
 		}
 		room.SignOutPending = false
 		d.clearSignIn(room)
-		return false
+		return false, nil
 	}
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
+	if code := session.CodeOf(err); code == session.CodeNetwork || code == protocol.CodeUnavailable {
+		return false, err
+	}
 	if err != nil || room.SignOutPending && me.ID != page.Person {
-		return false
+		return false, nil
 	}
 	if me.ID != room.LastUser.ID {
 		room = knownRoom{SharedDevice: d.opt.SharedDevice}
@@ -80,7 +84,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 		room.cacheKey = d.fetchCacheKey(ctx, server)
 	}
 	d.startLogin(room, server)
-	return true
+	return true, nil
 }
 
 func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
@@ -93,12 +97,12 @@ func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
 	d.signIn.idleLock, d.pinResets = lock, page.PINResets
 }
 
-// MayStorePicture reports whether a picture of the screen may be kept outside the cache, which encrypts nothing on a personal
+// MayStorePicture reports whether a picture of a file's page may be kept outside the cache, which encrypts nothing on a personal
 // device. until is the earliest time at which the idle lock can hide the screen, or zero if it never does.
-func (d *Device) MayStorePicture() (until time.Time, ok bool) {
+func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.login == nil || d.login.room.SharedDevice || d.login.idle.Locked {
+	if d.login == nil || d.login.Session == nil || d.login.room.SharedDevice || d.login.idle.Locked || d.login.Session.IsConfidential(hash) {
 		return until, false
 	}
 	if limit := d.view.Roster.Profile.Policy().ShortIdleLock; limit > 0 {

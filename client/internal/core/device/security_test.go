@@ -195,3 +195,16 @@ func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 		t.Error("a tablet must lock 5 minutes after the sitting")
 	}
 }
+
+func TestPictureExpiresWithTheIdleLock(t *testing.T) { // [G35]
+	d := signInAtLevel2(t, servertest.New(t), "")
+	d.locksAfter(1, true, true)
+	until, ok := d.MayStorePicture("file")
+	if left := until.Sub(d.opt.Now()); !ok || left > 5*time.Minute || left <= 0 {
+		t.Errorf("a picture is allowed: %t, for %v; want at most 5 minutes", ok, left)
+	}
+	d.locksAfter(5, false, true)
+	if _, ok := d.MayStorePicture("file"); ok {
+		t.Error("a locked device may store a picture")
+	}
+}

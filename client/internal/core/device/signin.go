@@ -106,7 +106,8 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 		err = &session.Error{Code: session.CodeKeyChanged, Detail: "another room"}
 	}
 	if err == nil && d.opt.HomeURL != "" {
-		if d.resumeCookieLogin(ctx, t, server, info) {
+		var resumed bool
+		if resumed, err = d.resumeCookieLogin(ctx, t, server, info); resumed {
 			return
 		}
 	}

@@ -26,6 +26,9 @@ func (s *Session) rulesOf(hash string) fileRules {
 	return fileRules{}
 }
 
+// IsConfidential reports whether any known document with this file is confidential. It does not block.
+func (s *Session) IsConfidential(hash string) bool { return s.rulesOf(hash).isConfidential }
+
 // cacheKey returns the name under which a file's parts are cached. Watermarked parts have their own name, so the clean
 // ones are deleted when a document becomes confidential.
 func (r fileRules) cacheKey(hash string) string {

@@ -92,7 +92,7 @@ const (
 	prefetchRetryDelay = 3 * time.Second
 	// progressInterval is how often a running download shows its progress, which makes the client redraw its window.
 	progressInterval = 3 * time.Second
-	// prefetchBatchSize is the number of parts that one walk through the plan selects.
+	// prefetchBatchSize is the number of parts that one iteration over the plan selects.
 	prefetchBatchSize = 256
 )
 
@@ -247,7 +247,7 @@ func (s *Session) nextPrefetchBatch() (batch []prefetchItem) {
 	}
 	for w := range s.prefetchPlan() {
 		if s.documentDownloads.prefetchAttemptedParts[w.key()] {
-			s.documentDownloads.markPrefetchAttempted(w) // so that the next walk starts after it
+			s.documentDownloads.markPrefetchAttempted(w) // so that the next iteration starts after it
 		} else if batch = append(batch, w); len(batch) == prefetchBatchSize {
 			break
 		}

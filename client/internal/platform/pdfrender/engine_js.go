@@ -19,7 +19,7 @@ const timeoutSeconds = 10
 
 // How long a call waits for fonts. The download continues afterwards.
 const (
-	renderFontWait   = time.Second // the server's image is then the faster way to the page
+	renderFontWait   = time.Second // after this, the server's image arrives sooner
 	checkFontWait    = 10 * time.Second
 	fontPollInterval = 100 * time.Millisecond
 )

@@ -54,7 +54,7 @@ func (a *App) SaveScreen() {
 	}
 	a.saveRoute()
 	view, hash := a.storablePage()
-	if until, ok := a.device.MayStorePicture(); ok && hash != "" && !view.IsLoading() {
+	if until, ok := a.device.MayStorePicture(hash); ok && hash != "" && !view.IsLoading() {
 		a.picturedHash = hash
 		view.Repaint()
 		a.Shell.Options.Tab.StorePicture(fyne.CurrentApp().Driver().AbsolutePositionForObject(view), view.Size(), until)
@@ -79,7 +79,8 @@ func (a *App) deleteOutdatedPicture() {
 	if a.picturedHash == "" {
 		return
 	}
-	if _, hash := a.storablePage(); hash != a.picturedHash {
+	_, isAllowed := a.device.MayStorePicture(a.picturedHash)
+	if _, hash := a.storablePage(); hash != a.picturedHash || !isAllowed {
 		a.picturedHash = ""
 		a.Shell.Options.Tab.DeletePicture()
 	}

@@ -68,7 +68,7 @@ type Services struct {
 type DeviceService interface {
 	OpenMeeting(meetingID string)
 	CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool)
-	MayStorePicture() (until time.Time, ok bool)
+	MayStorePicture(hash string) (until time.Time, ok bool)
 }
 
 // AgendaService is the part of agenda.Service that navigation uses.

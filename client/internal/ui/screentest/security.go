@@ -28,4 +28,4 @@ func (f *Fake) IdleLock() device.LockView {
 func (f *Fake) Unlock(pin string) { f.record("unlock %s", pin) }
 
 // MayStorePicture answers as a personal device without an idle lock.
-func (f *Fake) MayStorePicture() (time.Time, bool) { return time.Time{}, true }
+func (f *Fake) MayStorePicture(string) (time.Time, bool) { return time.Time{}, true }

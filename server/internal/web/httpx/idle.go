@@ -66,12 +66,24 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 	return caller, nil
 }
 
-func (a *Authenticator) isIdleOnPages(policy security.Policy, p roster.Person, s account.Session) bool {
-	limit := policy.IdleLock
-	if p.Admin || !isPageSession(s) { // the app may be on a tablet
-		limit = policy.ShortIdleLock
+// PageIdleLimit returns the time without input after which the pages ask the caller to sign in again, or 0 if they do not.
+func (a *Authenticator) PageIdleLimit(c Caller) time.Duration {
+	return a.idleLimit(a.Registry.Roster().State().Profile.Policy(), c.Person, c.Session)
+}
+
+func (a *Authenticator) idleLimit(policy security.Policy, p roster.Person, s account.Session) time.Duration {
+	switch {
+	case policy.IdleLock == 0 || p.Kind == roster.KindProjector || a.isInSitting(p):
+		return 0
+	case p.Admin || !isPageSession(s): // the app may be on a tablet
+		return policy.ShortIdleLock
 	}
-	return limit > 0 && p.Kind != roster.KindProjector && a.Registry.Now().Sub(a.pageUse.last(s)) >= limit && !a.isInSitting(p)
+	return policy.IdleLock
+}
+
+func (a *Authenticator) isIdleOnPages(policy security.Policy, p roster.Person, s account.Session) bool {
+	limit := a.idleLimit(policy, p, s)
+	return limit > 0 && a.Registry.Now().Sub(a.pageUse.last(s)) >= limit
 }
 
 func (a *Authenticator) isInSitting(p roster.Person) bool {

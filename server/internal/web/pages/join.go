@@ -9,9 +9,9 @@ import (
 
 // WebClient serves the browser client: its start page and static files.
 type WebClient interface {
-	// Page serves the start page, with the room's name and the texts in the user's language. The page must allow the
+	// Page serves the start page, with the room's name and the texts of each language, the browser's first. The page must allow the
 	// inline CSS that styleSource describes, a source expression of a Content-Security-Policy.
-	Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string, styleSource string)
+	Page(w http.ResponseWriter, r *http.Request, room string, texts []map[string]string, styleSource string)
 	// File serves a static file. It returns false, without writing, if there is no such file.
 	File(w http.ResponseWriter, r *http.Request) bool
 }
@@ -24,7 +24,8 @@ func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/join", http.StatusFound)
 		return
 	}
-	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, h.Translator.TextsFor(r.Header.Get("Accept-Language")), styleSource)
+	texts := []map[string]string{h.Translator.TextsFor(r.Header.Get("Accept-Language")), h.Translator.TextsFor("vi"), h.Translator.TextsFor("en")}
+	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, texts, styleSource)
 }
 
 func (h *Handler) serveClientFile(w http.ResponseWriter, r *http.Request) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,10 +27,13 @@ import (
 // "poll" if the user did not cause the request.
 const startHeader = "X-Phonghop-Start"
 
+// idleLimitHeader gives the start page the idle lock's time in seconds, or 0, so that it also locks without a network.
+const idleLimitHeader = "X-Phonghop-Idle-Limit"
+
 func isStart(r *http.Request) bool { return r.Header.Get(startHeader) != "" }
 
 // refuseIfWipeIsDue responds with 409 to a start request of a device that must wipe its data, and reports whether it did. A
-// new sign-in would replace the cookie, and the client would never get the order.
+// new sign-in would replace the cookie, and the client would never receive the wipe instruction.
 func (h *Handler) refuseIfWipeIsDue(w http.ResponseWriter, r *http.Request) bool {
 	if !isStart(r) {
 		return false
@@ -57,6 +61,7 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 		case err == nil:
 			if isStart(r) {
 				h.Registry.RecordLoading(caller.Person.ID)
+				w.Header().Set(idleLimitHeader, strconv.Itoa(int(h.Auth.PageIdleLimit(caller).Seconds())))
 			}
 			err = handle(w, r, caller)
 		}
@@ -110,13 +115,26 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 			row.StartTime = datefmt.TimeAndDate(m.Starts.In(workday.VietnamTimeZone))
 		}
 		data.Meetings = append(data.Meetings, row)
-		if row.Running && data.CheckIn.Vote == "" {
-			state, _ := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, m.ID) // without it there is no prompt
-			data.CheckIn = h.checkInPromptFor(m.ID, state, caller.Person.ID)
-		}
 	}
+	data.CheckIn = h.promptForList(r, caller, slices.DeleteFunc(slices.Clone(data.Meetings), func(m meetingRow) bool { return !m.Running }))
 	h.renderPage(w, r, http.StatusOK, meetingsPage, data)
 	return nil
+}
+
+// promptForList returns the prompt of the only running meeting. With several, it has no check-in button, because the user
+// attends only one of them, and it names the meeting of an open vote.
+func (h *Handler) promptForList(r *http.Request, caller httpx.Caller, running []meetingRow) checkInPrompt {
+	for _, m := range running {
+		state, _ := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, m.ID) // without it there is no prompt
+		prompt := h.checkInPromptFor(m.ID, state, caller.Person.ID)
+		if len(running) == 1 {
+			return prompt
+		}
+		if prompt.Vote != "" {
+			return checkInPrompt{Vote: prompt.Vote + " (" + m.Title + ")", BlocksVote: prompt.BlocksVote}
+		}
+	}
+	return checkInPrompt{}
 }
 
 type agendaPageData struct {

@@ -24,8 +24,7 @@ var signInPage = newPageTemplate("sign-in", `<body><main{{if .AsksPIN}} class="n
 {{if .ReturnPath}}<p>{{.T "certificate.who"}}</p>{{else if not .IsStart}}<p>{{.T "noscript.what"}}</p>{{end}}
 {{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}
 {{if .AsksPIN}}`+pinForm+`{{else}}`+signInError+nameList+`{{end}}
-{{if not .IsStart}}<p class="help"><a href="/">{{.T "noscript.full"}}</a></p>
-{{else}}<p class="help"><a href="/">{{.T "browser.other_sign_in"}}</a></p>{{end}}</main></body>`)
+<p class="help"><a href="/">{{.ClientLinkText}}</a></p></main></body>`)
 
 const signInError = `{{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}`
 
@@ -67,6 +66,14 @@ type signInPageData struct {
 // Initials returns the letters on a person's card.
 func (signInPageData) Initials(name string) string { return text.NameInitials(name) }
 
+// ClientLinkText returns the text of the link to the client's own sign-in.
+func (d signInPageData) ClientLinkText() string {
+	if d.IsStart {
+		return d.T("browser.other_sign_in")
+	}
+	return d.T("noscript.full")
+}
+
 // maxNamesListed limits the sign-in list. Other people must search.
 const maxNamesListed = 80
 
@@ -90,6 +97,8 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 		data.AsksCode = true
 	case protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired:
 		data.AsksNewPIN = true
+	case protocol.CodeOfficeAccountRequired, protocol.CodeTOTPSetup:
+		data.ErrorText = strings.ReplaceAll(data.T("noscript.needs_client"), "{0}", data.ClientLinkText())
 	case protocol.CodeDevicePending:
 		data.ErrorText += " " + data.T("signin.device_code") + ": " + refusal.What
 	}

@@ -125,7 +125,7 @@
     });
   }
 
-  // Where the certificate warning was passed by hand, Chromium allows neither its HTTP cache nor a service worker, so the
+  // If the user has accepted a certificate warning, Chromium allows neither its HTTP cache nor a service worker, so the
   // program is kept in IndexedDB. downloadedProgram is the promise of a Blob, held until it is known to be needed.
   var downloadedProgram = null;
 
@@ -216,7 +216,7 @@
     return load(imports).catch(function (err) {
       // An interrupted download is a TypeError, or a CompileError in some browsers.
       var network = err instanceof TypeError || err instanceof WebAssembly.CompileError;
-      if (!network || attempt >= maxRetries && !start.isCovered()) throw err; // the HTML pages keep working meanwhile
+      if (!network || attempt >= maxRetries && !(err instanceof TypeError && start.isCovered())) throw err; // the HTML pages keep working meanwhile
       showStatus(config.retrying);
       return waitOrOnline(1000 << Math.min(attempt, 3)).then(function () { return loadWithRetry(imports, attempt + 1); });
     });
@@ -326,8 +326,8 @@
     } catch (e) { /* the program detects missing WebGL itself */ }
   }
 
-  // loadProgram resolves to the instantiated program. The last page's picture comes first. So do the HTML pages on a first visit,
-  // which have the link to themselves for a moment. Otherwise they appear only if the program is late, because the browser has deleted its copy.
+  // loadProgram resolves to the instantiated program. It first waits briefly for the last page's picture or, on a first visit, for
+  // the HTML pages. On other visits those appear only if the program is late, because the browser has deleted its copy.
   function loadProgram(imports) {
     var isFirstVisit = lastProgramURL() !== config.program, lastPage = start.showLastPage();
     var late = setTimeout(start.showPages, lastPage ? 8000 : 3000, true);

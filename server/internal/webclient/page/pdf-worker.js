@@ -104,7 +104,7 @@ class Font {
   }
 }
 
-// The files are kept in Cache Storage. Where the certificate warning was passed by hand, there is no HTTP cache and no
+// The files are kept in Cache Storage. If the user has accepted a certificate warning, there is no HTTP cache and no
 // service worker. See also updatePDFFiles in worker.js.
 const cacheName = "phonghop-pdf";
 const withoutHash = (url) => url.replace(/-[0-9a-f]{16}\./, ".");

@@ -15,10 +15,12 @@
   var sheet = null, sharpSheet = null; // the image of the document page, and the one that will replace it
   var request = null, pollTimer = 0; // request is the AbortController of the running request
   var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false, skipsSignIn = false;
+  var lastInputAt = Date.now(), idleLimitMillis = 0; // 0 means no idle lock
   var pin = ""; // for the client's idle lock; never stored
   var onReady = null, isHandedOver = false, givesPlace = false;
   var onUncovered = null, isUncovered = false;
   var lastPage = null, pictureRequest = null;
+  var colorScheme; // "light", "dark", or "" to follow the system
 
   function read(key) {
     try { return JSON.parse(localStorage.getItem(key)); } catch (e) { return null; }
@@ -38,6 +40,28 @@
   var device = read(deviceKey), signIn = null;
   if (!device) write(deviceKey, device = { id: randomID(), key: randomID() });
 
+  // applyPreferences uses the language and the theme with which the client will start; see preferences in client/settings.go.
+  function applyPreferences() {
+    var saved = read("fyne-preferences.json") || {}, look = (query.get("look") || "").split(" "), texts = JSON.parse(config.texts);
+    var language = [query.get("lang"), saved.language, look[0], "vi"].find(function (code) { return code === "vi" || code === "en"; });
+    Object.assign(config, texts[language]);
+    document.documentElement.lang = language;
+    document.getElementById("boot-text").textContent = config.loading;
+    var mode = "theme-mode" in saved ? saved["theme-mode"] : look[1] || 1; // a theme.Mode
+    colorScheme = ["", "light", "dark"][mode] || "";
+    host.style.colorScheme = colorScheme;
+    Array.from(document.styleSheets).forEach(applyColorScheme);
+  }
+
+  function applyColorScheme(styleSheet) {
+    if (!colorScheme || !styleSheet) return;
+    Array.from(styleSheet.cssRules).forEach(function (rule) {
+      if (rule.media && /prefers-color-scheme/.test(rule.media.mediaText)) rule.media.mediaText = colorScheme === "dark" ? "screen" : "not all";
+    });
+  }
+
+  applyPreferences();
+
   // showPages shows the HTML pages, and resolves when the first one has arrived or failed. With onlySignedIn, it shows no sign-in.
   function showPages(onlySignedIn) {
     if (root || isClosed || isHandedOver || query.has("projector") || query.has("desk") || !host.attachShadow || !window.AbortController) return Promise.resolve();
@@ -46,10 +70,15 @@
     root.addEventListener("click", onClick);
     root.addEventListener("submit", onSubmit);
     root.addEventListener("input", function (e) { if (e.target.type === "search") open(formURL(e.target.form)); });
-    ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, function () { isTouched = true; }, { passive: true }); });
-    // The cookie outlives a lock, and a sign-out without a network.
+    ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, onInput, { passive: true }); });
+    // The cookie stays valid after a lock, and after a sign-out without a network.
     shown.url = (read(signedOutKey) ? "/read/sign-in" : "/read") + (query.has("person") ? "?person=" + encodeURIComponent(query.get("person")) : "");
     return load(shown.url, "poll");
+  }
+
+  function onInput() {
+    isTouched = true;
+    lastInputAt = Date.now();
   }
 
   function formURL(form) {
@@ -89,7 +118,7 @@
 
   // load requests a page, in place of any running request, and shows it. With fields, it submits a form.
   function load(url, cause, fields) {
-    var headers = { "X-Phonghop-Start": cause, "X-Phonghop-Device-Key": device.key };
+    var headers = { "X-Phonghop-Start": cause, "X-Phonghop-Device-Key": device.key, "Accept-Language": config.lang };
     if (cause === "poll" && shown.etag) headers["If-None-Match"] = shown.etag;
     if (request) request.abort();
     clearTimeout(pollTimer);
@@ -97,6 +126,7 @@
     isRequestByUser = cause === "open";
     return fetch(url, { method: fields ? "POST" : "GET", body: fields, headers: headers, cache: "no-store", signal: mine.signal }).then(function (response) {
       if (response.status === 409 && response.headers.get("Content-Length") === "0") return close(); // the client must wipe this device
+      if (response.status < 500) idleLimitMillis = 1000 * response.headers.get("X-Phonghop-Idle-Limit");
       return response.text().then(function (html) { if (request === mine && response.status !== 304) return receive(url, response, html, fields); });
     }).catch(function () {
       if (request === mine) showOffline();
@@ -122,7 +152,8 @@
       write(signInKey, signIn = { person: main.dataset.person, at: new Date().toISOString(), pin_resets: JSON.parse(main.dataset.pinResets) });
       write(signedOutKey, null);
     }
-    var previous = shown, running = main.querySelectorAll("[data-now]");
+    var previous = shown, linked = query.get("open") || query.get("check_in"); // a meeting that the tab's address names
+    var running = Array.from(main.querySelectorAll("[data-now]")).filter(function (a) { return !linked || a.getAttribute("href") === "/read/" + linked; });
     shown = { url: address.pathname + address.search, etag: response.headers.get("ETag"), data: Object.assign({}, main.dataset) };
     if (!isSignInPage && !shown.data.person) { // an error, which the next poll replaces
       shown = { url: previous.url === url ? "/read" : previous.url, etag: "", data: previous.data };
@@ -132,7 +163,7 @@
       isFollowed = true;
       return load(shown.url, "open");
     }
-    if (!root.firstChild) root.appendChild(style);
+    if (!root.firstChild) applyColorScheme(root.appendChild(style).sheet);
     show(main, url === previous.url);
   }
 
@@ -207,6 +238,11 @@
     if (confidential) { // it may be recalled meanwhile
       confidential.remove();
       requestImage(null);
+    }
+    if (main && idleLimitMillis && Date.now() - lastInputAt >= idleLimitMillis) {
+      main.textContent = "";
+      requestImage(null);
+      idleLimitMillis = 0;
     }
     if (!main || root.getElementById("offline")) return;
     var notice = Object.assign(document.createElement("p"), { id: "offline", className: "wrong", textContent: config.offline });
@@ -299,6 +335,7 @@
     ["left", "top", "width", "height"].forEach(function (name) { lastPage.style[name] = stored.area[name] + "px"; });
     host.hidden = false;
     document.body.appendChild(lastPage);
+    if (stored.until) setTimeout(removeLastPage, stored.until - now);
     return lastPage.decode().then(nextFrame, removeLastPage).then(nextFrame);
   }
 

@@ -2,7 +2,7 @@
 // UpdateAfter asks for one update of the screen.
 //
 // Both requests last until the next update, which begins with Reset. A screen therefore repeats them whenever it loads its
-// model, and has nothing to stop when it goes. Use the package only on the main goroutine.
+// model, and has nothing to stop when it is closed. Use the package only on the main goroutine.
 package clock
 
 import (

@@ -17,7 +17,7 @@ func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
 			if e.Phase == pointer.Down {
 				v.input.startTime = v.input.startTime.Add(v.input.now() - e.Time)
 			}
-			if e.Phase == pointer.Down || v.Size() != size { // finding the position walks through the whole window
+			if e.Phase == pointer.Down || v.Size() != size { // finding the position traverses all widgets
 				origin, size = fyne.CurrentApp().Driver().AbsolutePositionForObject(v), v.Size()
 			}
 			e.X, e.Y = e.X-origin.X, e.Y-origin.Y

@@ -370,7 +370,7 @@ func (v *PageView) scheduleRender(immediate bool) {
 	v.requestRenderAfter(renderPause(v.isPinching))
 }
 
-// renderPause is how long the page must rest before it is rendered again. Until then the GPU scales what is drawn. A pinch
+// renderPause is how long the view must be unchanged before it is rendered again. Until then the GPU scales what is drawn. A pinch
 // waits longer, because a slow device needs more than the usual pause for one of its frames.
 func renderPause(isPinching bool) time.Duration {
 	if isPinching {
