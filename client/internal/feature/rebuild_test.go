@@ -65,7 +65,7 @@ func TestRebuildsPerEvent(t *testing.T) {
 			{"a page turn", func() { o.MustExecute("tuong", showPage(2)) }, "contents 1"},
 			{"a minute", func() { o.wait(time.Minute) }, "meeting list 1, vote row 1"},
 			{"a check-in", func() { o.MustExecute(agendatest.Member(0), meeting.RecordPresence{As: attendance.Present}) },
-				"contents 1, contents without pages 1, people tab 1, presenter candidates 1, quorum 1, recusals 1, roll call 1, seats 1, vote row 1"},
+				"contents 1, contents without ballots 1, equal contents 2, people tab 1, presenter candidates 1, quorum 1, recusals 1, roll call 1, seats 1, vote row 1"},
 		} {
 			if got := o.rebuilds(c.event); got != c.want {
 				t.Errorf("%s rebuilds for %s:\n got %q\nwant %q", c.name, user, got, c.want)
@@ -212,8 +212,11 @@ func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
 		o.publish()
 		full := agenda.NewMeetingContext(o.view, "m", o.Now)
 		reduced, i, who := full.ForDecisions(), firstItem, agendatest.Member(2)
-		reduced.Now = full.Now
 		v, _ := o.State.Contents[i].FindVote("v")
+		if v.State != meeting.AcceptingBallots {
+			reduced = full.WithoutBallots()
+		}
+		reduced.Now = full.Now
 		for _, c := range []meeting.Command{
 			meeting.GivePresenter{Item: i, To: who}, meeting.PrepareVote{Item: i, Vote: "v", Plan: v.Plan}, meeting.RemoveVote{Item: i, Vote: "v"},
 			meeting.PoseVote{Item: i, Vote: "v"}, meeting.OpenVote{Item: i, Vote: "v"}, meeting.RemindVoters{Item: i, Vote: "v"},
@@ -225,4 +228,15 @@ func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestBallotRebuildsOnlyItsOwnVote(t *testing.T) {
+	o := newOffice(t, agendatest.NewSitting(t, smallOffice), "tuong")
+	o.MustExecute("tuong", meeting.OpenVote{Item: firstItem, Vote: "v"})
+	got := o.rebuilds(func() {
+		o.MustExecute(agendatest.Member(1), meeting.CastVote{Item: firstItem, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
+	})
+	if !strings.HasSuffix(got, "vote row 1") || strings.Contains(got, "recusals") {
+		t.Errorf("a ballot rebuilds %s", got)
+	}
 }

@@ -125,6 +125,20 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	return reg.List(person, meeting.ForMeeting)
 }
 
+// IsInSitting reports whether the person takes part in a meeting that is open or paused.
+func (reg *Registry) IsInSitting(person string) bool {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaryByMeeting {
+		if s.body.isMeeting() && (s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused)) {
+			if _, ok := s.body.RolesByPerson[person]; ok {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // List is like Meetings, but lists the entries that have one of the given purposes.
 func (reg *Registry) List(person string, purposes ...meeting.Purpose) []protocol.MeetingSummary {
 	isProjector := slices.Contains(reg.rosterActor.Projectors(), roster.PersonID(person))
@@ -172,7 +186,7 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		if s.body.Purpose != string(purpose) {
+		if s.body.Purpose != string(purpose) || s.body.Discarded != "" || isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod {
 			continue
 		}
 		secretaries := []string{}
@@ -181,7 +195,7 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 				secretaries = append(secretaries, who)
 			}
 		}
-		if isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod || s.body.Discarded != "" || slices.Contains(secretaries, person) {
+		if slices.Contains(secretaries, person) {
 			continue
 		}
 		slices.Sort(secretaries)

@@ -40,7 +40,7 @@ type MeetingContext struct {
 	Me    meeting.PersonID
 	Now   time.Time // server time
 
-	lacksPages bool // see ForDecisions
+	lacksPages, lacksBallots bool // see ForDecisions and WithoutBallots
 }
 
 // NewMeetingContext returns the context of a meeting in v. deviceTime is the device's local time.

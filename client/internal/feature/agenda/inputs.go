@@ -2,10 +2,12 @@ package agenda
 
 import (
 	"maps"
+	"slices"
 
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 )
 
@@ -22,8 +24,17 @@ func (c MeetingContext) ForPeople() MeetingContext {
 func (c MeetingContext) ForDecisions() MeetingContext {
 	out := c.ForPeople()
 	out.State.Attendance, out.State.Contents, out.lacksPages = c.State.Attendance, c.State.Contents, true
-	if !c.lacksPages {
+	if out.lacksBallots = c.lacksBallots; !c.lacksPages {
 		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID, contentsWithoutPages.Get(c.View.Memo, c.ID, c.State.Contents))
+	}
+	return out
+}
+
+// WithoutBallots is like ForDecisions, but also omits the ballots of open votes, so that it stays equal while they arrive.
+func (c MeetingContext) WithoutBallots() MeetingContext {
+	out := c.ForDecisions()
+	if out.lacksBallots = true; !c.lacksBallots {
+		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID+" without ballots", contentsWithoutBallots.Get(c.View.Memo, c.ID, out.State.Contents))
 	}
 	return out
 }
@@ -39,8 +50,22 @@ var contentsWithoutPages = memo.New("contents", func(all contents) contents {
 	return all
 })
 
-// firstEqualContents returns the same map after a page turn, so that only one comparison looks into it.
-var firstEqualContents = memo.New("contents without pages", func(all contents) contents { return all })
+var contentsWithoutBallots = memo.New("contents without ballots", func(all contents) contents {
+	all = maps.Clone(all)
+	for id, c := range all {
+		for i, v := range c.Votes {
+			if v.State == meeting.AcceptingBallots {
+				v.Voted, v.Choices = meeting.PersonSet{}, meeting.PersonMap[poll.Ballot]{}
+				c.Votes = slices.Clone(c.Votes)
+				c.Votes[i], all[id] = v, c
+			}
+		}
+	}
+	return all
+})
+
+// firstEqualContents returns the same map after a page turn or a ballot, so that only one comparison looks into it.
+var firstEqualContents = memo.New("equal contents", func(all contents) contents { return all })
 
 // Participants is a memoised ParticipantsByPrecedence. The caller must not modify the result.
 func (c MeetingContext) Participants() []meeting.Participant {

@@ -44,7 +44,9 @@ func offersRecusal(c agenda.MeetingContext, id meeting.ItemID) bool {
 // Recusals lists the items that are to be decided or have a vote, in agenda order.
 func (svc *Service) Recusals(meetingID string) []RecusalItem {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	return recusals.Get(c.View.Memo, meetingID, c.ForDecisions())
+	in := c.WithoutBallots()
+	in.State.Attendance = nil
+	return recusals.Get(c.View.Memo, meetingID, in)
 }
 
 var recusals = memo.New("recusals", recusalItems)

@@ -101,16 +101,15 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 // assigneeCandidates returns the people who may be suggested as assignees. Normally this is the whole roster. For a
 // task from a restricted agenda item, it is only the people who may see that item; the user must pick anyone else by
 // hand.
-func assigneeCandidates(v session.View, source task.Source) []roster.Person {
-	item := v.Meetings[source.Meeting].Items[source.Item]
-	return slices.DeleteFunc(v.Roster.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
+func assigneeCandidates(room roster.State, item meeting.AgendaItem) []roster.Person {
+	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
 }
 
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence that the user is typing. The source
 // argument says where the task comes from. Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v, today := svc.device.SessionView(), svc.today()
-	if all := task.ProposeFromConclusion(sentence, assigneeCandidates(v, source), today); len(all) > 0 {
+	if all := task.ProposeFromConclusion(sentence, assigneeCandidates(v.Roster, v.Meetings[source.Meeting].Items[source.Item]), today); len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
 	return "", nil, task.ParseDueDate(sentence, today)

@@ -11,8 +11,10 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -235,26 +237,41 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
+	in := proposalInput{conclusion.Text, svc.today(), v.Roster.People, m.Items[item]}
+	proposed := proposals.Get(v.Memo, meetingID+"/"+string(item), in)
+	if len(proposed) == 0 {
+		return nil
+	}
 	assigner := presidingChair(m)
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
-	assigned := slices.Clone(v.Tasks.All())
+	assigned := v.Tasks.All()
 	others, _ := svc.MeetingTasks(meetingID)
 	for _, r := range others {
 		assigned = append(assigned, r.Task)
 	}
 	var out []TaskDraft
-	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
+	for _, p := range proposed {
 		given := slices.ContainsFunc(assigned, func(x task.Task) bool {
 			return x.Source.Meeting == meetingID && x.Source.Item == item && strings.TrimSuffix(x.Description, ".") == strings.TrimSuffix(p.Description, ".")
 		})
 		if !given {
-			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+			out = append(out, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: slices.Clone(p.Helpers), Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
 		}
 	}
 	return out
 }
+
+type proposalInput struct {
+	Text, Today string
+	People      map[roster.PersonID]roster.Person
+	Item        meeting.AgendaItem
+}
+
+var proposals = memo.New("proposed tasks", func(in proposalInput) []task.Proposal {
+	return task.ProposeFromConclusion(in.Text, assigneeCandidates(roster.State{People: in.People}, in.Item), in.Today)
+})
 
 // presidingChair returns the current or last presiding chair, or else the most senior chair.
 func presidingChair(m meeting.State) meeting.PersonID {

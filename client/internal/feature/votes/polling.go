@@ -186,6 +186,9 @@ var voteRows = memo.New("vote row", func(in voteRowInput) VoteRow {
 // memoisedVoteRow builds the row for the start of the minute, or for the vote's deadline if that has passed since.
 func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
 	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: status.loaded}}
+	if v.State != meeting.AcceptingBallots {
+		in.MeetingContext = c.WithoutBallots()
+	}
 	in.Now = c.Now.Truncate(time.Minute)
 	if end := voteDeadline(v); end.After(in.Now) && !end.After(c.Now) {
 		in.Now = end

@@ -164,7 +164,7 @@ func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.
 	if v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return v.Roll
 	}
-	return currentRoll.Get(c.View.Memo, c.VoteRef(item, v).Name(), rollInput{c.ForDecisions(), item, v.Plan})
+	return currentRoll.Get(c.View.Memo, c.VoteRef(item, v).Name(), rollInput{c.WithoutBallots(), item, v.Plan})
 }
 
 type rollInput struct {

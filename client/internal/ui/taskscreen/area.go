@@ -2,6 +2,7 @@
 package taskscreen
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -36,8 +37,13 @@ func (a *Area) ConclusionSection(meetingID string, item meeting.ItemID, revision
 
 // LacksTasks reports whether an item's conclusion gives tasks, none of which is assigned yet, and the user may assign them.
 func (a *Area) LacksTasks(meetingID string, item meeting.ItemID) bool {
-	set := a.loadConclusionTasks(meetingID, item, 1)
-	return set.IsComplete && len(set.SuggestedTasks) > 0 && len(set.AssignedTasks) == 0
+	isOfItem := func(r tasks.TaskRow) bool { return r.Source.Meeting == meetingID && r.Source.Item == item }
+	b := a.Tasks.Board()
+	if !a.Assign.CanAssignTasks() || slices.ContainsFunc(b.AssignedByUser, isOfItem) || slices.ContainsFunc(b.AssignedToUser, isOfItem) {
+		return false
+	}
+	others, isComplete := a.Tasks.MeetingTasks(meetingID)
+	return isComplete && !slices.ContainsFunc(others, isOfItem) && len(a.Assign.SuggestConclusionTasks(meetingID, item)) > 0
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

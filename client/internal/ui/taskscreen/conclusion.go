@@ -22,7 +22,6 @@ type tasksFromConclusion struct {
 	AssignedTasks  []tasks.TaskRow
 	People         []device.PersonRow
 	CanAssign      bool
-	IsComplete     bool // AssignedTasks includes those that other people assigned
 }
 
 func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
@@ -32,7 +31,7 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	b, g := a.Tasks.Board(), a.Assign.TaskAssignOptions()
 	var others []tasks.TaskRow
 	if g.CanAssign {
-		others, set.IsComplete = a.Tasks.MeetingTasks(meetingID)
+		others, _ = a.Tasks.MeetingTasks(meetingID)
 	}
 	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser, others) {
 		if r.Source.Meeting == meetingID && r.Source.Item == item {

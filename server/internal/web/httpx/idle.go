@@ -3,16 +3,13 @@ package httpx
 import (
 	"maps"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
-	"phonghop/shared/protocol"
 )
 
 // This file is the idle lock of the HTML pages. An app locks itself, because only the app sees the user's input and
@@ -60,7 +57,7 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 		return caller, err
 	case a.isIdleOnPages(policy, caller.Person, caller.Session):
 		return Caller{}, errSignInRequired
-	case isInput || a.isInSitting(caller.Person):
+	case isInput || a.Registry.IsInSitting(caller.ID()):
 		a.pageUse.record(caller.Session, a.Registry.Now(), policy.IdleLock)
 	}
 	return caller, nil
@@ -73,7 +70,7 @@ func (a *Authenticator) PageIdleLimit(c Caller) time.Duration {
 
 func (a *Authenticator) idleLimit(policy security.Policy, p roster.Person, s account.Session) time.Duration {
 	switch {
-	case policy.IdleLock == 0 || p.Kind == roster.KindProjector || a.isInSitting(p):
+	case policy.IdleLock == 0 || p.Kind == roster.KindProjector || a.Registry.IsInSitting(string(p.ID)):
 		return 0
 	case p.Admin || !isPageSession(s): // the app may be on a tablet
 		return policy.ShortIdleLock
@@ -84,10 +81,4 @@ func (a *Authenticator) idleLimit(policy security.Policy, p roster.Person, s acc
 func (a *Authenticator) isIdleOnPages(policy security.Policy, p roster.Person, s account.Session) bool {
 	limit := a.idleLimit(policy, p, s)
 	return limit > 0 && a.Registry.Now().Sub(a.pageUse.last(s)) >= limit
-}
-
-func (a *Authenticator) isInSitting(p roster.Person) bool {
-	return slices.ContainsFunc(a.Registry.Meetings(string(p.ID)), func(m protocol.MeetingSummary) bool {
-		return m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)
-	})
 }
