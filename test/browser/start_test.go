@@ -447,3 +447,12 @@ func TestStartLocksWithoutANetwork(t *testing.T) {
 	eval[int](b, `(now => { Date.now = () => now() + 300000 })(Date.now), 0`)
 	b.waitFor("only the notice is left", func() bool { return eval[string](b, inPages("main")+`.textContent`) == label("browser.offline") })
 }
+
+func TestBrowserThatIsTooOldForTheStartGetsTheSimplePages(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.addInitScript(`delete window.URLSearchParams`)
+	b.navigate(h.proxyURL + "/")
+	b.waitFor("the error is shown", func() bool { return b.text("#boot-text") == label("browser.no_wasm") && b.isVisible("#boot-plain") })
+}

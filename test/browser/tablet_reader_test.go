@@ -302,13 +302,25 @@ const (
 	idlePeriod = 30 * time.Second
 )
 
+// turnQuickly turns each page as soon as the screen has changed. At this rate a few turns cause no new frame in the screencast.
+func (r *readerBench) turnQuickly(count int) {
+	unseen := 0
+	for range count {
+		from := time.Now()
+		if r.turn(); !r.waitForChange(from, 3*time.Second) {
+			unseen++
+		}
+		if unseen > 1+count/50 {
+			r.t.Fatalf("%d turns did not change the screen; console: %q", unseen, r.takeConsoleOutput())
+		}
+	}
+	r.settle()
+}
+
 func (r *readerBench) measureMemoryAndIdle() {
 	withMemory := rowsFlag.has("memory")
 	if withMemory {
-		for range *pagesFlag {
-			r.act(r.turn)
-		}
-		r.settle()
+		r.turnQuickly(*pagesFlag)
 		r.report(rowMemory, residentMB(r.t, r.rendererPID))
 		r.report(rowGPUMemory, residentMB(r.t, r.gpuPID))
 	}

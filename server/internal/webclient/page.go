@@ -31,7 +31,7 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
  {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
  data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
- data-texts="{{.ScriptTexts}}">
+ data-texts="{{.ScriptTexts}}" data-no-wasm="{{.T "browser.no_wasm"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
 <div id="live-strokes"></div><div id="start" hidden></div>
 <main id="boot"><img src="{{.Assets.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
 <progress id="boot-progress" max="1" value="0" aria-label="{{.T "browser.loading"}}"></progress><p id="boot-text" role="status">{{.T "browser.loading"}}</p>

@@ -4,7 +4,7 @@
   var config = document.body.dataset;
   var boot = document.getElementById("boot");
   var bar = document.getElementById("boot-progress");
-  var start = window.phonghopStart;
+  var start = window.phonghopStart; // undefined if the browser is too old for start.js
   var text = document.getElementById("boot-text");
   var lastProgramKey = "phonghop-program"; // localStorage key of the program URL that was last started
   var storedProgramKey = "phonghop-stored-program"; // localStorage key of the URL of the program in IndexedDB
@@ -36,7 +36,7 @@
     showStatus(message);
     failed = true;
     bar.hidden = true;
-    start.close();
+    if (start) start.close();
     boot.classList.remove("gone");
     boot.setAttribute("role", "alert");
     if (offerReload) addAction("boot-again", "button", config.again, function (b) { b.addEventListener("click", function () { location.reload(); }); });
@@ -342,7 +342,7 @@
   }
 
   function run() {
-    if (typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
+    if (!start || typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
     mark("boot");
     chooseProgram();
     patchIndexedDB();

@@ -5,7 +5,7 @@
   var config = document.body.dataset, host = document.getElementById("start"), query = new URLSearchParams(location.search);
   var pollMillis = 1500, requestTimeoutMillis = 20000;
   var maxCoverMillis = 15000; // from the client's first frame
-  var maxPictureScale = 1.5; // pixels of the last page's picture per CSS pixel; encoding it delays a reload
+  var maxPicturePixels = 2e6; // of the last page's picture; encoding it delays a reload
   // Keys in localStorage.
   var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
   var usageKey = "phonghop-usage";
@@ -71,13 +71,15 @@
     root.addEventListener("submit", onSubmit);
     root.addEventListener("input", function (e) { if (e.target.type === "search") open(formURL(e.target.form)); });
     ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, onInput, { passive: true }); });
+    document.addEventListener("visibilitychange", lockIfIdle);
     // The cookie stays valid after a lock, and after a sign-out without a network.
     shown.url = (read(signedOutKey) ? "/read/sign-in" : "/read") + (query.has("person") ? "?person=" + encodeURIComponent(query.get("person")) : "");
     return load(shown.url, "poll");
   }
 
   function onInput() {
-    isTouched = true;
+    lockIfIdle();
+    isTouched = isTouched || !!root.querySelector("main");
     lastInputAt = Date.now();
   }
 
@@ -134,7 +136,7 @@
       clearTimeout(timeout);
       if (request === mine) {
         request = null;
-        if (shown.data.person || host.hidden || lastPage) pollTimer = setTimeout(load, pollMillis, shown.url, "poll");
+        if (shown.data.person || !root.querySelector("main")) pollTimer = setTimeout(load, pollMillis, shown.url, "poll");
       }
       checkReady();
     });
@@ -179,7 +181,7 @@
     if (old) old.replaceWith(main);
     else root.appendChild(main);
     if (image) {
-      var keepsOld = !sheet.complete && oldImage && oldImage.naturalWidth > 0 && oldImage !== sheet;
+      var keepsOld = !sheet.complete && !("confidential" in image.dataset) && oldImage && oldImage.naturalWidth > 0 && oldImage !== sheet;
       paper = main.querySelector(".paper");
       paper.appendChild(keepsOld ? oldImage : sheet).classList.toggle("old", !!keepsOld);
       paper.scrollTop = isSameImage || keepsOld ? top : 0;
@@ -195,7 +197,7 @@
   // requestImage makes sheet a loading copy of image, which may be null. It reports whether sheet already was that image.
   // The smallest size comes first, because the program's download takes half of the link. A confidential page is requested once.
   function requestImage(image) {
-    if (image && sheet && sheet.getAttribute("src") === image.getAttribute("src")) return true;
+    if (image && sheet && sheet.getAttribute("src") === image.getAttribute("src") && sheet.dataset.confidential === image.dataset.confidential) return true;
     [sheet, sharpSheet].forEach(stopDownload);
     var mine = sheet = image && document.importNode(image);
     if (!mine) return false;
@@ -232,6 +234,15 @@
     if (image && !image.complete) ["srcset", "src"].forEach(function (name) { image.removeAttribute(name); });
   }
 
+  // lockIfIdle clears the page after the idle timeout. Only the server's next response can fill it again.
+  function lockIfIdle() {
+    var main = root.querySelector("main");
+    if (!main || !idleLimitMillis || Date.now() - lastInputAt < idleLimitMillis) return;
+    main.textContent = shown.etag = "";
+    requestImage(null);
+    idleLimitMillis = 0;
+  }
+
   function showOffline() {
     var main = root.querySelector("main"), confidential = root.querySelector("[data-confidential]");
     shown.etag = "";
@@ -239,11 +250,7 @@
       confidential.remove();
       requestImage(null);
     }
-    if (main && idleLimitMillis && Date.now() - lastInputAt >= idleLimitMillis) {
-      main.textContent = "";
-      requestImage(null);
-      idleLimitMillis = 0;
-    }
+    lockIfIdle();
     if (!main || root.getElementById("offline")) return;
     var notice = Object.assign(document.createElement("p"), { id: "offline", className: "wrong", textContent: config.offline });
     notice.setAttribute("role", "alert");
@@ -359,7 +366,7 @@
     if (!pictureRequest) return;
     window.fyneDrawFrame(); // WebGL keeps a frame only until the end of the task that drew it
     var source = document.querySelector("body > canvas"), area = pictureRequest.area;
-    var scale = Math.min(source.width / source.clientWidth, maxPictureScale);
+    var scale = Math.min(source.width / source.clientWidth, Math.sqrt(maxPicturePixels / (area.width * area.height)));
     var copy = Object.assign(document.createElement("canvas"), { width: area.width * scale, height: area.height * scale });
     copy.getContext("2d").drawImage(source, -area.left * scale, -area.top * scale, source.clientWidth * scale, source.clientHeight * scale);
     write(lastPageKey, { picture: copy.toDataURL("image/jpeg", 0.75), area: area, until: pictureRequest.until, at: Date.now(),
