@@ -5,7 +5,7 @@
   var config = document.body.dataset, host = document.getElementById("start"), query = new URLSearchParams(location.search);
   var pollMillis = 1500, requestTimeoutMillis = 20000;
   var maxCoverMillis = 15000; // from the client's first frame
-  var maxPicturePixels = 2e6; // of the last page's picture; encoding it delays a reload
+  var maxPicturePixels = 2.6e6; // of the last page's picture: a Full HD phone's screen. Encoding more would delay a reload.
   // Keys in localStorage.
   var deviceKey = "phonghop-device", signInKey = "phonghop-start-sign-in", signedOutKey = "phonghop-signed-out", lastPageKey = "phonghop-last-page";
   var usageKey = "phonghop-usage";
