@@ -65,10 +65,10 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 		return false, nil
 	}
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
-	if code := session.CodeOf(err); code == session.CodeNetwork || code == protocol.CodeUnavailable {
+	switch code := session.CodeOf(err); {
+	case code == session.CodeNetwork || code == protocol.CodeUnavailable:
 		return false, err
-	}
-	if err != nil || room.SignOutPending && me.ID != page.Person {
+	case code != "", room.SignOutPending && me.ID != page.Person:
 		return false, nil
 	}
 	if me.ID != room.LastUser.ID {
