@@ -168,21 +168,13 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 		if err != nil {
 			return nil, false, err
 		}
-		generated, err := o.pdfium.FPDFText_IsGenerated(&requests.FPDFText_IsGenerated{TextPage: page, Index: i})
-		if err != nil {
-			return nil, false, err
-		}
-		kind, char := classifyCodeUnit(rune(code.Unicode), &high)
-		switch {
-		case kind == classSpace && generated.IsGenerated:
-			pending.inferredSpace = true
-		case kind == classSpace:
-			blank, err := o.readCharBox(page, i, transform)
-			if err != nil {
+		switch kind, char := classifyCodeUnit(rune(code.Unicode), &high); kind {
+		case classIgnored:
+		case classSpace:
+			if err := o.readSpace(page, i, transform, &pending); err != nil {
 				return nil, false, err
 			}
-			pending.spaceBefore, pending.spaceX, pending.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
-		case kind == classGlyph && !generated.IsGenerated:
+		case classGlyph:
 			g, err := o.readGlyph(page, i, transform)
 			if err != nil {
 				return nil, false, err
@@ -196,6 +188,21 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 		}
 	}
 	return glyphs, count.Count > n, nil
+}
+
+// readSpace records character i as a space before next. pdfium generates only spaces and line breaks, never glyphs.
+func (o *openFile) readSpace(page references.FPDF_TEXTPAGE, i int, transform pageTransform, next *glyph) error {
+	generated, err := o.pdfium.FPDFText_IsGenerated(&requests.FPDFText_IsGenerated{TextPage: page, Index: i})
+	if err != nil {
+		return err
+	}
+	if generated.IsGenerated {
+		next.inferredSpace = true
+		return nil
+	}
+	blank, err := o.readCharBox(page, i, transform)
+	next.spaceBefore, next.spaceX, next.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
+	return err
 }
 
 func (o *openFile) readGlyph(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (g glyph, err error) {

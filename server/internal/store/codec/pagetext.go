@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"sync"
 
 	"phonghop/server/internal/document"
 )
@@ -55,18 +56,19 @@ func EncodePageText(text document.Text) ([]byte, error) {
 		raw = appendBox(raw, l.Box)
 	}
 	var out bytes.Buffer
-	z, err := flate.NewWriter(&out, flate.BestSpeed)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := z.Write(raw); err != nil {
-		return nil, err
-	}
-	if err := z.Close(); err != nil {
-		return nil, err
-	}
-	return out.Bytes(), nil
+	z := compressors.Get().(*flate.Writer)
+	defer compressors.Put(z)
+	z.Reset(&out)
+	_, err := z.Write(raw)
+	err = errors.Join(err, z.Close())
+	return out.Bytes(), err
 }
+
+// compressors are reused because each allocates over a megabyte.
+var compressors = sync.Pool{New: func() any {
+	z, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
+	return z
+}}
 
 func appendBox(raw []byte, b document.Box) []byte {
 	for _, v := range [4]float32{b.X, b.Y, b.W, b.H} {
