@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
@@ -48,6 +49,7 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 		links           []string
 	}{
 		"no WebAssembly":          {`delete window.WebAssembly`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
+		"no Go runtime":           {`Object.defineProperty(window, "Go", {set() {}})`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
 		"no WebGL":                {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
 		"no WebGL, detected late": {lateWorker, "WebGL", []string{"#boot-plain", "#boot-help"}},
 		"no WebGL API":            {`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
@@ -257,5 +259,23 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	defer func() { _ = resp.Body.Close() }()
 	if body, err := io.ReadAll(resp.Body); err != nil || len(body) == 0 {
 		t.Errorf("%s %v", body, err)
+	}
+}
+
+// The script of Go's runtime is requested after the names. If that fails, the browser is not too old.
+func TestLostRuntimeScriptIsRequestedAgain(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	block := func(on bool) {
+		callCDP(b, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: []*network.BlockPattern{{URLPattern: "*://*:*/client/wasm_exec*", Block: on}}})
+	}
+	block(true)
+	b.navigate(h.proxyURL + "/")
+	b.waitFor("the page announces a retry", func() bool { return b.text("#boot-text") == label("browser.retrying") })
+	block(false)
+	b.waitForClient()
+	if count := eval[int](b, `document.querySelectorAll("script[src*=mirror]").length`); count != 1 {
+		t.Errorf("the mirror's script ran %d times, want once", count)
 	}
 }

@@ -39,45 +39,63 @@ func startSampleForBench(b *testing.B, binDir string) *testServer {
 	return srv
 }
 
-// measureFirstVisit signs in without a pause for typing, on one device's share of a link.
+// measureFirstVisit reports medians of alternating visits. Only the last visit waits for the client, which takes a minute.
 func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
 	srv, name := startSampleForBench(b, binDir), devicesFlag.selected[0]
-	member := srv.personWithRole("delegate")
 	for _, slowdown := range slowdowns() {
-		for _, s := range []subject{ours, scriptFreePages} {
-			browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
-			tab, results := newTab(b, browser, benchDevices[name]), tb.deviceTable(name, slowdown)
-			callCDP(tab, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slowdown})
-			time.Sleep(3 * time.Second) // the browser is still starting
-			srv.proxy.setSharedBandwidth(roomBitsPerSecond / roomDevices / 8)
-			from := time.Now()
-			until := func(expression string) float64 {
-				for !eval[bool](tab, `!!(`+expression+`)`) {
-					if time.Sleep(10 * time.Millisecond); time.Since(from) > 2*waitTimeout {
-						b.Fatalf("timed out waiting for %s", expression)
-					}
+		samples := map[subject]map[*row][]float64{ours: {}, scriptFreePages: {}}
+		for i := range *stepsFlag {
+			for _, s := range []subject{ours, scriptFreePages} {
+				waitsForClient := s == ours && slowdown == 1 && i == *stepsFlag-1
+				for r, millis := range visitFirstTime(b, srv, s, benchDevices[name], slowdown, waitsForClient) {
+					samples[s][r] = append(samples[s][r], millis)
 				}
-				return float64(time.Since(from).Milliseconds())
 			}
-			card := inPages(`a[href$="person=` + member.ID + `"]`)
-			eval[int](tab, fmt.Sprintf(`location.assign(%q), 0`, srv.proxyURL+map[subject]string{ours: "/", scriptFreePages: "/read"}[s]))
-			results.set(rowUntilNames, s, until(card))
-			eval[int](tab, card+`.click(), 0`)
-			until(inPages("#sign-in button"))
-			eval[int](tab, fmt.Sprintf(`%s?.click(), %s.value = %q, %s.click(), 0`, inPages("[value=personal]"), inPages("#pin"), member.PIN, inPages("#sign-in button")))
-			if s == scriptFreePages {
-				until(inPages("[data-now]"))
-				eval[int](tab, `location.assign(`+inPages("[data-now]")+`.dataset.now), 0`)
+		}
+		for _, r := range []*row{rowUntilNames, rowUntilPage, rowUntilSharp, rowUntilClient} {
+			for s, byRow := range samples {
+				if len(byRow[r]) > 0 {
+					tb.deviceTable(name, slowdown).set(r, s, median(byRow[r]))
+				}
 			}
-			results.set(rowUntilPage, s, until(hasLoadedSheet(1)))
-			results.set(rowUntilSharp, s, until(hasLoadedSheet(1)+` && `+inPages(".sheet")+`.srcset.includes("1600w")`))
-			if s == ours && slowdown == 1 {
-				results.set(rowUntilClient, s, until(`document.querySelector("#boot.gone")`))
-			}
-			srv.proxy.setSharedBandwidth(0)
-			end()
 		}
 	}
+}
+
+// visitFirstTime signs in with a new browser and without a pause for typing, on one device's share of a link.
+func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown float64, waitsForClient bool) (millis map[*row]float64) {
+	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
+	defer end()
+	tab, member := newTab(b, browser, d), srv.personWithRole("delegate")
+	callCDP(tab, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slowdown})
+	time.Sleep(3 * time.Second) // the browser is still starting
+	srv.proxy.setSharedBandwidth(roomBitsPerSecond / roomDevices / 8)
+	defer srv.proxy.setSharedBandwidth(0)
+	from := time.Now()
+	until := func(expression string) float64 {
+		for !eval[bool](tab, `!!(`+expression+`)`) {
+			if time.Sleep(10 * time.Millisecond); time.Since(from) > 2*waitTimeout {
+				b.Fatalf("timed out waiting for %s", expression)
+			}
+		}
+		return float64(time.Since(from).Milliseconds())
+	}
+	card := inPages(`a[href$="person=` + member.ID + `"]`)
+	eval[int](tab, fmt.Sprintf(`location.assign(%q), 0`, srv.proxyURL+map[subject]string{ours: "/", scriptFreePages: "/read"}[s]))
+	millis = map[*row]float64{rowUntilNames: until(card)}
+	eval[int](tab, card+`.click(), 0`)
+	until(inPages("#sign-in button"))
+	eval[int](tab, fmt.Sprintf(`%s?.click(), %s.value = %q, %s.click(), 0`, inPages("[value=personal]"), inPages("#pin"), member.PIN, inPages("#sign-in button")))
+	if s == scriptFreePages {
+		until(inPages("[data-now]"))
+		eval[int](tab, `location.assign(`+inPages("[data-now]")+`.dataset.now), 0`)
+	}
+	millis[rowUntilPage] = until(hasLoadedSheet(1))
+	millis[rowUntilSharp] = until(hasLoadedSheet(1) + ` && ` + inPages(".sheet") + `.srcset.includes("1600w")`)
+	if waitsForClient {
+		millis[rowUntilClient] = until(`document.querySelector("#boot.gone")`)
+	}
+	return millis
 }
 
 // measureOpenMemory measures after the pause in which the programs free their caches.

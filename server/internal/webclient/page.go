@@ -26,10 +26,10 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <link rel="manifest" href="{{.Assets.Manifest}}"><link rel="icon" type="image/svg+xml" href="{{.Assets.Icon "icon.svg"}}"><link rel="apple-touch-icon" href="{{.Assets.Icon "icon-touch.png"}}">
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
 <link rel="stylesheet" href="{{.Assets.Style}}">
-<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "mirror.js"}}"></script><script defer src="{{.Assets.Script "start.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
+<script defer src="{{.Assets.Script "start.js"}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
 </head><body {{with .Assets.Program}}data-program="{{.URL}}" data-hash="{{.Hash}}" data-bytes="{{.Bytes}}" data-wire="{{.CompressedBytes}}"{{end}}
  {{with .Assets.Desk}}data-desk-program="{{.URL}}" data-desk-hash="{{.Hash}}" data-desk-bytes="{{.Bytes}}" data-desk-wire="{{.CompressedBytes}}"{{end}}
- data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}"
+ data-runtime="{{.Assets.Runtime}}" data-mirror="{{.Assets.Script "mirror.js"}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}"
  data-pdf-worker="{{.Assets.Script "pdf-worker.js"}}" data-pdfium="{{.Assets.PDFium}}" data-pdf-fonts="{{.Assets.PDFFonts}}"
  data-texts="{{.ScriptTexts}}" data-no-wasm="{{.T "browser.no_wasm"}}" data-plain="{{.T "noscript.title"}}" data-help="{{.T "browser.help"}}">
 <div id="live-strokes"></div><div id="start" hidden></div>
@@ -132,16 +132,24 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
 	h.Set("Cache-Control", "no-cache")
 	h.Set(versionHeader, c.allFilesHash)
-	h.Set("Vary", "Accept-Language")
-	etag := `"` + hex.EncodeToString(sum[:8]) + `"`
+	h.Set("Vary", "Accept-Language, Accept-Encoding")
+	body, encoding := out.Bytes(), ""
+	if parseAcceptEncoding(r.Header.Get("Accept-Encoding"))["gzip"] { // the page holds no secret that its size could reveal
+		encoding = "gzip"
+	}
+	etag := `"` + hex.EncodeToString(sum[:8]) + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
-	h.Set("Content-Length", strconv.Itoa(out.Len()))
+	if encoding != "" {
+		h.Set("Content-Encoding", encoding)
+		body = gzipBytes(body)
+	}
+	h.Set("Content-Length", strconv.Itoa(len(body)))
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {
-		_, _ = w.Write(out.Bytes()) // the client has disconnected
+		_, _ = w.Write(body) // the client has disconnected
 	}
 }

@@ -162,6 +162,21 @@ func TestPageAndManifestURLsResolve(t *testing.T) {
 	}
 }
 
+func TestPageIsCompressedIfTheBrowserAcceptsIt(t *testing.T) {
+	c := newTestClient(t)
+	plain, packed := get(c, "/", nil), get(c, "/", map[string]string{"Accept-Encoding": "gzip, br"})
+	z, err := gzip.NewReader(packed.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if page, err := io.ReadAll(z); err != nil || !bytes.Equal(page, plain.Body.Bytes()) {
+		t.Errorf("the decompressed page differs: %v", err)
+	}
+	if h := packed.Header(); h.Get("Content-Encoding") != "gzip" || h.Get("ETag") == plain.Header().Get("ETag") {
+		t.Errorf("headers of the compressed page: %v", h)
+	}
+}
+
 func TestPageSecurityHeaders(t *testing.T) {
 	c := newTestClient(t)
 	resp := get(c, "/", map[string]string{"Host": "x"})

@@ -111,16 +111,21 @@
   }
 
   // Download errors: ReplacedError means that the server was upgraded after this page was loaded, and CaptivePortalError
-  // that something other than the server responded.
+  // that something other than the server responded. OldBrowserError means that Go's runtime does not run here.
   function ReplacedError() {}
   function CaptivePortalError() {}
+  function OldBrowserError() {}
+
+  function checkResponse(response, contentType) {
+    if (response.status === 404) throw new ReplacedError();
+    var kind = response.headers.get("Content-Type") || "";
+    if (response.redirected || response.ok && kind.indexOf(contentType) !== 0 || response.status === 511) throw new CaptivePortalError();
+    if (!response.ok) throw new TypeError("status " + response.status);
+  }
 
   function fetchProgram() {
     return fetch(config.program, downloadAbort ? { credentials: "same-origin", signal: downloadAbort.signal } : { credentials: "same-origin" }).then(function (response) {
-      if (response.status === 404) throw new ReplacedError();
-      var kind = response.headers.get("Content-Type") || "";
-      if (response.redirected || response.ok && kind.indexOf("application/wasm") !== 0 || response.status === 511) throw new CaptivePortalError();
-      if (!response.ok) throw new TypeError("status " + response.status);
+      checkResponse(response, "application/wasm");
       return keepCopy(response);
     });
   }
@@ -185,7 +190,31 @@
     });
   }
 
-  function load(imports) {
+  var go = null; // Go's runtime, once its script is loaded
+  var scripts = {}; // promises by URL
+
+  // loadScript runs a script once. It is not part of the page, so that it does not delay the names on a slow link.
+  function loadScript(url) {
+    return scripts[url] = scripts[url] || new Promise(function (resolve, reject) {
+      document.head.appendChild(Object.assign(document.createElement("script"), { src: url, onload: resolve, onerror: reject }));
+    }).catch(function () {
+      delete scripts[url];
+      return fetch(url).then(function (response) { // only fetch tells why
+        checkResponse(response, "text/javascript");
+        throw new TypeError("cannot load " + url);
+      });
+    });
+  }
+
+  function load() {
+    return Promise.all([config.runtime, config.mirror].map(loadScript)).then(function () {
+      if (typeof Go !== "function") throw new OldBrowserError();
+      go = new Go();
+      return instantiate(go.importObject);
+    });
+  }
+
+  function instantiate(imports) {
     if (storedProgramURL() !== config.program) return download(imports);
     bar.removeAttribute("value");
     showStatus(config.starting);
@@ -212,13 +241,13 @@
   }
 
   // loadWithRetry retries after network errors, with backoff. Some browsers resume the partial download.
-  function loadWithRetry(imports, attempt) {
-    return load(imports).catch(function (err) {
+  function loadWithRetry(attempt) {
+    return load().catch(function (err) {
       // An interrupted download is a TypeError, or a CompileError in some browsers.
       var network = err instanceof TypeError || err instanceof WebAssembly.CompileError;
       if (!network || attempt >= maxRetries && !(err instanceof TypeError && start.isCovered())) throw err; // the HTML pages keep working meanwhile
       showStatus(config.retrying);
-      return waitOrOnline(1000 << Math.min(attempt, 3)).then(function () { return loadWithRetry(imports, attempt + 1); });
+      return waitOrOnline(1000 << Math.min(attempt, 3)).then(function () { return loadWithRetry(attempt + 1); });
     });
   }
 
@@ -328,11 +357,11 @@
 
   // loadProgram resolves to the instantiated program. It first waits briefly for the last page's picture or, on a first visit, for
   // the HTML pages. On other visits those appear only if the program is late, because the browser has deleted its copy.
-  function loadProgram(imports) {
+  function loadProgram() {
     var isFirstVisit = lastProgramURL() !== config.program, lastPage = start.showLastPage();
     var late = setTimeout(start.showPages, lastPage ? 8000 : 3000, true);
     var ready = Promise.race([isFirstVisit ? start.showPages() : lastPage, waitOrOnline(1500)]);
-    return ready.then(function () { return loadWithRetry(imports, 0); }).then(function (result) {
+    return ready.then(function () { return loadWithRetry(0); }).then(function (result) {
       clearTimeout(late);
       mark("loaded");
       bar.removeAttribute("value");
@@ -342,11 +371,11 @@
   }
 
   function run() {
-    if (!start || typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
+    if (!start || typeof WebAssembly !== "object" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
     mark("boot");
     chooseProgram();
     patchIndexedDB();
-    var go = new Go(), loading = loadProgram(go.importObject); // downloads while WebGL is checked
+    var loading = loadProgram(); // downloads while WebGL is checked
     var checked = false, running = false;
     // checkWebGL shows an error if WebGL is missing. It does not delay a program that is already loaded: if that exits, the
     // check runs afterwards to explain why.
@@ -374,6 +403,7 @@
       }
       if (failed) return;
       if (err instanceof ReplacedError && reloadOnce()) return;
+      if (err instanceof OldBrowserError) { fail(config.noWasm, false, true); return; }
       console.error(err);
       if (err instanceof CaptivePortalError) { fail(config.captive, true, false); return; }
       var network = err instanceof TypeError || err instanceof ReplacedError;
