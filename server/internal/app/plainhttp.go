@@ -86,8 +86,19 @@ func (s *Server) PlainHTTPPort() int {
 
 // configureHTTP sets a server's handler, timeouts and header limit.
 func configureHTTP(s *http.Server, handler http.Handler, log *slog.Logger) {
-	s.Handler, s.ReadHeaderTimeout, s.IdleTimeout, s.MaxHeaderBytes = handler, 10*time.Second, 2*time.Minute, 32<<10
+	s.Handler, s.ReadHeaderTimeout, s.IdleTimeout, s.MaxHeaderBytes = closeCancelledConnections(handler), 10*time.Second, 2*time.Minute, 32<<10
 	// Log the HTTP server's errors at debug level only. Devices that do not trust the certificate yet cause TLS
 	// handshake errors all the time.
 	s.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
+}
+
+// closeCancelledConnections closes a connection instead of serving a request that is cancelled from the start. That happens
+// to every request after one that outlasted its read deadline. A client repeats the request on a new connection.
+func closeCancelledConnections(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Context().Err() != nil {
+			panic(http.ErrAbortHandler)
+		}
+		next.ServeHTTP(w, r)
+	})
 }

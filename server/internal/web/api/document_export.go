@@ -123,7 +123,7 @@ func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name stri
 		header := r.Writer.Header()
 		header.Set("Content-Type", "application/pdf")
 		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
-		http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, result)
+		serveLongContent(r, result)
 		return nil
 	})
 }

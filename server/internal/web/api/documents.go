@@ -168,7 +168,7 @@ func sendFile(r httpx.Request, f *document.File, contentType, disposition, name 
 	h.Set("Content-Type", contentType)
 	h.Set("Content-Disposition", disposition+"; filename*=UTF-8''"+url.PathEscape(name))
 	h.Set("ETag", f.ETag)
-	http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, f)
+	serveLongContent(r, f)
 }
 
 func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.DocumentInfo, err error) {

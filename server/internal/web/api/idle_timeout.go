@@ -6,6 +6,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"phonghop/server/internal/web/httpx"
 )
 
 // bodyIdleTimeout limits the pause between two chunks of a long request or response body.
@@ -48,6 +50,12 @@ func (r *idleTimeoutReader) interrupt() {
 	defer r.mu.Unlock()
 	r.interrupted = true
 	_ = r.controller.SetReadDeadline(time.Now())
+}
+
+// serveLongContent sends content, or the requested range, for as long as the client keeps reading.
+func serveLongContent(r httpx.Request, content io.ReadSeeker) {
+	httpx.AllowSlowDownload(r.Writer, r.Request)
+	http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, content)
 }
 
 // idleTimeoutWriter writes a long response, renewing the deadline for each write.

@@ -27,6 +27,14 @@ func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	_ = c.SetWriteDeadline(time.Now().Add(read + write))
 }
 
+// AllowSlowDownload removes the read deadline of a request without a body. Call it before a response that renews its own
+// write deadline. Once a read deadline has passed, net/http cancels all later requests on that connection too.
+func AllowSlowDownload(w http.ResponseWriter, r *http.Request) {
+	if r.ContentLength == 0 {
+		_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
+	}
+}
+
 // LoadMeetingVisibleToCaller returns the part of a meeting that the caller may see, or ErrNotFound.
 func LoadMeetingVisibleToCaller(ctx context.Context, registry *engine.Registry, caller Caller, id string) (meeting.State, error) {
 	state, ok, err := registry.VisibleState(ctx, caller.ID(), id)

@@ -30,6 +30,7 @@ func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 
 func (h *Handler) serveClientFile(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
+	httpx.AllowSlowDownload(w, r)
 	if h.WebClient == nil || !h.WebClient.File(w, r) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 	}
