@@ -7,7 +7,7 @@ const SimplifyTolerance = 0.12
 
 // Simplify removes unnecessary points from a stroke. The curve through the remaining points (drawn with a tolerance of
 // maxError/4) stays within maxError, in 1/72 inch, of the original line and of each original point. The end points are
-// kept. A stroke without movement is reduced to two points.
+// kept, and so are peaks of pressure.
 func Simplify(points []Point, maxError float64) []Point {
 	if len(points) < 3 || !(maxError > 0) {
 		return points
@@ -15,6 +15,7 @@ func Simplify(points []Point, maxError float64) []Point {
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
 	douglasPeucker(points, keep, maxError)
+	keepPressurePeaks(points, keep)
 	// The straight segments are now within tolerance, but the smooth curve may deviate where a long segment meets a
 	// short one. Each round restores the most distant point of every deviating segment.
 	for range len(points) {
@@ -29,6 +30,24 @@ func Simplify(points []Point, maxError float64) []Point {
 		}
 	}
 	return out
+}
+
+// minPressurePeak is the rise of the pressure that widens the usual pen by twice SimplifyTolerance.
+const minPressurePeak = 0.125
+
+// keepPressurePeaks keeps the point with the highest pressure between two kept points, if it is a peak. A dot or a tone mark is
+// straight, and begins and ends with almost no pressure.
+func keepPressurePeaks(points []Point, keep []bool) {
+	from, peak := 0, 0
+	for i, p := range points {
+		if p.Pressure > points[peak].Pressure {
+			peak = i
+		}
+		if keep[i] {
+			keep[peak] = keep[peak] || points[peak].Pressure > max(points[from].Pressure, p.Pressure)+minPressurePeak
+			from, peak = i, i
+		}
+	}
 }
 
 // douglasPeucker marks the points that the Ramer-Douglas-Peucker algorithm keeps.

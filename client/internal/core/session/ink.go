@@ -55,6 +55,7 @@ type liveAnnotationState struct {
 	laserPointerByStream     map[string]LaserPointer    // by item stream
 	unsentSegmentByStream    map[string]*StrokeSegment  // by layer stream
 	ownStrokeIDs             []string                   // IDs of the user's recently sent strokes
+	isPruningScheduled       bool
 }
 
 func newLiveAnnotationState() liveAnnotationState {
@@ -230,7 +231,7 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 		layer, _ := s.replica.Layer(name.Meeting, name.Layer())
 		over := func(l LiveStroke) bool {
 			_, exists := layer.Stroke(l.Stroke.ID)
-			return exists || now.Sub(l.UpdatedAt) > liveStrokeTimeout
+			return exists || now.Sub(l.UpdatedAt) >= liveStrokeTimeout
 		}
 		if slices.ContainsFunc(all, over) {
 			all = slices.DeleteFunc(slices.Clone(all), over)
@@ -244,6 +245,23 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 	out := make(map[string][]LiveStroke, len(s.ink.liveStrokesByStream))
 	for stream, all := range s.ink.liveStrokesByStream {
 		out[stream] = all
+		for _, l := range all {
+			s.schedulePruning(l.UpdatedAt.Add(liveStrokeTimeout).Sub(now))
+		}
 	}
 	return out
+}
+
+// schedulePruning rebuilds the view after a delay, unless that is already scheduled, because nothing else may happen in
+// a quiet meeting. The caller holds s.mu.
+func (s *Session) schedulePruning(delay time.Duration) {
+	if s.ink.isPruningScheduled {
+		return
+	}
+	s.ink.isPruningScheduled = true
+	time.AfterFunc(min(delay, liveStrokeTimeout), func() {
+		if s.ctx.Err() == nil {
+			s.update(func(*followUpActions) { s.ink.isPruningScheduled = false })
+		}
+	})
 }

@@ -204,8 +204,8 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 	if n := len(g.rawPoints); n > 0 {
 		last := g.rawPoints[n-1]
 		p.Millis, p.Pressure = max(p.Millis, last.Millis), cmp.Or(p.Pressure, last.Pressure) // a lifted pen reports none
-		if p.X == last.X && p.Y == last.Y {
-			return // the pointer did not move
+		if p.X == last.X && p.Y == last.Y && p.Pressure <= last.Pressure {
+			return // the pointer did not move, and a dot did not grow
 		}
 	}
 	g.rawPoints, g.hasPressure = append(g.rawPoints, p), g.hasPressure || p.Pressure > 0

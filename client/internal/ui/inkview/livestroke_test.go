@@ -102,3 +102,13 @@ func TestReplacedTilesAreFreed(t *testing.T) {
 		t.Errorf("one of %d replaced tiles keeps its pixels", len(old))
 	}
 }
+
+func TestDotGrowsWithThePressureOfAPenThatStandsStill(t *testing.T) {
+	f := newFixture(t, fyne.NewSize(600, 800))
+	g := newFreehandGesture(f.View, f.model.Target, ink.Point{X: 50, Y: 60, Pressure: 0.1})
+	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.9})
+	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.2})
+	if g.cancel(); len(g.rawPoints) != 2 || g.rawPoints[1].Pressure != 0.9 {
+		t.Errorf("points: %v", g.rawPoints)
+	}
+}

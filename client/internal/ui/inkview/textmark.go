@@ -13,7 +13,7 @@ import (
 // selection. It returns nil if there are no words.
 func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 	lines := wordBoxes(t)
-	from, to := nearestLine(lines, a), nearestLine(lines, b)
+	from, to := lineAt(lines, a), lineAt(lines, b)
 	if from < 0 || to < 0 {
 		return nil
 	}
@@ -33,10 +33,7 @@ func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 		if first > last {
 			continue
 		}
-		box := words[first]
-		for _, w := range words[first : last+1] {
-			box = ink.Box{MinX: min(box.MinX, w.MinX), MinY: min(box.MinY, w.MinY), MaxX: max(box.MaxX, w.MaxX), MaxY: max(box.MaxY, w.MaxY)}
-		}
+		box := enclosingBox(words[first : last+1])
 		out = append(out, ink.Point{X: box.MinX, Y: box.MinY}, ink.Point{X: box.MaxX, Y: box.MaxY})
 	}
 	return out
@@ -58,6 +55,35 @@ func wordBoxes(t protocol.PageText) [][]ink.Box {
 		}
 	}
 	return out
+}
+
+func enclosingBox(words []ink.Box) ink.Box {
+	box := words[0]
+	for _, w := range words {
+		box = ink.Box{MinX: min(box.MinX, w.MinX), MinY: min(box.MinY, w.MinY), MaxX: max(box.MaxX, w.MaxX), MaxY: max(box.MaxY, w.MaxY)}
+	}
+	return box
+}
+
+// lineAt is like nearestLine, but prefers a line of the same column that is level with p, because a drag often runs past
+// the end of a short line.
+func lineAt(lines [][]ink.Box, p ink.Point) int {
+	best := nearestLine(lines, p)
+	if best < 0 {
+		return best
+	}
+	column, least := enclosingBox(lines[best]), math.Inf(1)
+	if distanceToRange(p.Y, column.MinY, column.MaxY) == 0 {
+		return best
+	}
+	for i, words := range lines {
+		box := enclosingBox(words)
+		isCandidate := distanceToRange(p.Y, box.MinY, box.MaxY) == 0 && box.MinX < column.MaxX && column.MinX < box.MaxX
+		if d := distanceToRange(p.X, box.MinX, box.MaxX); isCandidate && d < least {
+			best, least = i, d
+		}
+	}
+	return best
 }
 
 // nearestLine returns the index of the line with the word nearest to p.
