@@ -63,6 +63,10 @@ func TestRebuildsPerEvent(t *testing.T) {
 			{"a download", func() { o.view.DownloadProgressByHash = map[string]session.DownloadProgress{"h": {CachedPages: 1}} }, ""},
 			{"a pending command", func() { o.view.Outbox = []replica.OutboxCommand{{Command: showPage(2), At: o.Now}} }, ""},
 			{"a page turn", func() { o.MustExecute("tuong", showPage(2)) }, "contents 1"},
+			{"a request to speak", func() {
+				o.MustExecute(agendatest.Member(1), meeting.RequestFloor{Item: firstItem, Type: floor.NewPoint})
+			},
+				"contents 1, contents without ballots 1, equal contents 1, people tab 1, presenter candidates 1, vote row 1"},
 			{"a minute", func() { o.wait(time.Minute) }, "meeting list 1, vote row 1"},
 			{"a check-in", func() { o.MustExecute(agendatest.Member(0), meeting.RecordPresence{As: attendance.Present}) },
 				"contents 1, contents without ballots 1, equal contents 2, people tab 1, presenter candidates 1, quorum 1, recusals 1, roll call 1, seats 1, vote row 1"},

@@ -30,7 +30,8 @@ func (c MeetingContext) ForDecisions() MeetingContext {
 	return out
 }
 
-// WithoutBallots is like ForDecisions, but also omits the ballots of open votes, so that it stays equal while they arrive.
+// WithoutBallots is like ForDecisions, but also omits the ballots of open votes and the requests to speak, so that it
+// stays equal while they arrive.
 func (c MeetingContext) WithoutBallots() MeetingContext {
 	out := c.ForDecisions()
 	if out.lacksBallots = true; !c.lacksBallots {
@@ -57,9 +58,11 @@ var contentsWithoutBallots = memo.New("contents without ballots", func(all conte
 			if v.State == meeting.AcceptingBallots {
 				v.Voted, v.Choices = meeting.PersonSet{}, meeting.PersonMap[poll.Ballot]{}
 				c.Votes = slices.Clone(c.Votes)
-				c.Votes[i], all[id] = v, c
+				c.Votes[i] = v
 			}
 		}
+		c.Floor.Requests = nil
+		all[id] = c
 	}
 	return all
 })

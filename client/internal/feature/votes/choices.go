@@ -112,25 +112,32 @@ func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) Eligib
 }
 
 func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters) {
+	for _, who := range c.attendees(item, false) {
+		p := c.State.People[who]
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.IsGuest()})
+	}
+	out.StandIns = c.standIns(item)
+	return out
+}
+
+func (c meetingContext) standIns(item meeting.ItemID) (out []StandIn) {
+	for _, who := range c.attendees(item, true) {
+		out = append(out, StandIn{c.PersonName(who), c.PersonName(c.State.People[who].StandInFor)})
+	}
+	return out
+}
+
+// attendees returns the stand-ins who may see an item, or the other people who may, by precedence.
+func (c meetingContext) attendees(item meeting.ItemID, areStandIns bool) (all []meeting.PersonID) {
 	if c.State.Phase == meeting.Draft { // only secretaries see a draft, but the vote takes place after it is published
 		c.State.Phase = meeting.Published
 	}
-	var all []meeting.PersonID
 	for who, p := range c.State.People {
-		if !p.HasRole(meeting.Projector) && c.State.MaySeeItem(who, item) {
+		if (p.StandInFor != "") == areStandIns && !p.HasRole(meeting.Projector) && c.State.MaySeeItem(who, item) {
 			all = append(all, who)
 		}
 	}
-	c.sortByPrecedence(all)
-	for _, who := range all {
-		p := c.State.People[who]
-		if p.StandInFor != "" {
-			out.StandIns = append(out.StandIns, StandIn{c.PersonName(who), c.PersonName(p.StandInFor)})
-			continue
-		}
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.IsGuest()})
-	}
-	return out
+	return c.sortByPrecedence(all)
 }
 
 // CountAllowedBy returns how many of the people may vote under the settings.

@@ -220,12 +220,12 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.CannotPassReason = p.WhyCannotPass(roll)
 		if !p.Rule.StandIns {
-			out.StandIns = c.eligibleVoters(item).StandIns
+			out.StandIns = c.standIns(item)
 		}
 	}
-	out.Electors = c.voterRows(v, roll.Electors(), here, isKnown, absent)
+	out.Electors = c.voterRows(v, sortedVoters.Get(c.View.Memo, c.ID, votersInput{c.ForPeople(), roll.Electors()}), here, isKnown, absent)
 	if v.State == meeting.AcceptingBallots {
-		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, isKnown, absent)
+		out.NotYetVoted = c.voterRows(v, c.sortByPrecedence(slices.Clone(v.PendingVoters())), here, isKnown, absent)
 		for _, voter := range out.NotYetVoted {
 			if voter.IsLoading && !v.Plan.InAdvance {
 				out.LoadingCount++

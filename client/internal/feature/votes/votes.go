@@ -232,14 +232,24 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 })
 
 // voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, status protocol.VoteView, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
-	out, isConnected, isLoading, isAbsent := make([]VoterRow, 0, len(people)), setOf(status.Connected), setOf(status.Loading), setOf(absent)
-	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
+func (c meetingContext) voterRows(v meeting.Voting, sorted []meeting.PersonID, status protocol.VoteView, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
+	out, isConnected, isLoading, isAbsent := make([]VoterRow, 0, len(sorted)), setOf(status.Connected), setOf(status.Loading), setOf(absent)
+	for _, id := range sorted {
 		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: isConnected[id], ConnectionKnown: connectionsKnown,
 			IsLoading: isLoading[id], Absent: isAbsent[id], Voted: v.Voted.Has(id)})
 	}
 	return out
 }
+
+type votersInput struct {
+	agenda.MeetingContext
+	People []meeting.PersonID
+}
+
+// sortedVoters keeps one list for a meeting, because most of its votes have the same voters.
+var sortedVoters = memo.New("sorted voters", func(in votersInput) []meeting.PersonID {
+	return meetingContext{in.MeetingContext}.sortByPrecedence(slices.Clone(in.People))
+})
 
 func setOf(people []meeting.PersonID) map[meeting.PersonID]bool {
 	out := make(map[meeting.PersonID]bool, len(people))
