@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -91,10 +90,7 @@ func (v *Page) checkIn(meetingID string) {
 	if c := v.Shell.Window.Canvas(); v.followButton != nil && c.Focused() != nil {
 		c.Focus(v.followButton) // the focus stays with its label, which moves to the header
 	}
-	err := v.RollCall.CheckIn(meetingID)
-	if v.Shell.ShowCommandResult(err); err == nil {
-		v.Shell.ShowSent(v.view.Status, "attendance.noted", datefmt.Time(v.view.Now.Local()))
-	}
+	v.sendCheckIn(meetingID)
 }
 
 // buildActions returns the buttons, with the next step last, and the rest of the menu.

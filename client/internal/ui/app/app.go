@@ -83,6 +83,7 @@ type App struct {
 	isResuming       bool // until finishResuming has uncovered the window
 	resumeTimer      *time.Timer
 	restoredViewport pageview.ViewportState
+	checkInMeetingID string // see pendingCheckIn
 	picturedHash     string // of the document in the tab's stored picture, or ""
 }
 
@@ -97,6 +98,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a.connectChairConsole(services.Console)
 	a.connectConsultations(services.Consultations)
 	a.Agenda.AddAbsentChairPrompt()
+	a.Agenda.AddCheckInPrompt(a.pendingCheckIn)
 	a.Attendance.AddGuestCallPrompt()
 	var ballot shell.BallotOverlay
 	if !options.ShowProjectorView && options.Consoles.Ballot != nil {

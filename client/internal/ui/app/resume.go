@@ -46,6 +46,19 @@ func (a *App) finishResuming() {
 	}
 }
 
+// pendingCheckIn returns the meeting for which the reader must go on asking the user to check in, or "". The start page leads to
+// the reader without the meeting's page, which has that button.
+func (a *App) pendingCheckIn() string {
+	r, ok := a.Shell.TopView().(*readerscreen.Page)
+	if !ok || a.checkInMeetingID == "" || r.MeetingID() != a.checkInMeetingID {
+		return ""
+	}
+	if m := a.agenda.Meeting(a.checkInMeetingID); !m.CheckIn.NeedsCheckIn() && m.Phase != "" {
+		a.checkInMeetingID = ""
+	}
+	return a.checkInMeetingID
+}
+
 // SaveScreen saves the user's location, and asks the tab for a picture of the page if that may be stored. Call it when
 // the tab is hidden, because the browser may then discard it.
 func (a *App) SaveScreen() {

@@ -2,6 +2,7 @@ package app
 
 import (
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/readerscreen"
 	"phonghop/client/internal/ui/shell"
@@ -45,7 +46,11 @@ func (a *App) loadRoute() {
 	}
 	a.routeLoaded = true
 	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
-	switch at, ok := a.Shell.Options.Tab.Load(); {
+	at, ok := a.Shell.Options.Tab.Load()
+	if ok && at.Person == a.agenda.CurrentUser().ID {
+		a.checkInMeetingID = at.CheckIn
+	}
+	switch {
 	case !ok || !isHome || at.Person != a.agenda.CurrentUser().ID || a.pendingAddress != "":
 	case at.Address != "":
 		a.openAddress(at.Address)
@@ -75,14 +80,15 @@ func (a *App) restoreRoute() {
 		a.routeToRestore = nil
 		return
 	}
-	var exists bool
+	exists, isConnecting := false, a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
 	if at.IsReadingIndependently {
 		exists = a.reader.OpenDocument(at.Meeting, at.Position.Item, at.Position.Place.Document, at.Position.Place.Version, at.Position.Place.Page) == nil
 	} else {
-		exists = !a.reader.View(at.Meeting).Position.IsZero()
+		v := a.reader.View(at.Meeting)
+		exists = !v.Position.IsZero() || !isConnecting && agenda.IsSittingInProgress(v.Phase) // the reader waits for the next page
 	}
 	// Keep trying while the client is still connecting: the data may yet arrive.
-	if exists || a.agenda.Meeting(at.Meeting).Status.ConnState != session.ConnConnecting {
+	if exists || !isConnecting {
 		a.routeToRestore = nil
 	}
 	if exists {

@@ -149,6 +149,8 @@ type SavedScreenLocation struct {
 	Position               agenda.Position `json:"position,omitzero"`
 	// Viewport is the zoom and scroll position of the reader.
 	Viewport pageview.ViewportState `json:"viewport,omitzero"`
+	// CheckIn is the meeting for which the start page was asking the user to check in, or "".
+	CheckIn string `json:"check_in,omitempty"`
 }
 
 // Tab is a browser tab, which may be reloaded or discarded at any time.

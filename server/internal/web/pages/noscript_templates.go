@@ -25,12 +25,12 @@ var agendaPage = newPageTemplate("agenda", `<body><main data-person="{{.Person}}
 // pageTurns is the bar below a page that the user has chosen.
 const pageTurns = `<div class="bar turns">
 <a class="go plain{{if not .Previous}} off{{end}}" rel="prev" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Previous}}">‹ {{.T "noscript.previous"}}</a>
-<form action="/read/{{.ID}}/{{.Item}}/{{.Hash}}"><input name="page" type="number" min="1" max="{{.Pages}}" aria-label="{{.T "noscript.page"}}" required><button class="plain">{{.T "noscript.go"}}</button></form>
+<form action="/read/{{.ID}}/{{.Item}}/{{.Hash}}"><input name="page" type="number" min="1" max="{{.Pages}}" placeholder="{{.Page}}" aria-label="{{.T "noscript.page"}}" required><button class="plain">{{.T "noscript.go"}}</button></form>
 <a class="go plain{{if not .Next}} off{{end}}" rel="next" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Next}}">{{.T "noscript.next"}} ›</a>
 {{if .Presenting}}<a class="go" href="/read/{{.ID}}/now">{{.T "noscript.now"}}</a>{{end}}</div>`
 
 var documentPage = newPageTemplate("page", `<body><main class="reader" data-person="{{.Person}}" data-address="{{.ClientAddress}}"
-{{if .Page}}data-page="{{.Page}}"{{if .Following}} data-follows="{{.ID}}"{{end}}{{end}}>
+{{if .Page}}data-page="{{.Page}}"{{end}}{{if .Following}} data-follows="{{.ID}}"{{end}}{{if .CheckIn.Sitting}} data-check-in="{{.ID}}"{{end}}>
 <div class="bar"><a class="back" href="/read/{{.ID}}">{{.T "noscript.agenda"}}</a><h1>{{if .Page}}{{.Document.Title}}{{else}}{{.T "noscript.now"}}{{end}}</h1>
 {{if .Page}}<b>{{.Page}}/{{.Pages}}</b>{{if .Following}}<a class="go plain" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Page}}">{{.T "noscript.stay"}}</a>{{end}}{{end}}</div>
 <div class="paper">{{if .Page}}<img class="sheet" src="{{.ImageURL}}1600" srcset="{{.ImageURL}}800 800w, {{.ImageURL}}1600 1600w" sizes="100vw"

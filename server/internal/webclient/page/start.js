@@ -19,6 +19,7 @@
   var pin = ""; // for the client's idle lock; never stored
   var onReady = null, isHandedOver = false, givesPlace = false;
   var onUncovered = null, isUncovered = false;
+  var hasResponded = false, hasFailed = false; // the requests since limitCover was called
   var lastPage = null, pictureRequest = null;
   var colorScheme; // "light", "dark", or "" to follow the system
 
@@ -69,6 +70,7 @@
     root = host.attachShadow({ mode: "open" });
     root.addEventListener("click", onClick);
     root.addEventListener("submit", onSubmit);
+    root.addEventListener("dragstart", function (e) { e.preventDefault(); }); // a pen that drifts would drag the link instead of tapping it
     root.addEventListener("input", function (e) { if (e.target.type === "search") open(formURL(e.target.form)); });
     ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, onInput, { passive: true }); });
     document.addEventListener("visibilitychange", lockIfIdle);
@@ -127,6 +129,7 @@
     var mine = request = new AbortController(), timeout = setTimeout(function () { mine.abort(); }, requestTimeoutMillis);
     isRequestByUser = cause === "open";
     return fetch(url, { method: fields ? "POST" : "GET", body: fields, headers: headers, cache: "no-store", signal: mine.signal }).then(function (response) {
+      hasResponded = true;
       if (response.status === 409 && response.headers.get("Content-Length") === "0") return close(); // the client must wipe this device
       if (response.status < 500) idleLimitMillis = 1000 * response.headers.get("X-Phonghop-Idle-Limit");
       return response.text().then(function (html) { if (request === mine && response.status !== 304) return receive(url, response, html, fields); });
@@ -246,6 +249,7 @@
   function showOffline() {
     var main = root.querySelector("main"), confidential = root.querySelector("[data-confidential]");
     shown.etag = "";
+    hasFailed = true;
     if (confidential) { // it may be recalled meanwhile
       confidential.remove();
       requestImage(null);
@@ -295,7 +299,13 @@
   function whenUncovered(then) {
     if (!isCovered()) return then();
     onUncovered = then;
-    setTimeout(uncover, maxCoverMillis);
+    limitCover();
+  }
+
+  // limitCover removes the cover after a time in which the server was reachable. Without it the client cannot continue the sign-in.
+  function limitCover() {
+    hasResponded = hasFailed = false;
+    setTimeout(function () { (shown.data.person && !isClosed && (hasFailed || !hasResponded) ? limitCover : uncover)(); }, maxCoverMillis);
   }
 
   function uncover() {
@@ -323,8 +333,12 @@
   function place() {
     var d = shown.data, paper = root && root.querySelector(".paper"), margin = 12;
     if (!givesPlace || isClosed) return null;
-    var viewport = paper && d.page && !host.classList.contains("large") ? { page: Number(d.page), y: paper.scrollTop - margin } : undefined;
-    return d.follows ? { person: d.person, meeting: d.follows, viewport: viewport } : { person: d.person, address: d.address, viewport: viewport };
+    var viewport = paper && d.page ? { page: Number(d.page), y: paper.scrollTop - margin } : undefined, image = root.querySelector(".sheet");
+    if (viewport && image && host.classList.contains("large")) {
+      var at = image.getBoundingClientRect(), view = paper.getBoundingClientRect();
+      Object.assign(viewport, { width: at.width, x: view.left - at.left, y: view.top - at.top });
+    }
+    return { person: d.person, meeting: d.follows, address: d.follows ? "" : d.address, viewport: viewport, check_in: d.checkIn };
   }
 
   function routeOfTab() {
@@ -342,6 +356,7 @@
     ["left", "top", "width", "height"].forEach(function (name) { lastPage.style[name] = stored.area[name] + "px"; });
     host.hidden = false;
     document.body.appendChild(lastPage);
+    addEventListener("resize", function () { if (stored.window !== windowSize()) removeLastPage(); });
     if (stored.until) setTimeout(removeLastPage, stored.until - now);
     return lastPage.decode().then(nextFrame, removeLastPage).then(nextFrame);
   }

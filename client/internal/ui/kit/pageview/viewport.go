@@ -7,6 +7,8 @@ type ViewportState struct {
 	Zoom float32 `json:"zoom"` // canvas units per point; 0 keeps the view's fit mode and zoom
 	X    float32 `json:"x"`    // canvas units from the page's left edge to the view's
 	Y    float32 `json:"y"`    // likewise from the top edge
+	// Width replaces Fit and Zoom unless it is 0. It is the page's width in canvas units, for a caller that does not know its size.
+	Width float32 `json:"width,omitempty"`
 }
 
 // Viewport returns the current state, for use with RestoreViewport.
@@ -14,7 +16,7 @@ func (v *PageView) Viewport() ViewportState {
 	if v.source == nil || !v.geometry.valid() {
 		return ViewportState{}
 	}
-	return ViewportState{v.page, v.geometry.fitMode, v.geometry.zoom, v.geometry.offsetX, v.geometry.offsetY}
+	return ViewportState{Page: v.page, Fit: v.geometry.fitMode, Zoom: v.geometry.zoom, X: v.geometry.offsetX, Y: v.geometry.offsetY}
 }
 
 // RestoreViewport restores a state that Viewport returned. If the state was saved for a page other than the current
@@ -22,6 +24,9 @@ func (v *PageView) Viewport() ViewportState {
 func (v *PageView) RestoreViewport(s ViewportState) {
 	if s.Page == 0 || v.source == nil {
 		return
+	}
+	if s.Width > 0 && v.geometry.pageWidth > 0 {
+		s.Fit, s.Zoom = FitFree, min(s.Width/v.geometry.pageWidth, maxZoom)
 	}
 	if s.Zoom > 0 {
 		v.geometry.fitMode, v.geometry.zoom = s.Fit, s.Zoom
