@@ -27,7 +27,7 @@ func (a *Area) Open(meetingID string) {
 }
 
 func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
-	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("desk.find_name")), table: table.New(attendeeColumns()...),
+	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewSearchField("desk.find_name"), table: table.New(attendeeColumns()...),
 		connected: map[string]bool{}, builtRows: map[meeting.PersonID]*builtRow{}}
 	v.search.OnChanged = func(string) { a.Shell.Refresh() }
 	v.search.OnCancelled = a.Shell.GoBack

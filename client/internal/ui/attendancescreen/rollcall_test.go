@@ -139,3 +139,16 @@ func TestCheckInBuildsOneRowAndDrawsOnlyVisibleOnes(t *testing.T) {
 		t.Errorf("the table has %d objects", n)
 	}
 }
+
+func TestSearchHintFollowsTheLanguage(t *testing.T) {
+	s := screentest.New(t, screentest.FakeWithAttendance(true), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("agenda.people"))
+	s.Tap(i18n.T("attendance.title"))
+	old, preferences := i18n.T("desk.find_name"), s.Preferences()
+	preferences.Language = i18n.English
+	s.SetPreferences(preferences)
+	if slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == old }) {
+		t.Error("the hint is still in Vietnamese")
+	}
+}

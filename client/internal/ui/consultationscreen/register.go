@@ -72,7 +72,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 
 // OpenRegister shows all of the user's consultations.
 func (a *Area) OpenRegister() {
-	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewTextField("", i18n.T("consultation.search"))}
+	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewSearchField("consultation.search")}
 	v.table = a.Shell.NewRegister(v.Title(), a.Open)
 	v.search.OnChanged, v.search.OnCancelled = func(string) { a.Shell.Update() }, a.Shell.GoBack
 	a.Shell.Push(v)

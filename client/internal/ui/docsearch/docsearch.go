@@ -62,7 +62,7 @@ type SearchPanel struct {
 // among all hits, or -1 for one of the user's notes.
 func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
 	f := &SearchPanel{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
-	f.QueryField = input.NewTextField("", i18n.T("search.hint"))
+	f.QueryField = input.NewSearchField("search.hint")
 	f.Model()
 	f.SearchAllDocuments = f.View.Scope.Hash == ""
 	f.QueryField.SetText(f.View.Phrase)

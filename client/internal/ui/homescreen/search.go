@@ -54,7 +54,6 @@ type searchPage struct {
 	shell.BaseView
 	*Area
 	queryField    *input.TextField
-	language      i18n.Language // in which the field was built
 	debounceTimer *time.Timer
 	filter        reader.MeetingFilter
 	resultsView   reader.MeetingSearchView
@@ -91,9 +90,6 @@ func (f *searchPage) Model() any {
 }
 
 func (f *searchPage) Draw() fyne.CanvasObject {
-	if f.language != i18n.CurrentLanguage() {
-		f.buildQueryField(f.queryField.Text())
-	}
 	objects := append([]fyne.CanvasObject{f.queryField}, filterChoices(f.Agenda.Meetings().Past, f.filter, f.setFilter)...)
 	if len(f.Search.OrganizationUnits()) > 1 {
 		objects = append(objects, f.buildUnitFilterButton())
@@ -138,7 +134,7 @@ func (f *searchPage) buildTasks() []fyne.CanvasObject {
 
 // buildQueryField creates the search field with an initial text.
 func (f *searchPage) buildQueryField(text string) {
-	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("search_meetings.hint"))
+	f.queryField = input.NewSearchField("search_meetings.hint")
 	f.queryField.SetText(text)
 	f.queryField.OnChanged = func(string) {
 		f.stopDebounceTimer()

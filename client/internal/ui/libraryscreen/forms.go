@@ -107,7 +107,7 @@ type audiencePicker struct {
 }
 
 func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
-	p := &audiencePicker{shell: a.Shell, restricted: original.Restricted, selected: map[meeting.PersonID]bool{}, query: input.NewTextField("", i18n.T("library.find_person"))}
+	p := &audiencePicker{shell: a.Shell, restricted: original.Restricted, selected: map[meeting.PersonID]bool{}, query: input.NewSearchField("library.find_person")}
 	for _, id := range original.People {
 		p.selected[id] = true
 	}

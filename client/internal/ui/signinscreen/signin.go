@@ -203,7 +203,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 func (v *signInPage) drawNameList() fyne.CanvasObject {
 	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
-		v.searchField = input.NewTextField("", i18n.T("signin.search_name"))
+		v.searchField = input.NewSearchField("signin.search_name")
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
 			v.searchField.SetText(v.query)
 		}

@@ -18,7 +18,6 @@ type taskBoard struct {
 	query           tasks.AssignedTaskQuery
 	scroll          *widget.Scroll
 	searchField     *input.TextField
-	language        i18n.Language // the UI language when the field was built
 	list            *pane.Component
 	maxListedTasks  int  // number of tasks listed
 	filtersExpanded bool // applies to phones only
@@ -28,8 +27,8 @@ type taskBoard struct {
 const tasksPageSize = 50
 
 func (v *taskBoard) build() []fyne.CanvasObject {
-	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
-		v.language, v.searchField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("task.find"))
+	if v.searchField == nil {
+		v.searchField = input.NewSearchField("task.find")
 		v.searchField.SetText(v.query.Search)
 		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.Shell.Pop

@@ -172,7 +172,7 @@ func (s *screen) export() {
 
 func (s *screen) buildControls() fyne.CanvasObject {
 	typed := s.search.Text()
-	s.search = input.NewTextField("", i18n.T("audit.search_hint"))
+	s.search = input.NewSearchField("audit.search_hint")
 	s.search.SetText(typed)
 	s.search.OnSubmitted = func(string) { s.reload() }
 	var topics, days []dropdown.Option

@@ -41,7 +41,7 @@ type libraryChoice struct {
 func (d *Section) openLibraryPicker(item agenda.ItemRow) {
 	d.services.Library.Open()
 	var choices []libraryChoice
-	query := input.NewTextField("", i18n.T("library.find_document"))
+	query := input.NewSearchField("library.find_document")
 	query.OnChanged = func(string) { d.host.Refresh() }
 	d.host.PushPanel(func() (any, bool) {
 		choices = d.libraryChoices(query.Text())

@@ -165,7 +165,7 @@ func placesWarning(places int) []fyne.CanvasObject {
 // openFileChoice lists the newest files, or those that match a search. Each search reads the server's whole log, so it
 // starts only when the user asks for it.
 func (p *pages) openFileChoice() {
-	field := input.NewTextField("", i18n.T("erase.find"))
+	field := input.NewSearchField("erase.find")
 	search := func() {
 		p.found.Clear()
 		p.found.Load(p.host, protocol.FindErasableFiles.At().Query("q", field.Text()), nil)

@@ -34,7 +34,7 @@ type rosterPanel struct {
 
 // newRosterPanel creates the panel. It calls onAdding, which may be nil, before it adds people.
 func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
-	r := &rosterPanel{Pages: pp, onAdding: onAdding, search: input.NewTextField("", i18n.T("desk.find_name")), buttons: pane.NewComponent(), emptyNote: pane.NewComponent(),
+	r := &rosterPanel{Pages: pp, onAdding: onAdding, search: input.NewSearchField("desk.find_name"), buttons: pane.NewComponent(), emptyNote: pane.NewComponent(),
 		table: table.New(table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1})}
 	r.table.OnSelectionChanged = func() { r.refresh(); r.object.Refresh() }
 	r.search.OnChanged = func(string) { r.refresh(); r.object.Refresh() }

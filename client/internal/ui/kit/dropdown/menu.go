@@ -97,7 +97,7 @@ func (m *openMenu) width() float32 {
 }
 
 func (m *openMenu) newSearchField() *input.TextField {
-	f := input.NewTextField("", i18n.T("common.search"))
+	f := input.NewSearchField("common.search")
 	f.OnChanged = func(query string) {
 		m.filter(query)
 		m.popup.scroll.ScrollToTop()

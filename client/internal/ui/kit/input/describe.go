@@ -15,7 +15,7 @@ func masked(secret string) string { return strings.Repeat("•", utf8.RuneCountI
 // Describe implements a11y.Describer.
 func (l *textEntry) Describe() a11y.Description {
 	f := l.field
-	d := a11y.Description{Role: a11y.RoleTextBox, Name: cmp.Or(f.Label(), f.hint, i18n.T("a11y.text_field")), Value: l.Text, Help: f.help, Disabled: l.Disabled()}
+	d := a11y.Description{Role: a11y.RoleTextBox, Name: cmp.Or(f.Label(), f.hint(), i18n.T("a11y.text_field")), Value: l.Text, Help: f.help, Disabled: l.Disabled()}
 	if l.Password {
 		d.Role, d.Value = a11y.RolePassword, masked(l.Text)
 	}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2/driver/mobile"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -23,7 +24,8 @@ type TextField struct {
 
 	onEdited         func() // set by OnEdited
 	label, message   *widget.Text
-	hint, help       string
+	hint             func() string
+	help             string
 	invalid          bool
 	grows            bool // the height follows the text
 	entry            *textEntry
@@ -129,6 +131,13 @@ func NewTextField(label, hint string) *TextField {
 	return newField(newTextEntry(), label, hint)
 }
 
+// NewSearchField creates a single-line field without a label. Its placeholder is the text for hintKey, and follows a change of the language.
+func NewSearchField(hintKey string) *TextField {
+	f := NewTextField("", i18n.T(hintKey))
+	f.hint = func() string { return i18n.T(hintKey) }
+	return f
+}
+
 // NewTextArea creates a multi-line field with the given number of visible lines. Enter starts a new line; Shift+Enter
 // submits.
 func NewTextArea(label, hint string, lines int) *TextField {
@@ -148,7 +157,7 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *textEntry, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.StyleSecondary), message: widget.NewText("", widget.StyleSecondary)}
+	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: func() string { return hint }, label: widget.NewText(label, widget.StyleSecondary), message: widget.NewText("", widget.StyleSecondary)}
 	entry.field, entry.PlaceHolder = f, hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
@@ -298,20 +307,20 @@ func (f *TextField) HeightFor(width float32) float32 {
 
 // hintFits reports whether the placeholder fits in the field without truncation.
 func (f *TextField) hintFits(width float32) bool {
-	return widget.StyleBody.Measure(f.hint).Width+theme.Scaled(56)+f.pickerWidth() <= width
+	return widget.StyleBody.Measure(f.hint()).Width+theme.Scaled(56)+f.pickerWidth() <= width
 }
 
 // helpText returns the text shown below a field that has no error. This is the help text, or the placeholder if the
 // placeholder does not fit inside the field.
 func (f *TextField) helpText(width float32) string {
 	if f.help == "" && !f.hintFits(width) {
-		return f.hint
+		return f.hint()
 	}
 	return f.help
 }
 
 func (f *TextField) showHintIfItFits(width float32) {
-	hint := f.hint
+	hint := f.hint()
 	if !f.hintFits(width) {
 		hint = ""
 	}

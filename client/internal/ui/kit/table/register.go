@@ -63,7 +63,7 @@ func (r *Register) Object() fyne.CanvasObject { return r.content }
 // Set replaces the columns and all rows. The search, the filters, the order, the selection and the scroll position stay.
 func (r *Register) Set(columns []Column, rows []Row) {
 	if r.search == nil || r.language != i18n.CurrentLanguage() { // filters are texts of one language
-		r.search, r.language = input.NewTextField("", i18n.T("table.search")), i18n.CurrentLanguage()
+		r.search, r.language = input.NewSearchField("table.search"), i18n.CurrentLanguage()
 		r.search.OnChanged = func(string) { r.narrow() }
 		clear(r.filters)
 	}

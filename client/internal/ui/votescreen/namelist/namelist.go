@@ -58,7 +58,7 @@ func (l *List) Object(rows []Row) fyne.CanvasObject {
 	l.rows = rows
 	if l.searchField == nil || l.table != nil {
 		l.table = nil // the density has changed
-		l.searchField, l.component = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
+		l.searchField, l.component = input.NewSearchField("desk.find_name"), pane.NewComponent()
 		l.searchField.OnChanged = func(string) { l.firstShownRowIndex = 0; l.show() }
 	}
 	l.show()
@@ -71,7 +71,7 @@ func (l *List) TableOrList(rows []Row, columns ...table.Column) fyne.CanvasObjec
 		return l.Object(rows)
 	}
 	if l.table == nil || l.searchField == nil {
-		l.table, l.searchField = table.New(table.Column{}), input.NewTextField("", i18n.T("desk.find_name"))
+		l.table, l.searchField = table.New(table.Column{}), input.NewSearchField("desk.find_name")
 		l.searchField.OnChanged = func(string) { l.fillTable(); refreshPageOf(l.table) }
 	}
 	l.rows = rows
