@@ -34,6 +34,8 @@ func TestClientGoesOnAskingForTheCheckIn(t *testing.T) {
 	checkIn := button("attendance.i_am_here")
 	b.waitForControl(checkIn)
 	b.saveScreenshot("takeover-check-in")
+	b.reloadWithoutProgram()
+	b.releaseProgram()
 	b.tapAndWait(checkIn, func() bool { return h.isPresent(member) && !b.hasControl(checkIn) })
 	b.assertNoConsoleErrors()
 }

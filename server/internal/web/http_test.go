@@ -205,7 +205,7 @@ func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.readDeadline
 func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.writeDeadline = at; return nil }
 
 // With HTTP/1.1, the request context is cancelled when the connection's read deadline passes. Routes that take a long
-// time must therefore extend the read deadline.
+// time must therefore extend or remove the read deadline.
 func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
@@ -216,7 +216,7 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 		req.Header.Set("Authorization", "Bearer "+d.token)
 		began := time.Now()
 		r.Handler().ServeHTTP(w, req)
-		if w.Code != http.StatusOK || w.readDeadline.Sub(began) < minimum {
+		if w.Code != http.StatusOK || !w.readDeadline.IsZero() && w.readDeadline.Sub(began) < minimum {
 			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.readDeadline.Sub(began), w.writeDeadline.Sub(began))
 		}
 	}

@@ -7,7 +7,7 @@ const SimplifyTolerance = 0.12
 
 // Simplify removes unnecessary points from a stroke. The curve through the remaining points (drawn with a tolerance of
 // maxError/4) stays within maxError, in 1/72 inch, of the original line and of each original point. The end points are
-// kept, and so are peaks of pressure.
+// kept, and so are changes of pressure that move the edge by more than maxError.
 func Simplify(points []Point, maxError float64) []Point {
 	if len(points) < 3 || !(maxError > 0) {
 		return points
@@ -15,7 +15,6 @@ func Simplify(points []Point, maxError float64) []Point {
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
 	douglasPeucker(points, keep, maxError)
-	keepPressurePeaks(points, keep)
 	// The straight segments are now within tolerance, but the smooth curve may deviate where a long segment meets a
 	// short one. Each round restores the most distant point of every deviating segment.
 	for range len(points) {
@@ -32,22 +31,14 @@ func Simplify(points []Point, maxError float64) []Point {
 	return out
 }
 
-// minPressurePeak is the rise of the pressure that widens the usual pen by twice SimplifyTolerance.
-const minPressurePeak = 0.125
+// radiusPerPressure is how far the edge of the usual pen moves between no pressure and full pressure, in points; see toVertices.
+const radiusPerPressure = 0.96
 
-// keepPressurePeaks keeps the point with the highest pressure between two kept points, if it is a peak. A dot or a tone mark is
-// straight, and begins and ends with almost no pressure.
-func keepPressurePeaks(points []Point, keep []bool) {
-	from, peak := 0, 0
-	for i, p := range points {
-		if p.Pressure > points[peak].Pressure {
-			peak = i
-		}
-		if keep[i] {
-			keep[peak] = keep[peak] || points[peak].Pressure > max(points[from].Pressure, p.Pressure)+minPressurePeak
-			from, peak = i, i
-		}
-	}
+// edgeError returns how far the stroke's edge moves at p if p is replaced by the segment ab. The pressure counts, because a dot
+// or a tone mark is straight, and begins and ends with almost none.
+func edgeError(p, a, b Point) float64 {
+	pressure := a.Pressure + nearestFraction(p, a, b)*(b.Pressure-a.Pressure)
+	return max(distanceToSegment(p, a, b), radiusPerPressure*math.Abs(p.Pressure-pressure))
 }
 
 // douglasPeucker marks the points that the Ramer-Douglas-Peucker algorithm keeps.
@@ -58,7 +49,7 @@ func douglasPeucker(points []Point, keep []bool, maxError float64) {
 		stack = stack[:len(stack)-1]
 		worst, far := 0, maxError
 		for i := from + 1; i < to; i++ {
-			if d := distanceToSegment(points[i], points[from], points[to]); d > far {
+			if d := edgeError(points[i], points[from], points[to]); d > far {
 				worst, far = i, d
 			}
 		}
@@ -140,10 +131,15 @@ func distanceToPolyline(p Point, line []Point) float64 {
 
 // distanceToSegment returns the distance from p to the segment ab.
 func distanceToSegment(p, a, b Point) float64 {
+	along := nearestFraction(p, a, b)
+	return math.Hypot(p.X-a.X-along*(b.X-a.X), p.Y-a.Y-along*(b.Y-a.Y))
+}
+
+// nearestFraction returns where the segment ab is nearest to p, from 0 at a to 1 at b.
+func nearestFraction(p, a, b Point) float64 {
 	dx, dy := b.X-a.X, b.Y-a.Y
-	along := 0.0
 	if l := dx*dx + dy*dy; l > 0 {
-		along = min(max(((p.X-a.X)*dx+(p.Y-a.Y)*dy)/l, 0), 1)
+		return min(max(((p.X-a.X)*dx+(p.Y-a.Y)*dy)/l, 0), 1)
 	}
-	return math.Hypot(p.X-a.X-along*dx, p.Y-a.Y-along*dy)
+	return 0
 }

@@ -116,10 +116,11 @@ func TestTapDrawsADot(t *testing.T) {
 func TestDotAndToneMarkKeepTheirPressure(t *testing.T) {
 	for name, step := range map[string]float64{"a dot": 0, "a trembling dot": 0.02, "a tone mark": 1} {
 		var points []ink.Point
-		for i, pressure := range []float64{0.1, 0.4, 0.7, 0.9, 0.6, 0.1} {
+		for i, pressure := range []float64{0.1, 0.9, 0.9, 0.9, 0.9, 0.9, 0.1} {
 			points = append(points, ink.Point{X: 50 + step*float64(i), Y: 60, Millis: 8 * i, Pressure: pressure})
 		}
-		if kept := ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance); len(kept) != 3 || kept[1].Pressure != 0.9 {
+		if kept := ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance); len(kept) < 3 || kept[1].Pressure != 0.9 ||
+			step == 1 && kept[len(kept)-2].X-kept[1].X < 3 {
 			t.Errorf("%s: %v", name, kept)
 		}
 	}

@@ -162,6 +162,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 		return a.SignIn.NewLockPage()
 	}
 	if stage != device.StageSignedIn {
+		a.checkInMeetingID = ""
 		a.Reader.ForgetUser() // the next user has other documents
 	}
 	switch {

@@ -24,7 +24,7 @@ func (a *App) saveRoute() {
 // currentRoute returns the user's current location in the app. The reader is not saved as an address, because that does
 // not say whether it follows the presenter.
 func (a *App) currentRoute() (route shell.SavedScreenLocation) {
-	route.Person = a.agenda.CurrentUser().ID
+	route.Person, route.CheckIn = a.agenda.CurrentUser().ID, a.checkInMeetingID
 	for _, v := range a.Shell.Views() {
 		if v, ok := v.(*readerscreen.Page); ok && !a.Consultations.IsConsultation(v.MeetingID()) { // a poll has no agenda
 			route.Meeting, route.Viewport = v.MeetingID(), v.PageView().Viewport()
@@ -47,7 +47,7 @@ func (a *App) loadRoute() {
 	a.routeLoaded = true
 	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
 	at, ok := a.Shell.Options.Tab.Load()
-	if ok && at.Person == a.agenda.CurrentUser().ID {
+	if a.checkInMeetingID = ""; ok && at.Person == a.agenda.CurrentUser().ID {
 		a.checkInMeetingID = at.CheckIn
 	}
 	switch {
@@ -80,7 +80,8 @@ func (a *App) restoreRoute() {
 		a.routeToRestore = nil
 		return
 	}
-	exists, isConnecting := false, a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
+	var exists bool
+	isConnecting := a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
 	if at.IsReadingIndependently {
 		exists = a.reader.OpenDocument(at.Meeting, at.Position.Item, at.Position.Place.Document, at.Position.Place.Version, at.Position.Place.Page) == nil
 	} else {

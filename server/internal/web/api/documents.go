@@ -262,7 +262,7 @@ func sendImage(r httpx.Request, img document.RenderedImage, err error) error {
 		r.Writer.Header().Set("ETag", img.ETag)
 	}
 	r.Writer.Header().Set("Content-Type", img.ContentType)
-	http.ServeContent(r.Writer, r.Request, "", time.Time{}, bytes.NewReader(img.Data))
+	serveLongContent(r, bytes.NewReader(img.Data))
 	return nil
 }
 
