@@ -13,6 +13,7 @@ import (
 func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, postpone func()) fyne.CanvasObject) {
 	var zero, postponed T
 	part := pane.NewComponent()
+	part.Object().Hide() // or its gap would take room at the end of the first screen
 	s.promptColumn.Add(part.Object())
 	s.prompts = append(s.prompts, func() {
 		now := zero
