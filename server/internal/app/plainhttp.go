@@ -93,7 +93,7 @@ func configureHTTP(s *http.Server, handler http.Handler, log *slog.Logger) {
 }
 
 // closeCancelledConnections closes a connection instead of serving a request that is cancelled from the start. That happens
-// to every request after one that outlasted its read deadline. A client repeats the request on a new connection.
+// to every request after one that outlasted its read deadline. The client must repeat the request on a new connection.
 func closeCancelledConnections(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Context().Err() != nil {

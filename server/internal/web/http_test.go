@@ -199,13 +199,20 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 type deadlineRecorder struct {
 	*httptest.ResponseRecorder
 	readDeadline, writeDeadline time.Time
+	isReadDeadlineRemoved       bool // readDeadline is then the one before
 }
 
-func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.readDeadline = at; return nil }
+func (w *deadlineRecorder) SetReadDeadline(at time.Time) error {
+	if w.isReadDeadlineRemoved = at.IsZero(); !at.IsZero() {
+		w.readDeadline = at
+	}
+	return nil
+}
+
 func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.writeDeadline = at; return nil }
 
 // With HTTP/1.1, the request context is cancelled when the connection's read deadline passes. Routes that take a long
-// time must therefore extend or remove the read deadline.
+// time must therefore extend the read deadline, and remove it for a download.
 func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
@@ -216,8 +223,11 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 		req.Header.Set("Authorization", "Bearer "+d.token)
 		began := time.Now()
 		r.Handler().ServeHTTP(w, req)
-		if w.Code != http.StatusOK || !w.readDeadline.IsZero() && w.readDeadline.Sub(began) < minimum {
+		if w.Code != http.StatusOK || w.readDeadline.Sub(began) < minimum {
 			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.readDeadline.Sub(began), w.writeDeadline.Sub(began))
+		}
+		if isDownload := path != "/info"; w.isReadDeadlineRemoved != isDownload {
+			t.Errorf("%s: read deadline removed = %t", path, w.isReadDeadlineRemoved)
 		}
 	}
 }

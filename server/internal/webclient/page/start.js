@@ -302,7 +302,8 @@
     limitCover();
   }
 
-  // limitCover removes the cover after a time in which the server was reachable. Without it the client cannot continue the sign-in.
+  // limitCover removes the cover after maxCoverMillis. An HTML page stays while the server is unreachable, because the client
+  // would only show its sign-in screen.
   function limitCover() {
     hasResponded = hasFailed = false;
     setTimeout(function () { (shown.data.person && !isClosed && (hasFailed || !hasResponded) ? limitCover : uncover)(); }, maxCoverMillis);
