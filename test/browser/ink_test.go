@@ -257,7 +257,7 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 		area := image.Rect(0, int((top-45)*b.scale), int(float64(b.width)*0.7*b.scale), int((top+90)*b.scale))
 		inked, moved := countChangedPixels(clean, saved, area, 48), countChangedPixels(live, saved, area, 112)
 		t.Logf("%s: %d of %d pixels change at the lift; %d frames of Fyne", tool, moved, inked, work.Frames)
-		if inked < 5000 || moved > inked/50 || work.Frames > 6 {
+		if inked < 5000 || moved > inked/100 || work.Frames > 6 {
 			t.Errorf("%s: the stroke changes at the lift, or is not drawn by the browser", tool)
 		}
 	}

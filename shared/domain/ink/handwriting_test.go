@@ -37,9 +37,18 @@ func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 	return out
 }
 
+// smooth filters a stroke as a client does: point by point, and ending where the pen lifts.
+func smooth(points []ink.Point) (out []ink.Point) {
+	var f ink.OneEuroFilter
+	for _, p := range points[:len(points)-1] {
+		out = append(out, f.Next(p))
+	}
+	return append(out, points[len(points)-1])
+}
+
 // handwrittenStroke returns a smoothed and simplified handwriting stroke, as a client stores it.
 func handwrittenStroke(seed uint64, letters int) ink.Stroke {
-	points := ink.Simplify(ink.Smooth(simulateHandwriting(seed, letters, 8.5)), ink.SimplifyTolerance)
+	points := ink.Simplify(smooth(simulateHandwriting(seed, letters, 8.5)), ink.SimplifyTolerance)
 	return newStroke(fmt.Sprintf("s%d", seed), ink.Pen, points...)
 }
 

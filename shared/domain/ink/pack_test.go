@@ -99,7 +99,7 @@ func TestLongestStrokeCanBeSent(t *testing.T) {
 func TestHandwritingPacksCompactly(t *testing.T) {
 	for name, prepare := range map[string]func([]ink.Point) []ink.Point{
 		"as it comes": func(p []ink.Point) []ink.Point { return p },
-		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(ink.Smooth(p), ink.SimplifyTolerance) },
+		"as kept":     func(p []ink.Point) []ink.Point { return ink.Simplify(smooth(p), ink.SimplifyTolerance) },
 	} {
 		bytes, points, raw := 0, 0, 0
 		for seed := range uint64(200) {

@@ -2,7 +2,7 @@ package ink
 
 import "math"
 
-// SimplifyTolerance is the error in points allowed when simplifying handwriting: 0.04 mm, which is invisible.
+// SimplifyTolerance is the largest error in points allowed when simplifying handwriting: 0.04 mm, which is invisible on paper.
 const SimplifyTolerance = 0.12
 
 // Simplify removes unnecessary points from a stroke. The curve through the remaining points (drawn with a tolerance of

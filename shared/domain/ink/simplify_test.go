@@ -73,7 +73,7 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 	for i := range 16 {
 		letter = append(letter, ink.Point{X: 100 + mm, Y: 100 - mm + 2*mm*float64(i+1)/16, Millis: 384 + i*8})
 	}
-	kept := ink.Simplify(ink.Smooth(letter), ink.SimplifyTolerance)
+	kept := ink.Simplify(smooth(letter), ink.SimplifyTolerance)
 	drawn := ink.SmoothPolyline(kept, ink.DrawTolerance)
 	if far := hausdorffDistance(letter, drawn); far > 0.15*mm {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
@@ -93,7 +93,7 @@ func TestTapDrawsADot(t *testing.T) {
 		"stood still":   {{X: 50, Y: 60}, {X: 50, Y: 60, Millis: 40}, {X: 50, Y: 60, Millis: 90}},
 		"hardly moving": {{X: 50, Y: 60}, {X: 50.05, Y: 60, Millis: 40}},
 	} {
-		s := newStroke("dot", ink.Pen, ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)...)
+		s := newStroke("dot", ink.Pen, ink.Simplify(smooth(points), ink.SimplifyTolerance)...)
 		paths := s.Paths(ink.DrawTolerance)
 		if len(paths) != 1 {
 			t.Fatalf("%s: %d paths", name, len(paths))
@@ -119,7 +119,7 @@ func TestDotAndToneMarkKeepTheirPressure(t *testing.T) {
 		for i, pressure := range []float64{0.1, 0.9, 0.9, 0.9, 0.9, 0.9, 0.1} {
 			points = append(points, ink.Point{X: 50 + step*float64(i), Y: 60, Millis: 8 * i, Pressure: pressure})
 		}
-		if kept := ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance); len(kept) < 3 || kept[1].Pressure != 0.9 ||
+		if kept := ink.Simplify(smooth(points), ink.SimplifyTolerance); len(kept) < 3 || kept[1].Pressure != 0.9 ||
 			step == 1 && kept[len(kept)-2].X-kept[1].X < 3 {
 			t.Errorf("%s: %v", name, kept)
 		}
@@ -135,27 +135,14 @@ func areaOf(p ink.Polygon) float64 {
 	return math.Abs(sum) / 2
 }
 
-func TestFastStrokeKeepsItsEnds(t *testing.T) {
-	for _, speed := range []float64{5, 30, 120} { // distance in points between samples at 120 Hz: up to 5 m/s
-		var points []ink.Point
-		for i := range 12 {
-			points = append(points, ink.Point{X: 50 + speed*float64(i), Y: 300 - speed*float64(i)/3, Millis: i * 8})
-		}
-		got := ink.Simplify(ink.Smooth(points), ink.SimplifyTolerance)
-		if got[0] != points[0] || got[len(got)-1] != points[len(points)-1] {
-			t.Errorf("at %.0f: from %v to %v, the hand went from %v to %v", speed, got[0], got[len(got)-1], points[0], points[len(points)-1])
-		}
-	}
-}
-
 // The filter reduces jitter, and lags less than a pen's width behind a fast stroke.
 func TestOneEuroReducesJitterWithoutLag(t *testing.T) {
-	shake := func(smooth bool) (rough float64) {
+	shake := func(filtered bool) (rough float64) {
 		var f ink.OneEuroFilter
 		last := ink.Point{}
 		for i := range 400 {
 			p := ink.Point{X: 100 + 0.05*float64(i), Y: 100 + 0.6*math.Sin(float64(i)*2.1), Millis: i * 8}
-			if smooth {
+			if filtered {
 				p = f.Next(p)
 			}
 			if i > 20 {
@@ -182,7 +169,7 @@ func TestSmoothHandlesEqualTimestamps(t *testing.T) {
 	for i := range 20 {
 		points = append(points, ink.Point{X: float64(i), Y: 2, Millis: 5})
 	}
-	for _, p := range ink.Smooth(points) {
+	for _, p := range smooth(points) {
 		if math.IsNaN(p.X) || p.X < 0 || p.X > 19 {
 			t.Fatalf("smoothed to %v", p)
 		}
@@ -310,7 +297,7 @@ func TestShapePaths(t *testing.T) {
 }
 
 func BenchmarkSimplify(b *testing.B) {
-	points := ink.Smooth(simulateHandwriting(1, 5, 9))
+	points := smooth(simulateHandwriting(1, 5, 9))
 	for b.Loop() {
 		ink.Simplify(points, ink.SimplifyTolerance)
 	}

@@ -19,16 +19,16 @@ const (
 	speedCutoffHz      = 4.0
 )
 
+// minSampleMillis is the interval assumed for points that arrive in a batch with one timestamp. It is that of a 250 Hz pen.
+const minSampleMillis = 4
+
 // Next returns the smoothed point. The first point is returned unchanged.
 func (f *OneEuroFilter) Next(p Point) Point {
 	if !f.started {
 		f.started, f.lastFiltered, f.lastRaw = true, p, p
 		return p
 	}
-	dt := float64(p.Millis-f.lastRaw.Millis) / 1000
-	if dt <= 0 {
-		dt = 0.001 // several points with the same timestamp
-	}
+	dt := float64(max(p.Millis-f.lastRaw.Millis, minSampleMillis)) / 1000
 	a := smoothingFactor(speedCutoffHz, dt)
 	f.vx += a * ((p.X-f.lastRaw.X)/dt - f.vx)
 	f.vy += a * ((p.Y-f.lastRaw.Y)/dt - f.vy)
@@ -43,29 +43,6 @@ func (f *OneEuroFilter) Next(p Point) Point {
 func smoothingFactor(cutoff, dt float64) float64 {
 	r := 2 * math.Pi * cutoff * dt
 	return r / (r + 1)
-}
-
-// Smooth removes jitter from a finished stroke. It runs the filter once forwards and once backwards and averages the
-// results. The delays of the two passes cancel out, so small letters keep their shape. The end points do not move.
-func Smooth(points []Point) []Point {
-	n := len(points)
-	if n < 3 {
-		return points
-	}
-	var there, back OneEuroFilter
-	out := make([]Point, n)
-	for i, p := range points {
-		out[i] = there.Next(p)
-	}
-	end := points[n-1].Millis
-	for i := n - 1; i >= 0; i-- {
-		p := points[i]
-		p.Millis = end - p.Millis
-		q := back.Next(p)
-		out[i].X, out[i].Y = (out[i].X+q.X)/2, (out[i].Y+q.Y)/2
-	}
-	out[0], out[n-1] = points[0], points[n-1]
-	return out
 }
 
 // flattenSpline returns a polyline that approximates the smooth curve through the points to within tolerance. The curve

@@ -180,7 +180,7 @@ type freehandGesture struct {
 	view            *View
 	target          annotations.StrokeDestination
 	liveStroke      *liveStroke
-	rawPoints       []ink.Point
+	lastRaw         ink.Point // the pen's last position, before smoothing
 	smoothingFilter ink.OneEuroFilter
 	startMillis     int // milliseconds
 	sentPointCount  int // points already sent to other participants
@@ -201,17 +201,16 @@ const (
 
 func (g *freehandGesture) addPoint(p ink.Point) {
 	p.Millis = max(p.Millis-g.startMillis, 0)
-	if n := len(g.rawPoints); n > 0 {
-		last := g.rawPoints[n-1]
+	if last := g.lastRaw; len(g.liveStroke.points) > 0 {
 		p.Millis, p.Pressure = max(p.Millis, last.Millis), cmp.Or(p.Pressure, last.Pressure) // a lifted pen reports none
 		if p.X == last.X && p.Y == last.Y && p.Pressure <= last.Pressure {
 			return // the pointer did not move, and a dot did not grow
 		}
 	}
-	g.rawPoints, g.hasPressure = append(g.rawPoints, p), g.hasPressure || p.Pressure > 0
+	g.lastRaw, g.hasPressure = p, g.hasPressure || p.Pressure > 0
 	g.liveStroke.addPoints(g.smoothingFilter.Next(p))
 	g.sendLivePoints()
-	if len(g.rawPoints) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
+	if len(g.liveStroke.points) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
 		g.splitStroke()
 	}
 }
@@ -225,11 +224,10 @@ func (g *freehandGesture) sendLivePoints() {
 
 // splitStroke finishes the stroke and starts a new one at its last point.
 func (g *freehandGesture) splitStroke() {
-	last := g.rawPoints[len(g.rawPoints)-1]
-	s := g.liveStroke.stroke
+	last, s := g.lastRaw, g.liveStroke.stroke
 	g.finish()
 	s.ID = annotations.NewStrokeID()
-	g.liveStroke, g.rawPoints, g.smoothingFilter, g.sentPointCount = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
+	g.liveStroke, g.smoothingFilter, g.sentPointCount = g.view.startLiveStroke(s), ink.OneEuroFilter{}, 0
 	g.startMillis += last.Millis
 	last.Millis = g.startMillis
 	g.addPoint(last)
@@ -239,19 +237,27 @@ func (g *freehandGesture) move(p ink.Point) { g.addPoint(p) }
 
 func (g *freehandGesture) end(p ink.Point) {
 	g.addPoint(p)
-	if g.liveStroke.stroke.Tool == ink.Highlighter && len(g.rawPoints) > 1 {
-		if text, ok := g.view.textAt(g.rawPoints[0]); ok { // the text was still loading when the stroke began
+	if points := g.liveStroke.points; g.liveStroke.stroke.Tool == ink.Highlighter && len(points) > 1 {
+		if text, ok := g.view.textAt(points[0]); ok { // the text was still loading when the stroke began
 			g.liveStroke.stroke.Tool = ink.TextHighlight
-			(&shapeGesture{g.view, g.target, g.liveStroke, g.rawPoints[0], text}).end(p)
+			(&shapeGesture{g.view, g.target, g.liveStroke, points[0], text}).end(p)
 			return
 		}
 	}
 	g.finish()
 }
 
+// maxSimplifyPixels is how far the line may move on the screen when the pen lifts.
+const maxSimplifyPixels = 0.2
+
+// finish saves the points that are shown, so that the stroke keeps its look. Only its tip advances, to where the pen is.
 func (g *freehandGesture) finish() {
-	s := g.liveStroke.stroke
-	packed, err := ink.Pack(ink.Simplify(ink.Smooth(g.rawPoints), ink.SimplifyTolerance), g.hasPressure)
+	s, points := g.liveStroke.stroke, g.liveStroke.points
+	if points[len(points)-1] != g.lastRaw {
+		points = append(points, g.lastRaw)
+	}
+	tolerance := min(max(maxSimplifyPixels/pixelsPerPoint(g.liveStroke.placement), 0.5/ink.UnitsPerPoint), ink.SimplifyTolerance)
+	packed, err := ink.Pack(ink.Simplify(points, tolerance), g.hasPressure)
 	if err != nil {
 		g.cancel()
 		return

@@ -82,7 +82,7 @@ func (w *liveStroke) draw() {
 		w.openPaths = w.shapePaths(curveTolerancePixels / scale)
 	}
 	include(w.openPaths...)
-	if area := changed.Intersect(w.placement.VisiblePixels()); !area.Empty() {
+	if area := changed.Intersect(w.placement.VisiblePixels()).Intersect(pageBoundsInPixels(w.placement)); !area.Empty() {
 		w.surface.redraw(area, w.outlinesIn)
 	}
 }

@@ -47,11 +47,33 @@ func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {
 	}
 }
 
+// changeAtLift returns how many pixels the saved stroke covers, and how many pixels clearly differ from the live stroke on a surface.
+func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, different int) {
+	view := f.placement.VisiblePixels()
+	live, saved := image.NewRGBA(view), image.NewRGBA(view)
+	for _, tl := range on.tiles {
+		draw.Draw(live, tl.pixels.Rect, tl.pixels, tl.pixels.Rect.Min, draw.Src)
+	}
+	page := f.placement.Pixels.Read(view)
+	paper, _ := saved.SubImage(pageBoundsInPixels(f.placement)).(*image.RGBA)
+	new(brush).draw(paper, pixelsPerPoint(f.placement), lift(), page)
+	for y := view.Min.Y; y < view.Max.Y; y++ {
+		for x := view.Min.X; x < view.Max.X; x++ {
+			if saved.RGBAAt(x, y).A > 0 {
+				inked++
+			}
+			if colorDistance(blendedPixelAt(page, live, x, y), blendedPixelAt(page, saved, x, y)) > 96 {
+				different++
+			}
+		}
+	}
+	return inked, different
+}
+
 func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 	f := newFixture(t, fyne.NewSize(1200, 800))
 	f.page.SetFitMode(pageview.FitWidth)
 	f.waitUntilIdle()
-	scale, view := pixelsPerPoint(f.placement), f.placement.VisiblePixels()
 	for _, tool := range []ink.Tool{ink.Pen, ink.Highlighter, ink.Line, ink.Arrow, ink.Rect, ink.Ellipse} {
 		s, on := ink.Stroke{Tool: tool, Width: 1}, newTileSurface(f.View)
 		w := newLiveStroke(s, on, f.placement)
@@ -63,25 +85,58 @@ func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 			}
 		}
 		s.Ink, _ = ink.Pack(w.points, tool.IsCurved())
-		live, saved := image.NewRGBA(view), image.NewRGBA(view)
-		for _, tl := range on.tiles {
-			draw.Draw(live, tl.pixels.Rect, tl.pixels, tl.pixels.Rect.Min, draw.Src)
-		}
-		page := f.placement.Pixels.Read(view)
-		new(brush).draw(saved, scale, s, page)
-		inked, different := 0, 0
-		for y := page.Rect.Min.Y; y < page.Rect.Max.Y; y++ {
-			for x := page.Rect.Min.X; x < page.Rect.Max.X; x++ {
-				if saved.RGBAAt(x, y).A > 0 {
-					inked++
-				}
-				if colorDistance(blendedPixelAt(page, live, x, y), blendedPixelAt(page, saved, x, y)) > 96 {
-					different++
-				}
-			}
-		}
+		inked, different := f.changeAtLift(on, func() ink.Stroke { return s })
 		if on.remove(); inked == 0 || different > inked/200 {
 			t.Errorf("%s: %d of %d pixels differ", tool, different, inked)
+		}
+	}
+}
+
+// Each hand returns its point i, relative to where the pen is put down.
+var hands = map[string]func(i int) (x, y float64, millis int){
+	"fast loops": func(i int) (float64, float64, int) {
+		return 0.3*float64(i) + 4*math.Sin(float64(i)/3), 5 * math.Cos(float64(i)/3), 8 * i
+	},
+	"small zigzags": func(i int) (float64, float64, int) {
+		return 0.2 * float64(i), 3 * math.Sin(float64(i)/3), 8 * i
+	},
+	"a slow trembling line": func(i int) (float64, float64, int) {
+		return 0.15 * float64(i), 0.5 * math.Sin(float64(i)/2), 8 * i
+	},
+	"batches with one timestamp": func(i int) (float64, float64, int) {
+		return 0.3*float64(i) + 4*math.Sin(float64(i)/3), 5 * math.Cos(float64(i)/3), 48 * (i / 6)
+	},
+	"swapped events": func(i int) (float64, float64, int) {
+		i ^= 1
+		return 0.3*float64(i) + 4*math.Sin(float64(i)/3), 5 * math.Cos(float64(i)/3), 8 * i
+	},
+	"a slip off the page": func(i int) (float64, float64, int) {
+		return -2.5 * float64(min(i, 240-i)), 0.1 * float64(i), 8 * i
+	},
+}
+
+func TestHandwritingDoesNotChangeAtTheLift(t *testing.T) {
+	f := newFixture(t, fyne.NewSize(1200, 800))
+	for _, zoom := range []float32{1, 3, 2} { // the factors multiply
+		f.page.ZoomBy(zoom)
+		f.waitUntilIdle()
+		for name, hand := range hands {
+			at := func(i int) ink.Point {
+				x, y, millis := hand(i)
+				return ink.Point{X: clampToPage(270+x, 595), Y: 420 + y, Millis: millis, Pressure: 0.5 + 0.3*math.Sin(float64(i)/20)}
+			}
+			g := newFreehandGesture(f.View, f.model.Target, at(0))
+			for i := range 240 {
+				g.move(at(i + 1))
+			}
+			on, _ := g.liveStroke.surface.(*tileSurface)
+			inked, different := f.changeAtLift(on, func() ink.Stroke {
+				g.end(at(240))
+				return f.savedStrokes[len(f.savedStrokes)-1]
+			})
+			if inked == 0 || different > inked/100 { // the tip advances
+				t.Errorf("%s at %.1f pixels per point: %d of %d pixels differ", name, pixelsPerPoint(f.placement), different, inked)
+			}
 		}
 	}
 }
@@ -108,7 +163,18 @@ func TestDotGrowsWithThePressureOfAPenThatStandsStill(t *testing.T) {
 	g := newFreehandGesture(f.View, f.model.Target, ink.Point{X: 50, Y: 60, Pressure: 0.1})
 	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.9})
 	g.move(ink.Point{X: 50, Y: 60, Pressure: 0.2})
-	if g.cancel(); len(g.rawPoints) != 2 || g.rawPoints[1].Pressure != 0.9 {
-		t.Errorf("points: %v", g.rawPoints)
+	if g.cancel(); len(g.liveStroke.points) != 2 || g.liveStroke.points[1].Pressure != 0.9 {
+		t.Errorf("points: %v", g.liveStroke.points)
+	}
+}
+
+func TestStrokeEndsWhereThePenLifts(t *testing.T) {
+	f := newFixture(t, fyne.NewSize(600, 800))
+	for _, step := range []float64{0.5, 5, 30} { // points between samples at 120 Hz
+		f.draw(pointer.KindPen, [2]float64{50, 300}, [2]float64{50 + step, 300}, [2]float64{50 + 2*step, 300})
+		points, err := ink.Unpack(f.savedStrokes[len(f.savedStrokes)-1].Ink)
+		if err != nil || points[0].X != 50 || points[len(points)-1].X != 50+2*step {
+			t.Errorf("steps of %v: %v, %v", step, points, err)
+		}
 	}
 }
