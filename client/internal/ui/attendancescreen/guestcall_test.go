@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/shared/domain/meeting"
@@ -24,6 +25,15 @@ func TestGuestCallPrompt(t *testing.T) {
 	s.Tap("Để sau")
 	if s.ShowsText("vào phòng họp") {
 		t.Error("the prompt remains after being postponed")
+	}
+	for _, stage := range []device.SignInStage{device.StageLocked, device.StageSignIn} {
+		f.CurrentSignInStage = stage
+		s.Update()
+		f.CurrentSignInStage = device.StageSignedIn
+		s.Update()
+		if shown := s.ShowsText("vào phòng họp"); shown != (stage == device.StageSignIn) {
+			t.Errorf("after the stage %s, the postponed prompt is shown: %t", stage, shown)
+		}
 	}
 	to.FormOfAddress, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
 	f.GuestCall = to

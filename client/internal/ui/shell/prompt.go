@@ -8,8 +8,8 @@ import (
 )
 
 // AddPrompt shows a panel over every screen while the function current returns a non-zero value. The function panel
-// builds the panel from that value. Calling postpone hides the panel until the value changes. Call AddPrompt before
-// Shell.Start.
+// builds the panel from that value. Calling postpone hides the panel until the value changes or the user signs out.
+// Call AddPrompt before Shell.Start.
 func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, postpone func()) fyne.CanvasObject) {
 	var zero, postponed T
 	part := pane.NewComponent()
@@ -19,6 +19,8 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 		now := zero
 		if s.CanShowPrompts() {
 			now = current()
+		} else if s.signInStage != device.StageSignedIn && s.signInStage != device.StageLocked {
+			postponed = zero // the next person on a shared device has not seen it
 		}
 		if now == postponed {
 			now = zero
