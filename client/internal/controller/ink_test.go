@@ -75,11 +75,15 @@ func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 	to := b.secretary.Annotations.Ink(b.meeting.id).Target
 	s := penStroke(t, 100, 100)
 	points, _ := ink.Unpack(s.Ink)
+	points[0].Pressure, points[1].Pressure = 0.2, 0.8
 	b.reader.waitFor("the stroke grows", func() bool {
 		b.secretary.Annotations.SendLiveStroke(b.meeting.id, to, s, 0, points[:2]) // resend, because live segments may be lost
 		v := b.reader.Annotations.Ink(b.meeting.id)
 		return len(v.LiveStrokes) == 1 && len(v.LiveStrokes[0].Points) == 2 && v.LiveStrokes[0].Stroke.ID == s.ID && v.LiveStrokes[0].Stroke.Author == servertest.Secretary
 	})
+	if got := b.reader.Annotations.Ink(b.meeting.id).LiveStrokes[0].Points; got[0].Pressure != 0.2 || got[1].Pressure != 0.8 {
+		t.Errorf("the live stroke has lost its pressure, and would change at the lift: %v", got)
+	}
 	if n := len(b.secretary.Annotations.Ink(b.meeting.id).LiveStrokes); n != 0 {
 		t.Errorf("the user's own stroke was echoed as a live stroke: %d", n)
 	}

@@ -169,7 +169,7 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bool) {
 	for stream, out := range s.ink.unsentSegmentByStream {
 		n := min(len(out.Points), protocol.MaxLivePoints)
-		packed, err := ink.Pack(out.Points[:n], false)
+		packed, err := ink.Pack(out.Points[:n], slices.ContainsFunc(out.Points[:n], func(p ink.Point) bool { return p.Pressure > 0 }))
 		o := out.Stroke
 		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, FirstPointIndex: out.FirstIndex, PackedPoints: packed}
 		out.FirstIndex, out.Points = out.FirstIndex+n, out.Points[n:]

@@ -85,10 +85,13 @@ func (v *View) toPageCoordinates(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
 	p := ink.Point{X: clampToPage(x, v.gestureArea.MaxX), Y: clampToPage(y, v.gestureArea.MaxY), Millis: int(e.Time / time.Millisecond)}
 	if v.pointerKind == pointer.KindPen && e.Pressure > 0 { // a pen without a sensor reports 0, or the neutral 0.5
-		p.Pressure = math.Max(0.02, math.Min(float64(e.Pressure), 1))
+		p.Pressure = min(max(float64(e.Pressure), minPressure), 1)
 	}
 	return p
 }
+
+// minPressure is above 0 also after ink.Pack has rounded it, because 0 means that a pen has no sensor.
+const minPressure = 0.04
 
 func clampToPage(x, limit float64) float64 {
 	if math.IsNaN(x) {
