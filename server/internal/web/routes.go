@@ -57,7 +57,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Approvals: approvals}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
 	(&pages.Handler{
-		Identity:  c.Identity,
+		Identity: c.Identity, Confidential: c.Confidential,
 		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
 		Installers: c.Installers, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(router)

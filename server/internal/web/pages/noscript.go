@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
@@ -185,8 +186,10 @@ type documentPageData struct {
 	ID, Item, Hash       string
 	Document             meeting.Document
 	Version, Page, Pages int
-	Presenting           bool // an item is running
-	Following            bool // the page follows the presenter
+	Rules                meeting.Handling // of the file, anywhere in the room
+	Refusal              string           // why the page may not be shown, or ""
+	Presenting           bool             // an item is running
+	Following            bool             // the page follows the presenter
 	CheckIn              checkInPrompt
 }
 
@@ -196,9 +199,19 @@ func (h *Handler) newDocumentPageData(r *http.Request, caller httpx.Caller, stat
 		Presenting: state.Current != "", CheckIn: h.checkInPromptFor(id, state, caller.Person.ID)}
 }
 
-// showPage fills in a page, and records that the caller has opened its document.
+// showPage fills in a page, and records that the caller has opened its document. If the document's rules forbid that, it
+// fills in the reason, because a browser that already has the image would not ask for it again.
 func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Document, v meeting.Version, page int) {
 	data.Document, data.Hash, data.Version, data.Page, data.Pages = d, v.Hash, v.Number, max(1, min(page, v.Pages)), v.Pages
+	rules, err := h.Confidential.Check(confidential.Request{
+		Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash, HasRules: d.Handling.IsConfidential(), Form: confidential.FormPages,
+	})
+	if data.Rules = rules; err != nil {
+		refusal := &meeting.Refusal{}
+		errors.As(err, &refusal) // any other error gets the general text
+		data.Refusal = h.Translator.RefusalText(r.Header.Get("Accept-Language"), string(refusal.Code))
+		return
+	}
 	h.Audit.RecordOpened(r, audittrail.File{Meeting: data.ID, Item: data.Item, Hash: v.Hash})
 }
 
@@ -222,10 +235,15 @@ func (d documentPageData) Next() int {
 }
 
 // ImageURL returns the URL of the page image. The template appends the width. These pages store nothing, so they
-// meet the rules of a confidential document.
+// meet the rules of a confidential document. The URL changes with the marks on the page, because a browser reuses an
+// image that is still on the screen.
 func (d documentPageData) ImageURL() string {
+	marks := ""
+	if d.Rules.IsConfidential() {
+		marks = fmt.Sprintf("&marks=%t-%s", d.Rules.Watermark, d.Rules.Grade)
+	}
 	return "/v1/meetings/" + d.ID + "/items/" + d.Item + "/documents/" + d.Hash + "/pages/" + strconv.Itoa(d.Page) +
-		"?render_version=" + strconv.Itoa(document.RendererVersion) + "&" + protocol.HandlingParam + "=1&width="
+		"?render_version=" + strconv.Itoa(document.RendererVersion) + marks + "&" + protocol.HandlingParam + "=1&width="
 }
 
 func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {

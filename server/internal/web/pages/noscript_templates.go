@@ -33,7 +33,7 @@ var documentPage = newPageTemplate("page", `<body><main class="reader" data-pers
 {{if .Page}}data-page="{{.Page}}"{{end}}{{if .Following}} data-follows="{{.ID}}"{{end}}{{if .CheckIn.Sitting}} data-check-in="{{.ID}}"{{end}}>
 <div class="bar"><a class="back" href="/read/{{.ID}}">{{.T "noscript.agenda"}}</a><h1>{{if .Page}}{{.Document.Title}}{{else}}{{.T "noscript.now"}}{{end}}</h1>
 {{if .Page}}<b>{{.Page}}/{{.Pages}}</b>{{if .Following}}<a class="go plain" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Page}}">{{.T "noscript.stay"}}</a>{{end}}{{end}}</div>
-<div class="paper">{{if .Page}}<img class="sheet" src="{{.ImageURL}}1600" srcset="{{.ImageURL}}800 800w, {{.ImageURL}}1600 1600w" sizes="100vw"
-alt="{{.T "noscript.page"}} {{.Page}}/{{.Pages}}: {{.Document.Title}}"{{if .Document.Handling.IsConfidential}} data-confidential{{end}}>
+<div class="paper">{{if .Refusal}}<p role="alert">{{.Refusal}}</p>{{else if .Page}}<img class="sheet" src="{{.ImageURL}}1600" srcset="{{.ImageURL}}800 800w, {{.ImageURL}}1600 1600w" sizes="100vw"
+alt="{{.T "noscript.page"}} {{.Page}}/{{.Pages}}: {{.Document.Title}}"{{if .Rules.IsConfidential}} data-confidential{{end}}>
 {{else}}<p>{{.T "noscript.nothing_shown"}}</p>{{end}}</div>
-{{if and .Page (not .Following)}}`+pageTurns+`{{end}}`+notices+`</main></body>`)
+{{if and .Page (not .Following) (not .Refusal)}}`+pageTurns+`{{end}}`+notices+`</main></body>`)

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/identity"
+	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/installers"
 	"phonghop/server/internal/web/audittrail"
@@ -24,6 +25,7 @@ type Handler struct {
 	Accounts          *account.Service
 	Identity          *identity.Service
 	Installers        *installers.Store
+	Confidential      *confidential.Service
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	CACertPEM         []byte
