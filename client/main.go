@@ -93,6 +93,10 @@ func run(settings settings) {
 	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
 		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
 	}
+	releaseWork := func() {}
+	if !render.IsMobileDriver() {
+		releaseWork = mainthread.Hold()
+	}
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.New()
@@ -138,6 +142,7 @@ func run(settings settings) {
 
 	defer followAppLifecycle(a, ctrl.Device, &inBackground, settings.Projector)()
 	a.Lifecycle().SetOnStarted(func() {
+		releaseWork()
 		keepScreenAwake()
 		if settings.Projector && settings.Size == "" {
 			window.SetFullScreen(true)

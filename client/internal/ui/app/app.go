@@ -178,7 +178,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 
 // LockIfIdle implements shell.Router.
 func (a *App) LockIfIdle() bool {
-	locked := a.device.CheckIdle(render.TakeInput(), fyne.CurrentDevice().IsMobile())
+	locked := a.device.CheckIdle(render.TakeInput(), render.IsPhoneOrTablet())
 	if locked {
 		a.Shell.ResetToFirstView()
 	}

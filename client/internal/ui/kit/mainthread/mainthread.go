@@ -7,6 +7,7 @@ package mainthread
 import (
 	"bytes"
 	"runtime"
+	"sync"
 	"sync/atomic"
 
 	"fyne.io/fyne/v2"
@@ -23,6 +24,45 @@ var (
 // Do schedules f on the UI goroutine and returns without waiting. It may be called from any goroutine, including the
 // main one. Work submitted after Fyne has shut down is dropped.
 func Do(f func()) {
+	held.Lock()
+	isHeld := held.isActive
+	if isHeld {
+		held.work = append(held.work, f)
+	}
+	held.Unlock()
+	if !isHeld {
+		submit(f)
+	}
+}
+
+// held is the work that waits for the release of Hold.
+var held struct {
+	sync.Mutex
+	isActive bool
+	work     []func()
+}
+
+// Hold makes Do keep all work until release is called. Hold the work until Fyne's event loop has started: before that, Fyne's
+// desktop and browser driver runs a function at once, in the middle of the code that scheduled it.
+func Hold() (release func()) {
+	held.Lock()
+	defer held.Unlock()
+	held.isActive = true
+	return func() {
+		for more := true; more; { // work that arrives meanwhile keeps its place in the order
+			held.Lock()
+			work := held.work
+			more = len(work) > 0
+			held.work, held.isActive = nil, more
+			held.Unlock()
+			for _, f := range work {
+				submit(f)
+			}
+		}
+	}
+}
+
+func submit(f func()) {
 	run := fyne.Do
 	if r := currentRunner.Load(); r != nil {
 		run = *r

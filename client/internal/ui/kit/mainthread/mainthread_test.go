@@ -34,3 +34,16 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 		})
 	}
 }
+
+func TestHeldWorkRunsInOrderAfterTheRelease(t *testing.T) {
+	defer ReplaceRunner(func(f func()) { f() })() // as Fyne does before its loop runs
+	release, order := Hold(), ""
+	Do(func() { Do(func() { order += "d" }); order += "b" })
+	Do(func() { order += "c" })
+	order += "a"
+	release()
+	Do(func() { order += "e" })
+	if order != "abcde" {
+		t.Errorf("order: %s", order)
+	}
+}

@@ -9,6 +9,9 @@ func IsMobileDriver() bool {
 	return d.IsMobile() && !d.IsBrowser()
 }
 
+// IsPhoneOrTablet reports whether the device is a phone or a tablet. Unlike Fyne's IsMobile, it knows an iPad's browser.
+func IsPhoneOrTablet() bool { return fyne.CurrentDevice().IsMobile() || isIPadBrowser() }
+
 // FyneIsPatched reports whether the program was built with the patches of docs/dev/patches.md. Without them, a tap that
 // drifts does nothing, and the page view of a mobile app gets no touches.
 func FyneIsPatched() bool {

@@ -1,0 +1,5 @@
+//go:build !js
+
+package render
+
+func isIPadBrowser() bool { return false }
