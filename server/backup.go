@@ -12,25 +12,48 @@ import (
 
 	"golang.org/x/term"
 
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/postgres"
 )
 
-// schedulerStopTimeout limits how long shutdown waits for a backup that is blocked on a disk or network share.
-const schedulerStopTimeout = 5 * time.Second
+const (
+	// schedulerStopTimeout limits how long shutdown waits for a backup that is blocked on a disk or network share.
+	schedulerStopTimeout = 5 * time.Second
+	// lastBackupTimeout limits the backup at shutdown. With the server's own timeouts, it fits into the minute that the
+	// service managers allow.
+	lastBackupTimeout = 30 * time.Second
+)
 
-// runScheduler runs the backup schedule until the returned function is called.
-func runScheduler(ctx context.Context, s *backup.Scheduler) (stop func()) {
-	ctx, cancel := context.WithCancel(ctx)
-	done := make(chan struct{})
-	go func() { s.Run(ctx); close(done) }()
-	return func() {
-		cancel()
-		select {
-		case <-done:
-		case <-time.After(schedulerStopTimeout):
-		}
+// runWithBackups runs a server and its backup schedule until ctx ends, and then backs up what has changed. It makes no last
+// backup if the server failed, because the database may be damaged.
+func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Scheduler) error {
+	schedule, stopSchedule := context.WithCancel(ctx)
+	stopped := make(chan struct{})
+	go func() { backups.Run(schedule); close(stopped) }()
+	err := server.Run(ctx)
+	stopSchedule()
+	select {
+	case <-stopped:
+	case <-time.After(schedulerStopTimeout):
+		return err
 	}
+	if err != nil {
+		return err
+	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastBackupTimeout)
+	defer cancel()
+	result := make(chan error, 1)
+	go func() { result <- backups.BackUpPendingChanges(last) }()
+	select {
+	case err = <-result:
+	case <-time.After(lastBackupTimeout + time.Second):
+		err = last.Err()
+	}
+	if err != nil {
+		backups.Log.Error("the latest changes are not backed up; start the server again to back them up", "folder", backups.BackupDir, "err", err)
+	}
+	return nil
 }
 
 type backupCommand struct {

@@ -3,10 +3,12 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -188,6 +190,26 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 	if state.Last.Before(asked.Truncate(time.Second)) || len(state.Backups) != count() {
 		t.Errorf("after the request: %+v", state)
 	}
+}
+
+func TestWorkBeforeACleanShutdownIsRestored(t *testing.T) {
+	dir, p := newRoom(t)
+	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
+	create := meeting.Create{Description: meeting.Description{Title: "Họp cuối ngày", Starts: time.Now()}}
+	if answer, status, err := p.signIn(firstSecretaryID, firstPIN).runCommand("c", create); status != http.StatusOK {
+		t.Fatalf("%d %+v %v", status, answer, err)
+	}
+	if err := p.cmd.Process.Signal(os.Interrupt); err != nil {
+		t.Skipf("this system cannot interrupt a process: %v", err)
+	}
+	p.wait()
+	to := filepath.Join(t.TempDir(), "data")
+	runCLI(t, 0, "restore", "--data", to, "--recovery-key", key, filepath.Join(dir, "backups"))
+	var list json.RawMessage
+	if _, err := startServer(t, to).signIn(firstSecretaryID, firstPIN).call("GET", "/v1/meetings", nil, &list); err != nil {
+		t.Fatal(err)
+	}
+	checkTextContains(t, string(list), create.Title)
 }
 
 func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {

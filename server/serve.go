@@ -142,8 +142,9 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 	}
 	if options.Backups != nil {
 		printRecoverySheetOrReminder(out, c.DataDir, f.Registry.Roster().State().Name, newKey)
-		defer runScheduler(ctx, options.Backups)()
-	} else if c.DatabaseURL != "" {
+		return runWithBackups(ctx, s, options.Backups)
+	}
+	if c.DatabaseURL != "" {
 		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
 	} else {
 		log.Warn("scheduled backups are turned off; run phonghop-server backup yourself, or set a folder with --backups")

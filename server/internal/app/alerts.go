@@ -8,6 +8,7 @@ import (
 
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/ops/backup/sheet"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/protocol"
 )
 
@@ -40,7 +41,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	if backups == nil {
 		return
 	}
-	backups.RoomID, backups.SittingStatus = f.RoomID, f.Registry.SittingStatus
+	backups.RoomID, backups.Activity = f.RoomID, f.activity
 	f.Erasure.ListBackups = backups.ListContents
 	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
@@ -53,6 +54,14 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		}
 		return 0
 	})
+}
+
+func (f *DataDir) activity() backup.Activity {
+	a := backup.Activity{InSitting: f.Registry.HasActiveSitting(), UrgentChanges: f.Registry.UrgentChangeCount()}
+	if db, ok := f.db.(*sqlite.DB); ok { // PostgreSQL has no scheduled backups
+		a.Changes = db.CommitCount()
+	}
+	return a
 }
 
 // recoverySheetProvider implements api.RecoveryKeyStore.

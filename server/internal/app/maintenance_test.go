@@ -35,7 +35,7 @@ func TestTheBackupFindsDamagedDocuments(t *testing.T) {
 	if _, err := app.New(t.Context(), f, app.Options{ListenAddr: "127.0.0.1:0", Backups: k, Log: log}); err != nil {
 		t.Fatal(err)
 	}
-	k.SittingStatus = func() (bool, uint64) { return false, 1 } // a break skips the delay after a start
+	k.RequestBackup() // skips the delay after a start
 	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { k.Run(ctx) })

@@ -96,7 +96,7 @@ type Registry struct {
 	actorByMeeting     map[string]*loadingActor
 	summaryByMeeting   map[string]cachedMeetingSummary
 	confidentialByHash map[string][]ConfidentialFile // the slices are never modified
-	sittingBreakCount  uint64                        // see SittingStatus
+	urgentChangeCount  uint64                        // see UrgentChangeCount
 	closed             bool
 }
 

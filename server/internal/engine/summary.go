@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -239,10 +240,12 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	if previous := reg.summaryByMeeting[s.MeetingID].body.Phase; previous != e.body.Phase && previous != "" && isSittingInterrupted(e.body.Phase) {
-		reg.sittingBreakCount++
+	previous := reg.summaryByMeeting[s.MeetingID].body
+	interrupted := previous.Phase != e.body.Phase && isSittingInterrupted(e.body.Phase)
+	if previous.Phase != "" && (interrupted || countNumbersAndIssues(e.body.OfficialVersions) > countNumbersAndIssues(previous.OfficialVersions)) {
+		reg.urgentChangeCount++
 	}
-	if previous := reg.summaryByMeeting[s.MeetingID].body; previous.Phase != string(meeting.Draft) && previous.schedule() != e.body.schedule() {
+	if previous.Phase != string(meeting.Draft) && previous.schedule() != e.body.schedule() {
 		select {
 		case reg.scheduleChanged <- struct{}{}:
 		default:
@@ -263,17 +266,36 @@ func isSittingInterrupted(phase string) bool {
 	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
 }
 
-// SittingStatus reports whether any meeting is in session; a meeting that is on a break is still in session. The second
-// result is the number of times that meetings were paused, adjourned or closed since the registry was opened.
-func (reg *Registry) SittingStatus() (active bool, breaks uint64) {
+func countNumbersAndIssues(versions []officialSummary) (n int) {
+	for _, v := range versions {
+		if v.Number.Serial > 0 {
+			n++
+		}
+		if (official.Version{State: v.State}).WasIssued() {
+			n++
+		}
+	}
+	return n
+}
+
+// HasActiveSitting reports whether any meeting is in session. A meeting that is on a break is still in session.
+func (reg *Registry) HasActiveSitting() bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
 		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
-			return true, reg.sittingBreakCount
+			return true
 		}
 	}
-	return false, reg.sittingBreakCount
+	return false
+}
+
+// UrgentChangeCount counts the commits since Open that need a backup at once: those that paused, adjourned or closed a
+// meeting, or numbered or issued a document.
+func (reg *Registry) UrgentChangeCount() uint64 {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	return reg.urgentChangeCount
 }
 
 func (reg *Registry) storedSummary(id string) []byte {

@@ -42,7 +42,7 @@ func (s *Service) Run(ctx context.Context) {
 	for done := make(chan struct{}); ; {
 		err := s.Finish(ctx)
 		close(done)
-		if inSitting, _ := s.config.Registry.SittingStatus(); !inSitting && time.Now().After(nextCollection) {
+		if !s.config.Registry.HasActiveSitting() && time.Now().After(nextCollection) {
 			err, nextCollection = errors.Join(err, s.Collect(ctx)), time.Now().Add(collectInterval)
 		}
 		wait := finishInterval
@@ -96,7 +96,7 @@ func (s *Service) Finish(ctx context.Context) error {
 
 // scrub removes purged files' remaining data from the database, and marks their erasures as finished.
 func (s *Service) scrub(ctx context.Context, purged []request) error {
-	inSitting, _ := s.config.Registry.SittingStatus()
+	inSitting := s.config.Registry.HasActiveSitting()
 	if !slices.ContainsFunc(purged, func(r request) bool { return !inSitting || s.config.Now().Sub(r.ErasedAt) > maxScrubDelay }) {
 		return nil
 	}

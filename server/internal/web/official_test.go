@@ -349,6 +349,18 @@ func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {
 	}
 }
 
+func TestNumberingAndIssuingNeedABackupAtOnce(t *testing.T) {
+	f := newOfficialFixture(t, servertest.New(t))
+	count := f.room.Services().Registry.UrgentChangeCount
+	before := count()
+	v := f.scan(minutesRef, 1)
+	numbered := count()
+	f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: v.Scan.Hash})
+	if numbered != before+1 || count() != before+2 {
+		t.Errorf("urgent changes: %d at first, %d after numbering, %d after issuing", before, numbered, count())
+	}
+}
+
 func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.secretary.runCommand(testMeetingID, meeting.TakeNote{Item: "open", Note: "late", Text: "Ghi thêm"})

@@ -51,8 +51,8 @@ type windowsServiceHandler struct {
 	out     io.Writer
 }
 
-// stopTimeout is how long Windows is asked to wait for requests in progress to finish.
-const stopTimeout = 25 * time.Second
+// stopTimeout is how long Windows is asked to wait for requests in progress and for the last backup.
+const stopTimeout = time.Minute
 
 // Execute implements svc.Handler. If the program exits although nobody asked it to stop, Execute reports a failure, so
 // that Windows restarts the service.

@@ -18,8 +18,9 @@ import (
 )
 
 const (
-	pollInterval          = 2 * time.Second
-	intervalDuringSitting = 15 * time.Minute
+	pollInterval = 2 * time.Second
+	// changeDelay is how long a change waits for its backup. It leaves a minute to finish within five minutes of the change.
+	changeDelay = 4 * time.Minute
 	// dailyBackupInterval is less than a day, so that a machine that runs only in office hours makes a backup every
 	// day.
 	dailyBackupInterval    = 23 * time.Hour
@@ -38,18 +39,24 @@ const (
 	minBackupsKeptOnFullDisk    = 3
 )
 
-// Scheduler backs up a data folder once a day, at every break and close of a
-// meeting, and every 15 minutes during a sitting. It writes into its own directory
-// below BackupDir, so several rooms can share BackupDir.
+// Activity describes the work in a room. Its counters start at 0 when the room is opened.
+type Activity struct {
+	InSitting bool   // postpones the daily backup
+	Changes   uint64 // the number of commits to the database
+	// UrgentChanges counts the changes that are backed up at once. Each is counted after its commit.
+	UrgentChanges uint64
+}
+
+// Scheduler backs up a data folder four minutes after a change, at once after an urgent change, after each start, at
+// shutdown, and once a day. It writes into its own directory below BackupDir, so several rooms can share BackupDir.
 //
 // Set the fields before Run. Status is safe for concurrent use.
 type Scheduler struct {
 	DataDir, BackupDir string
 	RoomID             string // the room's ID, used in the directory name
 	Log                *slog.Logger
-	// SittingStatus reports whether a sitting is in progress, and a counter that changes at every break, adjournment
-	// and close. It must not block. It may be nil.
-	SittingStatus func() (active bool, breaks uint64)
+	// Activity must not block. It is required.
+	Activity func() Activity
 	// OnChange is called when the Problem or the result of IsKeyUnconfirmed changes. It may be nil.
 	OnChange func()
 	// OnDamaged is called for each document found corrupt in the data folder. It may be nil.
@@ -61,15 +68,14 @@ type Scheduler struct {
 	beforeWrite func() error
 
 	// Only the worker goroutine uses these fields. The times use the monotonic clock.
-	series                backupSeries
-	lastSittingBreakCount uint64
-	sittingActive         bool
-	backupDue             bool // a backup is needed now
-	hasEvictedBackups     bool // see maxBackupsDeletedOnFullDisk
-	nextAttemptAt         time.Time
-	nextIntegrityCheckAt  time.Time
-	nextSittingBackup     time.Time // time of the next backup within a sitting
-	rejectedManifests     []string  // invalid manifests that were already logged
+	series               backupSeries
+	seen                 Activity // as of the last poll
+	backupDue            bool     // a backup is needed now
+	hasEvictedBackups    bool     // see maxBackupsDeletedOnFullDisk
+	nextAttemptAt        time.Time
+	nextIntegrityCheckAt time.Time
+	changesDueAt         time.Time // zero while every change that was seen is backed up
+	rejectedManifests    []string  // invalid manifests that were already logged
 
 	mu              sync.Mutex
 	lastBackup      time.Time         // time of the newest verified backup, by the wall clock
@@ -192,7 +198,7 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 func (s *Scheduler) start(ctx context.Context) error {
 	saved := loadScheduleState(s.DataDir)
 	s.series = backupSeries{dataDir: s.DataDir, folder: s.BackupDir, state: saved, onProgress: s.recordProgress}
-	s.backupDue = saved.SittingBackupPending
+	s.backupDue = true // the last run may have ended before its backup, and commands may have changed the folder since
 	shortRuns := saved.ServerStartsSinceLastCheck
 	if saved.ServerStartsSinceLastCheck++; shortRuns < maxRunsWithoutCheck {
 		s.nextAttemptAt = time.Now().Add(startDelay)
@@ -213,12 +219,12 @@ func (s *Scheduler) start(ctx context.Context) error {
 
 // runDueWork runs the scheduled backup tasks whose time has come.
 func (s *Scheduler) runDueWork(ctx context.Context) {
-	s.markBackupDueFromSittingActivity()
+	s.pollActivity()
 	now := time.Now()
 	if s.serveRequests(ctx) || now.Before(s.nextAttemptAt) {
 		return
 	}
-	if s.sittingActive && !now.Before(s.nextSittingBackup) {
+	if !s.changesDueAt.IsZero() && !now.Before(s.changesDueAt) {
 		s.backupDue = true
 	}
 	switch {
@@ -235,7 +241,7 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 // day for a meeting in session to end. It is also due if the clock was set back.
 func (s *Scheduler) isDailyBackupDue() bool {
 	age := s.now().Sub(s.series.state.VerifiedAt)
-	if s.sittingActive {
+	if s.seen.InSitting {
 		return age.Abs() >= 2*dailyBackupInterval
 	}
 	return age >= dailyBackupInterval || age < -time.Minute
@@ -256,25 +262,25 @@ func (s *Scheduler) isKeyUnchanged() bool {
 	return err == nil && key.Recipient == s.series.key.Recipient
 }
 
-// markBackupDueFromSittingActivity marks a backup as due when the meeting activity in the room requires one.
-func (s *Scheduler) markBackupDueFromSittingActivity() {
-	if s.SittingStatus == nil {
-		return
+// pollActivity schedules a backup for the changes since the last call.
+func (s *Scheduler) pollActivity() {
+	now := s.Activity()
+	if now.Changes != s.seen.Changes && s.changesDueAt.IsZero() {
+		s.changesDueAt = time.Now().Add(changeDelay)
 	}
-	sitting, breaks := s.SittingStatus()
-	if sitting && !s.sittingActive {
-		s.nextSittingBackup = time.Now().Add(intervalDuringSitting)
-	}
-	if breaks != s.lastSittingBreakCount {
+	if now.UrgentChanges != s.seen.UrgentChanges {
 		s.backupDue, s.nextAttemptAt = true, time.Time{}
 	}
-	s.sittingActive, s.lastSittingBreakCount = sitting, breaks
-	// Record on disk that a backup is pending. If the machine is switched off before the backup runs, the backup then
-	// runs at the next start.
-	if saved := s.series.state; (sitting || s.backupDue) && !saved.SittingBackupPending {
-		saved.SittingBackupPending = true
-		_ = saved.save(s.DataDir) // the backup saves the state too, and reports the error
+	s.seen = now
+}
+
+// BackUpPendingChanges makes a last backup, unless the newest one has everything. Call it after Run has returned and the
+// room accepts no more changes. On a hung share it may outlast ctx.
+func (s *Scheduler) BackUpPendingChanges(ctx context.Context) error {
+	if s.pollActivity(); !s.backupDue && s.changesDueAt.IsZero() {
+		return nil
 	}
+	return s.backUp(ctx, false)
 }
 
 // openSeries loads the key and lists the backups. It starts a new series (directory of backups) if the key has changed,
@@ -339,7 +345,7 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		return err
 	}
 	full = full || len(s.series.backups) == 0
-	began, now := time.Now(), s.now()
+	now := s.now()
 	r, err := s.write(ctx, now, full)
 	if evictable := len(s.series.backups) - minBackupsKeptOnFullDisk; classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
 		s.hasEvictedBackups = true
@@ -353,8 +359,7 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		return err
 	}
 	s.setLastBackupTime(s.series.backups[0].Created)
-	s.backupDue, s.hasEvictedBackups, s.nextSittingBackup = false, false, began.Add(intervalDuringSitting)
-	s.series.state.SittingBackupPending = s.sittingActive
+	s.backupDue, s.hasEvictedBackups, s.changesDueAt = false, false, time.Time{} // the next poll sees the changes made meanwhile
 	if full {
 		s.series.state.VerifiedAt = now
 	}

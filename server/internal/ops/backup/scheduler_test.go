@@ -22,8 +22,8 @@ import (
 type testScheduler struct {
 	*Scheduler
 	simulatedSitting atomic.Bool
-	breakCount       atomic.Uint64 // number of breaks so far
-	clockSkew        atomic.Int64  // offset of the wall clock, in nanoseconds
+	urgentChanges    atomic.Uint64
+	clockSkew        atomic.Int64 // offset of the wall clock, in nanoseconds
 	onChangeCalls    atomic.Int64
 	injectedFault    atomic.Pointer[func() error] // runs before each backup
 }
@@ -32,9 +32,11 @@ func (r *testRoom) scheduler(folder string) *testScheduler {
 	s := &testScheduler{}
 	s.Scheduler = &Scheduler{
 		DataDir: r.dataDir, BackupDir: folder, RoomID: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
-		SittingStatus: func() (bool, uint64) { return s.simulatedSitting.Load(), s.breakCount.Load() },
-		OnChange:      func() { s.onChangeCalls.Add(1) },
-		wallClock:     func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
+		Activity: func() Activity {
+			return Activity{s.simulatedSitting.Load(), r.db.CommitCount(), s.urgentChanges.Load()}
+		},
+		OnChange:  func() { s.onChangeCalls.Add(1) },
+		wallClock: func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
 		beforeWrite: func() error {
 			if fault := s.injectedFault.Load(); fault != nil {
 				return (*fault)()
@@ -95,31 +97,64 @@ func glob(folder, pattern string) []string {
 	return must(filepath.Glob(filepath.Join(folder, "*", pattern)))
 }
 
-func TestScheduleFollowsTheSitting(t *testing.T) {
+func TestScheduleFollowsTheWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s := startSchedule(t)
-		advanceFakeClock(2 * time.Hour)
-		s.wantStatus(t, "idle", 1, OK)
 		s.simulatedSitting.Store(true)
-		advanceFakeClock(14 * time.Minute)
-		s.wantStatus(t, "14 minutes into the sitting", 1, OK)
-		advanceFakeClock(32 * time.Minute)
-		s.wantStatus(t, "46 minutes into the sitting", 4, OK)
-		s.breakCount.Add(1)
-		advanceFakeClock(threePollIntervals)
-		s.wantStatus(t, "at the break", 5, OK)
-		r.appendEvents(1)
+		advanceFakeClock(2 * time.Hour)
+		s.wantStatus(t, "nothing has changed", 1, OK)
 		s.simulatedSitting.Store(false)
-		s.breakCount.Add(1)
+		for range 20 { // steady work must neither postpone the backups nor cause one each
+			r.appendEvents(1)
+			advanceFakeClock(time.Minute)
+		}
+		s.wantStatus(t, "20 minutes of work", 5, OK)
+		r.upload([]byte("a change outside the event log"), 1)
+		advanceFakeClock(changeDelay + threePollIntervals)
+		s.wantStatus(t, "after an upload", 6, OK)
+		r.appendEvents(1)
+		s.urgentChanges.Add(1)
+		advanceFakeClock(threePollIntervals)
+		s.wantStatus(t, "after an urgent change", 7, OK)
 		advanceFakeClock(time.Hour)
-		s.wantStatus(t, "after the close", 6, OK)
-		if n := r.restore(s.BackupDir).countEvents(); n != 2 {
+		s.wantStatus(t, "an hour later", 7, OK)
+		if n := r.restore(s.BackupDir).countEvents(); n != 22 {
 			t.Errorf("the newest backup has %d events", n)
 		}
 		s.clockSkew.Add(int64(20 * time.Hour))
 		advanceFakeClock(threePollIntervals)
-		s.wantStatus(t, "a day after the first", 7, OK)
+		s.wantStatus(t, "a day after the first", 8, OK)
 	})
+}
+
+func TestChangeDuringABackupGetsItsOwn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, s := startSchedule(t)
+		change := sync.OnceFunc(func() { r.appendEvents(1) })
+		s.failWith(func() error { change(); return nil })
+		s.RequestBackup()
+		advanceFakeClock(changeDelay + 2*threePollIntervals)
+		s.wantStatus(t, "after the change", 3, OK)
+	})
+}
+
+func TestShutdownBacksUpOnlyPendingChanges(t *testing.T) {
+	for name, wait := range map[string]time.Duration{"not polled yet": 0, "waiting": time.Minute, "already backed up": time.Hour} {
+		synctest.Test(t, func(t *testing.T) {
+			r := newRoom(t)
+			s := r.scheduler(t.TempDir())
+			stop := s.run(t)
+			advanceFakeClock(startDelay + threePollIntervals)
+			r.appendEvents(1)
+			advanceFakeClock(wait)
+			stop()
+			noErr(t, s.BackUpPendingChanges(t.Context()))
+			s.wantStatus(t, name, 2, OK)
+			if n := r.restore(s.BackupDir).countEvents(); n != 2 {
+				t.Errorf("%s: the newest backup has %d events", name, n)
+			}
+		})
+	}
 }
 
 func TestScheduleSurvivesClockJumps(t *testing.T) {
@@ -140,19 +175,20 @@ func TestScheduleSurvivesClockJumps(t *testing.T) {
 func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, folder := newRoom(t), t.TempDir()
-		runFor := func(d time.Duration, sitting bool) *testScheduler {
+		runFor := func(d time.Duration) *testScheduler {
 			s := r.scheduler(folder)
-			s.simulatedSitting.Store(sitting)
 			defer s.run(t)()
 			advanceFakeClock(d)
 			return s
 		}
-		runFor(threePollIntervals, false)
-		runFor(threePollIntervals, false)
-		runFor(threePollIntervals, false).wantStatus(t, "after three short runs", 1, OK)
-		runFor(5*time.Minute, true).wantStatus(t, "switched off during a sitting", 1, OK)
-		runFor(2*time.Minute, false).wantStatus(t, "at the next start", 2, OK)
-		runFor(2*time.Minute, false).wantStatus(t, "with nothing to catch up", 2, OK)
+		runFor(threePollIntervals)
+		runFor(threePollIntervals)
+		runFor(threePollIntervals).wantStatus(t, "after three short runs", 1, OK)
+		r.appendEvents(1) // just before a power cut
+		runFor(2*time.Minute).wantStatus(t, "at the next start", 2, OK)
+		if n := r.restore(folder).countEvents(); n != 2 {
+			t.Errorf("the newest backup has %d events", n)
+		}
 	})
 }
 
@@ -178,7 +214,7 @@ func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			_, s := startSchedule(t)
 			s.failWith(fault)
-			s.breakCount.Add(1)
+			s.urgentChanges.Add(1)
 			advanceFakeClock(20 * time.Minute)
 			s.wantStatus(t, "failing", 1, want)
 			s.injectedFault.Store(nil)
@@ -196,7 +232,7 @@ func TestUnresponsiveNetworkShareIsReported(t *testing.T) {
 		_, s := startSchedule(t)
 		release := make(chan struct{})
 		s.failWith(func() error { <-release; return nil })
-		s.breakCount.Add(1)
+		s.urgentChanges.Add(1)
 		advanceFakeClock(stallTimeout + 2*threePollIntervals)
 		_, problem := s.Status()
 		if problem != ProblemStalled || s.onChangeCalls.Load() != 1 {
@@ -394,7 +430,7 @@ func TestRetentionKeepsDailyBackups(t *testing.T) {
 	var all []manifestHeader
 	start := time.Date(2026, 1, 1, 1, 0, 0, 0, time.UTC)
 	for n := range 60 * 32 { // 60 days of an 8-hour sitting
-		all = slices.Insert(all, 0, manifestHeader{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * intervalDuringSitting)})
+		all = slices.Insert(all, 0, manifestHeader{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * 15 * time.Minute)})
 		drop := expiredBackups(all, time.UTC)
 		all = slices.DeleteFunc(all, func(h manifestHeader) bool { return slices.Contains(drop, h) })
 	}

@@ -39,7 +39,6 @@ type scheduleState struct {
 	StoredDocuments []encryptedFileInfo `json:"stored_documents,omitempty"`
 
 	VerifiedAt                 time.Time `json:"verified_at,omitzero"`                     // time of the last backup with all checks
-	SittingBackupPending       bool      `json:"sitting_backup_pending,omitempty"`         // a sitting has not been backed up to its end
 	ServerStartsSinceLastCheck int       `json:"server_starts_since_last_check,omitempty"` // server starts since the last completed check
 }
 
@@ -101,7 +100,7 @@ func (s *backupSeries) fs() fs.FS   { return os.DirFS(s.dir()) }
 func (s *backupSeries) switchToNewDirectory(room string) {
 	*s.state = scheduleState{
 		SeriesDirName: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
-		SittingBackupPending: s.state.SittingBackupPending, ServerStartsSinceLastCheck: s.state.ServerStartsSinceLastCheck,
+		ServerStartsSinceLastCheck: s.state.ServerStartsSinceLastCheck,
 	}
 	s.backups, s.headerByFileName = nil, nil
 }

@@ -18,6 +18,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"modernc.org/sqlite"
 
@@ -54,6 +55,7 @@ type DB struct {
 	writeDB *sql.DB
 	writer  chan *writer // holds the writer while it is idle; closed by Close
 
+	commitCount    atomic.Uint64
 	integrityCheck deferredIntegrityCheck
 	checkpointer   checkpointer
 	closeOnce      sync.Once

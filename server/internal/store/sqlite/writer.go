@@ -89,9 +89,16 @@ func (db *DB) update(ctx context.Context, f func(*txn) error) error {
 	}
 	return db.withWriter(ctx, func(w *writer) error {
 		defer db.checkpointer.onCommit()
-		return wrapDiskFull(w.update(context.WithoutCancel(ctx), f))
+		err := w.update(context.WithoutCancel(ctx), f)
+		if err == nil {
+			db.commitCount.Add(1)
+		}
+		return wrapDiskFull(err)
 	})
 }
+
+// CommitCount returns the number of write transactions that were committed since Open. It never blocks.
+func (db *DB) CommitCount() uint64 { return db.commitCount.Load() }
 
 // withWriter runs f with exclusive use of the writer.
 func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {

@@ -56,7 +56,7 @@ func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (o
 		return h.serveSecurity(r)
 	}
 	old, next := state.Profile.Policy(), body.Profile.Policy()
-	if inSession, _ := h.Registry.SittingStatus(); inSession && next.AdminSecondFactor {
+	if h.Registry.HasActiveSitting() && next.AdminSecondFactor {
 		return out, httpx.NewError(http.StatusConflict, protocol.CodeSittingInProgress, "")
 	}
 	if next.AdminSecondFactor && !r.Caller.Session.HasSecondFactor() {
