@@ -96,6 +96,8 @@ type (
 		// RecoverySheet is true until somebody confirms with ConfirmRecoverySheet that a copy of the backup encryption
 		// key is kept away from the server.
 		RecoverySheet bool `json:"recovery_sheet,omitempty"`
+		// LogMismatch is true if the server's last check found a broken hash chain, or data that differs from the log.
+		LogMismatch bool `json:"log_mismatch,omitempty"`
 	}
 
 	// MeetingSummary is one entry in the list of meetings that the caller takes part in.

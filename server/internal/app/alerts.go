@@ -24,8 +24,8 @@ func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *p
 			out.Backup, out.LastBackup = string(problem), last
 		}
 	}
-	out.RecoverySheet = backup.IsKeyUnconfirmed(f.Path)
-	if out.Backup == "" && !out.RecoverySheet && len(out.Damaged) == 0 && !out.Ballots {
+	out.RecoverySheet, out.LogMismatch = backup.IsKeyUnconfirmed(f.Path), f.logChecker.hasMismatch.Load()
+	if out.Backup == "" && !out.RecoverySheet && !out.LogMismatch && len(out.Damaged) == 0 && !out.Ballots {
 		return nil
 	}
 	return &out

@@ -31,7 +31,8 @@ type DataDir struct {
 	// DamagedBallotDBPath is where the ballot database was moved, if it was found damaged on opening.
 	DamagedBallotDBPath string
 
-	openedAt time.Time
+	openedAt   time.Time
+	logChecker *logChecker
 
 	db                database
 	ballotStore       *ballots.Store // nil if the ballots are in PostgreSQL
@@ -128,6 +129,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
 	}
+	f.logChecker = f.newLogChecker(location, log)
 	if err = f.publishPeople(ctx, log); err != nil {
 		err = errors.Join(err, f.Services.Close())
 	}

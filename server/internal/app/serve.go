@@ -263,6 +263,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() { s.maintainAccounts(ctx) })
 	wait.Go(func() { s.webhooks.Run(ctx) })
 	wait.Go(func() { s.dataDir.Erasure.Run(ctx) })
+	wait.Go(func() { s.dataDir.logChecker.run(ctx) })
 	s.startAuditJobs(ctx, &wait)
 	wait.Go(func() { s.identityProvider.Run(ctx) })
 	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}

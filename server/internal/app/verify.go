@@ -29,8 +29,20 @@ type VerifyResult struct {
 // location gives Dir, DatabaseURL and DocumentStoreURL as for Open; data whose location is omitted is reported as
 // unchecked. room is the room's name in a cluster, otherwise "". knownHeads are hashes of the last chain entry that
 // were written down earlier.
-func Verify(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string) (out VerifyResult, err error) {
-	settings := map[string]string{}
+func Verify(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string) (VerifyResult, error) {
+	out, settings, err := verifyDatabase(ctx, location, room, knownHeads)
+	if err != nil || out.Events.FirstBreak != nil {
+		return out, err
+	}
+	err = verifyDocumentFiles(ctx, location, room, settings, &out.Report)
+	return out, err
+}
+
+// verifyDatabase is Verify without the document files. It also returns the settings that locate those files.
+func verifyDatabase(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string) (
+	out VerifyResult, settings map[string]string, err error,
+) {
+	settings = map[string]string{}
 	inspect := func(view codec.View) (err error) {
 		if view.Chains.Events.FirstBreak != nil {
 			return nil // there is nothing trustworthy to compare with
@@ -55,11 +67,7 @@ func Verify(ctx context.Context, location RoomStorageLocation, room string, know
 	} else {
 		out.HashChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
 	}
-	if err != nil || out.Events.FirstBreak != nil {
-		return out, err
-	}
-	err = verifyDocumentFiles(ctx, location, room, settings, &out.Report)
-	return out, err
+	return out, settings, err
 }
 
 // verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,

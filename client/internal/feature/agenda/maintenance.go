@@ -16,6 +16,7 @@ type MaintenanceAlerts struct {
 	DamagedDocuments    int       // number of documents that must be uploaded again
 	DamagedTitles       []string  // titles of the damaged documents, if known on this device
 	BallotsLost         bool      // an interrupted secret vote must be repeated
+	LogMismatch         bool      // stored data differs from the room's log
 	CertificateDeadline time.Time // when browsers will reject the room; zero if no action is needed
 	RecoverySheet       bool      // nobody has confirmed that the recovery sheet is stored
 	PINGuessing         bool      // PINs are being guessed
@@ -35,7 +36,8 @@ func BackupMessageKey(problem string) string {
 
 // NeedsAdministrator reports whether there is an alert that an administrator must act on.
 func (a MaintenanceAlerts) NeedsAdministrator() bool {
-	return a.BackupMessageKey != "" || a.DamagedDocuments > 0 || a.BallotsLost || !a.CertificateDeadline.IsZero() || a.RecoverySheet || a.PINGuessing
+	return a.BackupMessageKey != "" || a.DamagedDocuments > 0 || a.BallotsLost || !a.CertificateDeadline.IsZero() || a.RecoverySheet ||
+		a.PINGuessing || a.LogMismatch
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
@@ -44,7 +46,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	if u == nil {
 		return out
 	}
-	out.PINGuessing, out.AuditAlert, out.RecoverySheet = u.Guessing, u.AuditAlert, u.RecoverySheet
+	out.PINGuessing, out.AuditAlert, out.RecoverySheet, out.LogMismatch = u.Guessing, u.AuditAlert, u.RecoverySheet, u.LogMismatch
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
 			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)

@@ -200,6 +200,10 @@ func (f facts) alertRows() (out []row) {
 		detail := i18n.Join(" ", names("maintenance.guessing_names", a.PINGuessingTargets), i18n.T("maintenance.guessing_help"))
 		out = append(out, row{failed, i18n.T("maintenance.guessing"), detail, "integrations.log", readSignIns, ""})
 	}
+	if a.LogMismatch {
+		out = append(out, row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,
+			i18n.T("maintenance.log_mismatch_help")})
+	}
 	if a.BallotsLost {
 		out = append(out, row{failed, i18n.T("maintenance.ballots"), "", "admin.advice", readAdvice, i18n.T("maintenance.ballots_help")})
 	}

@@ -1,0 +1,115 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"phonghop/server/internal/store/codec"
+)
+
+const (
+	// firstLogCheckDelay keeps the check away from the start, when many devices connect.
+	firstLogCheckDelay = 10 * time.Minute
+	logCheckInterval   = 24 * time.Hour
+	// logCheckRetryDelay follows a check that failed to read the database, or that a sitting interrupted.
+	logCheckRetryDelay = time.Hour
+	// sittingPollInterval is how soon a check notices that a sitting has begun or ended.
+	sittingPollInterval = 5 * time.Second
+	// maxLogCheckDelay is how long sittings may postpone a check. It applies to a sitting that was left open.
+	maxLogCheckDelay = 48 * time.Hour
+)
+
+// logChecker verifies a room's log in the background, as verify-log does. It leaves out the document files, whose hashes
+// are checked when they are read and by the daily backup.
+type logChecker struct {
+	// verify returns a description of the first difference, or "" if there is none.
+	verify      func(context.Context) (string, error)
+	isInSitting func() bool
+	onChange    func() // called when hasMismatch changes
+	log         *slog.Logger
+
+	hasMismatch atomic.Bool // the result of the last completed check
+}
+
+func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) *logChecker {
+	room := ""
+	if claim := location.Room.Claim; claim != nil {
+		room = claim.Name
+	}
+	verify := func(ctx context.Context) (string, error) {
+		result, _, err := verifyDatabase(ctx, location, room, nil)
+		return result.firstProblem(), err
+	}
+	return &logChecker{verify: verify, isInSitting: f.Registry.HasActiveSitting, onChange: f.Registry.NotifyListChanged, log: log}
+}
+
+// firstProblem describes the first difference that was found. It returns "" if there is none.
+func (r VerifyResult) firstProblem() string {
+	for _, chain := range []codec.HashChainReport{r.Events, r.AuditLog} {
+		if b := chain.FirstBreak; b != nil {
+			return fmt.Sprintf("line %d of a hash chain was modified, or an earlier line is missing: %s", b.Index, b.Description)
+		}
+	}
+	if len(r.Problems) > 0 {
+		return r.Problems[0]
+	}
+	return ""
+}
+
+// run checks the log once a day outside sittings, until ctx ends.
+func (c *logChecker) run(ctx context.Context) {
+	due := time.Now().Add(firstLogCheckDelay)
+	for wait := firstLogCheckDelay; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		mayWait := time.Since(due) < maxLogCheckDelay
+		switch {
+		case mayWait && c.isInSitting():
+			wait = sittingPollInterval
+		case c.check(ctx, mayWait):
+			due, wait = time.Now().Add(logCheckInterval), logCheckInterval
+		default:
+			wait = logCheckRetryDelay
+		}
+	}
+}
+
+// check verifies the log once, and reports whether it finished. If yieldsToSitting is true, it stops when a sitting begins.
+func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	if yieldsToSitting {
+		go c.cancelAtSitting(ctx, cancel)
+	}
+	problem, err := c.verify(ctx)
+	if ctx.Err() != nil { // a cancelled read can look like a difference
+		return false
+	}
+	if problem != "" {
+		c.log.Error("the stored data does not match the room's log; run phonghop-server verify-log, and see docs/admin/verify-log.md", "first", problem)
+	} else if err != nil {
+		c.log.Warn("cannot verify the room's log; the server will try again", "err", err)
+		return false
+	}
+	if found := problem != ""; c.hasMismatch.Swap(found) != found {
+		c.onChange()
+	}
+	return true
+}
+
+func (c *logChecker) cancelAtSitting(ctx context.Context, cancel func()) {
+	defer cancel()
+	for !c.isInSitting() {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(sittingPollInterval):
+		}
+	}
+}
