@@ -15,45 +15,40 @@ import (
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
 )
 
-const (
-	// schedulerStopTimeout limits how long shutdown waits for a backup that is blocked on a disk or network share.
-	schedulerStopTimeout = 5 * time.Second
-	// lastBackupTimeout limits the backup at shutdown. With the server's own timeouts, it fits into the minute that the
-	// service managers allow.
-	lastBackupTimeout = 30 * time.Second
-)
+// lastBackupTimeout limits the backup at shutdown. With the server's own timeouts, it fits into the minute that the service
+// managers allow.
+const lastBackupTimeout = 30 * time.Second
 
 // runWithBackups runs a server and its backup schedule until ctx ends, and then backs up what has changed. It makes no last
-// backup if the server failed, because the database may be damaged.
+// backup of a damaged database.
 func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Scheduler) error {
 	schedule, stopSchedule := context.WithCancel(ctx)
 	stopped := make(chan struct{})
 	go func() { backups.Run(schedule); close(stopped) }()
 	err := server.Run(ctx)
 	stopSchedule()
-	select {
-	case <-stopped:
-	case <-time.After(schedulerStopTimeout):
-		return err
-	}
-	if err != nil {
-		return err
-	}
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastBackupTimeout)
 	defer cancel()
 	result := make(chan error, 1)
-	go func() { result <- backups.BackUpPendingChanges(last) }()
+	go func() {
+		if <-stopped; errors.Is(err, sqlite.ErrDamaged) {
+			result <- err
+		} else {
+			result <- backups.BackUpPendingChanges(last)
+		}
+	}()
+	failure := context.DeadlineExceeded
 	select {
-	case err = <-result:
-	case <-time.After(lastBackupTimeout + time.Second):
-		err = last.Err()
+	case failure = <-result:
+	case <-time.After(lastBackupTimeout + time.Second): // a disk or a share hangs
 	}
-	if err != nil {
-		backups.Log.Error("the latest changes are not backed up; start the server again to back them up", "folder", backups.BackupDir, "err", err)
+	if failure != nil {
+		backups.Log.Error("the latest changes are not backed up; start the server again to back them up", "folder", backups.BackupDir, "err", failure)
 	}
-	return nil
+	return err
 }
 
 type backupCommand struct {

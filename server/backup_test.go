@@ -192,12 +192,26 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 	}
 }
 
-func TestWorkBeforeACleanShutdownIsRestored(t *testing.T) {
+// A stalled upload makes the shutdown time out. That must not prevent the last backup.
+func TestWorkBeforeAShutdownIsRestored(t *testing.T) {
 	dir, p := newRoom(t)
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
 	create := meeting.Create{Description: meeting.Description{Title: "Họp cuối ngày", Starts: time.Now()}}
-	if answer, status, err := p.signIn(firstSecretaryID, firstPIN).runCommand("c", create); status != http.StatusOK {
+	secretary := p.signIn(firstSecretaryID, firstPIN)
+	if answer, status, err := secretary.runCommand("c", create); status != http.StatusOK {
 		t.Fatalf("%d %+v %v", status, answer, err)
+	}
+	body, upload := io.Pipe()
+	defer func() { _ = upload.Close() }()
+	go func() {
+		request, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, secretary.url+"/v1/documents?name=a.pdf", body)
+		request.Header.Set("Authorization", "Bearer "+secretary.token)
+		if response, err := secretary.http.Do(request); err == nil {
+			_ = response.Body.Close()
+		}
+	}()
+	if _, err := upload.Write(append([]byte("%PDF-1.7\n"), make([]byte, 16<<20)...)); err != nil { // more than the buffers hold
+		t.Fatal(err)
 	}
 	if err := p.cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Skipf("this system cannot interrupt a process: %v", err)

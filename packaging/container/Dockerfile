@@ -2,7 +2,7 @@
 # phonghop-server-linux-ARCH.tar.gz. In the unpacked directory, run:
 #
 #   docker build -t phonghop .
-#   docker run -d --name phonghop --init --restart always --network host -v phonghop:/var/lib/phonghop phonghop
+#   docker run -d --name phonghop --init --stop-timeout 60 --restart always --network host -v phonghop:/var/lib/phonghop phonghop
 #   docker exec -it phonghop phonghop-server setup
 #
 # Clients discover the server by multicast DNS, which requires host networking.

@@ -2,12 +2,14 @@ package app
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"sync/atomic"
 	"time"
 
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlite"
 )
 
 const (
@@ -20,6 +22,8 @@ const (
 	sittingPollInterval = 5 * time.Second
 	// maxLogCheckDelay is how long sittings may postpone a check. It applies to a sitting that was left open.
 	maxLogCheckDelay = 48 * time.Hour
+	// overwrittenAlertDuration is how long a changed record is reported after the server has saved over it.
+	overwrittenAlertDuration = 14 * 24 * time.Hour
 )
 
 // logChecker verifies a room's log in the background, as verify-log does. It leaves out the document files, whose hashes
@@ -40,21 +44,34 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 		room = claim.Name
 	}
 	verify := func(ctx context.Context) (string, error) {
+		if db, ok := f.db.(*sqlite.DB); ok {
+			var end context.CancelFunc
+			ctx, end = db.BeginLongRead(ctx)
+			defer end()
+		}
 		result, _, err := verifyDatabase(ctx, location, room, nil)
-		return result.firstProblem(), err
+		switch {
+		case ctx.Err() != nil: // a cancelled read can look like a difference
+			return "", ctx.Err()
+		case errors.Is(err, sqlite.ErrDamaged):
+			return err.Error(), nil
+		}
+		return result.firstProblem(f.Registry.Now()), err
 	}
 	return &logChecker{verify: verify, isInSitting: f.Registry.HasActiveSitting, onChange: f.Registry.NotifyListChanged, log: log}
 }
 
 // firstProblem describes the first difference that was found. It returns "" if there is none.
-func (r VerifyResult) firstProblem() string {
+func (r VerifyResult) firstProblem(now time.Time) string {
 	for _, chain := range []codec.HashChainReport{r.Events, r.AuditLog} {
 		if b := chain.FirstBreak; b != nil {
 			return fmt.Sprintf("line %d of a hash chain was modified, or an earlier line is missing: %s", b.Index, b.Description)
 		}
 	}
-	if len(r.Problems) > 0 {
-		return r.Problems[0]
+	for _, problem := range r.Problems {
+		if at, isOver := r.OverwrittenAt[problem]; !isOver || now.Sub(at) < overwrittenAlertDuration {
+			return problem
+		}
 	}
 	return ""
 }
@@ -88,7 +105,7 @@ func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
 		go c.cancelAtSitting(ctx, cancel)
 	}
 	problem, err := c.verify(ctx)
-	if ctx.Err() != nil { // a cancelled read can look like a difference
+	if ctx.Err() != nil {
 		return false
 	}
 	if problem != "" {

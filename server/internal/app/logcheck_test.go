@@ -85,3 +85,12 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 		})
 	}
 }
+
+func TestOverwrittenRecordIsReportedForTwoWeeks(t *testing.T) {
+	at := time.Date(2027, 1, 4, 8, 0, 0, 0, time.UTC)
+	var r VerifyResult
+	r.Problems, r.OverwrittenAt = []string{"overwritten", "current"}, map[string]time.Time{"overwritten": at}
+	if early, late := r.firstProblem(at.AddDate(0, 0, 13)), r.firstProblem(at.AddDate(0, 0, 15)); early != "overwritten" || late != "current" {
+		t.Errorf("after 13 days: %q, after 15 days: %q", early, late)
+	}
+}

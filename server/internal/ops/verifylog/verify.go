@@ -22,6 +22,9 @@ type Report struct {
 	Snapshots, ListRows, Records, BallotLists, Files int
 	// Problems describes everything that differs from the log. It is empty if nothing was tampered with.
 	Problems []string
+	// OverwrittenAt maps each of the Problems that is over to the time at which the server saved over the changed record.
+	// The log keeps such a finding for good.
+	OverwrittenAt map[string]time.Time
 	// Unchecked describes what could not be compared.
 	Unchecked []string
 
@@ -37,7 +40,7 @@ type verifier struct {
 // Verify does not check document files; Report.CheckFiles does. Differences are listed in the report, and the error is
 // non-nil only if something cannot be read.
 func Verify(view codec.View) (Report, error) {
-	a := &verifier{View: view}
+	a := &verifier{View: view, Report: Report{OverwrittenAt: map[string]time.Time{}}}
 	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecordDigests, a.checkIndexes, a.collectFileHashes} {
 		if err := step(); err != nil {
 			return a.Report, err
@@ -78,6 +81,7 @@ func (a *verifier) checkRecordDigests() error {
 		for _, c := range changes {
 			if c.OldDigest != logged[c.Key] {
 				a.addProblem("record %q was changed outside the server before %s", c.Key, e.At.Format(time.DateTime+" MST"))
+				a.OverwrittenAt[a.Problems[len(a.Problems)-1]] = e.At
 			}
 			logged[c.Key] = c.NewDigest
 		}

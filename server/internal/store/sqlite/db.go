@@ -55,6 +55,7 @@ type DB struct {
 	writeDB *sql.DB
 	writer  chan *writer // holds the writer while it is idle; closed by Close
 
+	cancelLongRead atomic.Pointer[context.CancelFunc] // see BeginLongRead
 	commitCount    atomic.Uint64
 	integrityCheck deferredIntegrityCheck
 	checkpointer   checkpointer
@@ -171,7 +172,7 @@ func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
-	w, err := newWriter(ctx, conn, db.integrityCheck.interrupt)
+	w, err := newWriter(ctx, conn, db.interruptLongReads)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
 	}

@@ -34,6 +34,21 @@ func (d *Documents) Scrub(ctx context.Context) error {
 	return nil
 }
 
+// BeginLongRead returns a context for reading the database's file through another connection. It is cancelled when the read
+// would block writes, as during Scrub. Only the newest such context is cancelled. Call end after the read.
+func (db *DB) BeginLongRead(ctx context.Context) (_ context.Context, end context.CancelFunc) {
+	ctx, end = context.WithCancel(ctx)
+	db.cancelLongRead.Store(new(end))
+	return ctx, end
+}
+
+func (db *DB) interruptLongReads() {
+	db.integrityCheck.interrupt()
+	if cancel := db.cancelLongRead.Load(); cancel != nil {
+		(*cancel)()
+	}
+}
+
 func (w *writer) vacuum(ctx context.Context) error {
 	_, err := w.conn.ExecContext(ctx, `PRAGMA temp_store = FILE; VACUUM`) // the copy may not fit into memory
 	_, resetErr := w.conn.ExecContext(ctx, `PRAGMA temp_store = MEMORY`)

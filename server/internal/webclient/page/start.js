@@ -184,7 +184,8 @@
     if (old) old.replaceWith(main);
     else root.appendChild(main);
     if (image) {
-      var keepsOld = !sheet.complete && !("confidential" in image.dataset) && oldImage && oldImage.naturalWidth > 0 && oldImage !== sheet;
+      var keepsOld = !sheet.complete && oldImage && oldImage.naturalWidth > 0 && oldImage !== sheet &&
+        !("confidential" in image.dataset) && !("confidential" in oldImage.dataset); // the old one may have been recalled
       paper = main.querySelector(".paper");
       paper.appendChild(keepsOld ? oldImage : sheet).classList.toggle("old", !!keepsOld);
       paper.scrollTop = isSameImage || keepsOld ? top : 0;
