@@ -84,19 +84,23 @@ func warnIfUnpatched(w io.Writer) {
 	}
 }
 
+// prepareUIGoroutine keeps scheduled work from running before or after Fyne's event loop. Call releaseWork when the loop starts.
+func prepareUIGoroutine() (releaseWork func()) {
+	if render.IsMobileDriver() {
+		return func() {}
+	}
+	if !inBrowser { // browsers and mobile apps end with their process
+		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
+	}
+	return mainthread.Hold()
+}
+
 // run shows the window and returns when it is closed.
 func run(settings settings) {
 	// All UI updates go through the mainthread package. Fyne therefore does not need to check whether it is called from
 	// the wrong goroutine.
 	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
-	a := fyneapp.NewWithID(appID)
-	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
-		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
-	}
-	releaseWork := func() {}
-	if !render.IsMobileDriver() {
-		releaseWork = mainthread.Hold()
-	}
+	a, releaseWork := fyneapp.NewWithID(appID), prepareUIGoroutine()
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.New()

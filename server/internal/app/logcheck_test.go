@@ -2,16 +2,14 @@ package app
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"log/slog"
-	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
 func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
@@ -70,14 +68,7 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 			if !f.logChecker.check(t.Context(), true) || f.logChecker.hasMismatch.Load() {
 				t.Fatal("an untouched room does not pass")
 			}
-			db, err := sql.Open("sqlite", filepath.Join(f.Path, sqlite.FileName)+"?_busy_timeout=5000")
-			if err == nil {
-				_, err = db.ExecContext(t.Context(), change)
-				err = errors.Join(err, db.Close())
-			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			sqlitetest.Alter(t, f.Path, change)
 			f.logChecker.check(t.Context(), true)
 			if alerts := f.maintenanceAlerts(nil, time.Now()); alerts == nil || !alerts.LogMismatch {
 				t.Errorf("alerts: %+v", alerts)
