@@ -292,8 +292,7 @@ func (w *Window) Type(ctx context.Context, text string) error {
 		if text = text[plain:]; text == "" {
 			break
 		}
-		letter := strings.ToLower(text[:1])
-		if err := w.xdotool(ctx, "keydown", "Shift_L", "sleep", "0.06", "key", letter, "sleep", "0.06", "keyup", "Shift_L", "sleep", "0.06"); err != nil {
+		if err := w.typeCapital(ctx, text[:1]); err != nil {
 			return err
 		}
 		text = text[1:]
@@ -301,9 +300,26 @@ func (w *Window) Type(ctx context.Context, text string) error {
 	return nil
 }
 
-// isCapital reports whether r is a capital letter. To type a capital, the harness must hold Shift longer than usual.
-// The input method fcitx5 checks Shift when the window forwards the key, which may be long after the key press.
 func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
+
+// typeCapital types a capital letter, and changes the state of Shift only when no key is waiting to be handled. The input
+// method fcitx5 checks Shift when the window forwards a key to it, which may be long after the key press.
+func (w *Window) typeCapital(ctx context.Context, letter string) error {
+	for _, keys := range [][]string{{"keydown", "Shift_L", "key", strings.ToLower(letter)}, {"keyup", "Shift_L"}} {
+		// The window answers after it has read the earlier input. It reads once to forward a key to the input method, and
+		// once more for the reply.
+		for range 2 {
+			if _, err := w.Elements(ctx); err != nil {
+				return err
+			}
+			time.Sleep(60 * time.Millisecond)
+		}
+		if err := w.xdotool(ctx, keys...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 // Drag drags the pointer through the points in small steps.
 func (w *Window) Drag(ctx context.Context, points ...image.Point) error {
