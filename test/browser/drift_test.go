@@ -33,6 +33,14 @@ func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
 		"finger":      func(b *browserTab, from, to point) { b.touchPath(40*time.Millisecond, linePoints(from, to, 3)...) },
 		"slow finger": func(b *browserTab, from, to point) { b.touchPath(250*time.Millisecond, linePoints(from, to, 3)...) },
 		"pen":         (*browserTab).penTap,
+		"pen after a hand that touched with a small part first": func(b *browserTab, from, to point) {
+			b.sendPenEvent(input.DispatchMouseEventTypeMouseMoved, from, 0)
+			callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchStart,
+				TouchPoints: []*input.TouchPoint{{X: from.x, Y: from.y, ID: new(0.0), RadiusX: new(15.0), RadiusY: new(15.0)}}})
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{from.x + 2, from.y + 2})
+			b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
+			b.penTap(from, to)
+		},
 		"pen beside a resting hand": func(b *browserTab, from, to point) {
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, point{float64(b.width) - 30, from.y + 90})
 			b.penTap(from, to)

@@ -27,7 +27,7 @@ type Browser struct {
 	mouseOwner              *pointerContact // the finger or pen that holds Fyne's mouse button down, or nil
 	mouseX, mouseY          float32
 	lastKind                Kind // of the last pointer that went down
-	hasSeenPen              bool
+	palms                   palmFilter
 	handlers                []domEventListener
 }
 
@@ -205,8 +205,8 @@ func (b *Browser) activeReceiver() func(Event) {
 
 func (b *Browser) pointerDown(event js.Value) {
 	e, onInput := toEvent(event, Down), isNativeInput(event)
-	if b.hasSeenPen = b.hasSeenPen || e.Kind == KindPen; b.hasSeenPen && e.ContactSize >= minPalmSize {
-		return // the writing hand rests on the toolbar
+	if b.palms.isPalm(e) {
+		return
 	}
 	if b.lastKind = e.Kind; onInput && e.Kind == KindMouse {
 		return
@@ -281,9 +281,14 @@ func (b *Browser) pointerMove(event js.Value) {
 	c := b.activeContacts[id]
 	if c == nil {
 		b.mu.Unlock()
+		if event.Get("pointerType").String() != "mouse" { // a hovering pen, or a palm
+			b.palms.isPalm(toEvent(event, Move))
+		}
 		return
 	}
+	isPalm := false
 	for _, e := range coalescedEvents(event) {
+		isPalm = b.palms.isPalm(e)
 		if c.sendToReceiver != nil {
 			c.sendToReceiver(e)
 		} else {
@@ -295,6 +300,13 @@ func (b *Browser) pointerMove(event js.Value) {
 	if claimed {
 		event.Call("preventDefault")
 		event.Call("stopPropagation")
+		return
+	}
+	if isPalm { // a hand touches with a small part first
+		if b.mouseOwner == c {
+			b.cancelPress(event)
+			b.mouseOwner = nil
+		}
 		return
 	}
 	e := toEvent(event, Move)
@@ -313,6 +325,7 @@ func (b *Browser) pointerUp(event js.Value) {
 		phase = Cancel
 	}
 	e := toEvent(event, phase)
+	b.palms.isPalm(e)
 	b.mu.Lock()
 	c := b.activeContacts[e.ID]
 	delete(b.activeContacts, e.ID)

@@ -17,9 +17,8 @@ type InkRouter struct {
 	// FingerWrites is cleared when a pen goes down.
 	FingerWrites bool
 
-	contacts    []contact // pointers that are down, oldest first
-	hasSeenPen  bool
-	lastPenTime time.Duration
+	contacts []contact // pointers that are down, oldest first
+	penUse
 }
 
 type contact struct {
@@ -43,11 +42,6 @@ const (
 	// A second finger within strokeCancelWindow starts a two-finger gesture. A later one takes over from a resting hand.
 	strokeCancelWindow = 400 * time.Millisecond
 	maxRestingReach    = 24 // canvas units
-	// A touch is a palm for palmRejectionPeriod after the pen. Until penInUsePeriod, a smaller size makes it one.
-	palmRejectionPeriod = 400 * time.Millisecond
-	penInUsePeriod      = 10 * time.Second
-	minPalmSize         = 88 // canvas units; about 17 mm on a tablet
-	minPalmSizeWithPen  = 70
 )
 
 // IsWriting reports whether a stroke is in progress.
@@ -69,9 +63,7 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 // RouteEvent processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the
 // stroke. It also holds the Hover of a pointer that would write.
 func (r *InkRouter) RouteEvent(e Event) (inkEvents, pageEvents []Event) {
-	if e.Kind == KindPen {
-		r.hasSeenPen, r.lastPenTime = true, e.Time
-	}
+	r.notePen(e)
 	i := r.indexOf(e)
 	switch {
 	case e.Phase == Hover && (r.FingerWrites || e.Kind == KindPen):
@@ -170,14 +162,6 @@ func (r *InkRouter) find(role contactRole) *contact {
 
 func (r *InkRouter) indexOf(e Event) int {
 	return slices.IndexFunc(r.contacts, func(c contact) bool { return c.first.ID == e.ID && c.first.Kind == e.Kind })
-}
-
-func (r *InkRouter) isPenInUse(at time.Duration) bool {
-	return r.hasSeenPen && at-r.lastPenTime < penInUsePeriod
-}
-
-func (r *InkRouter) isLarge(e Event) bool {
-	return e.ContactSize >= minPalmSize || e.ContactSize >= minPalmSizeWithPen && r.isPenInUse(e.Time)
 }
 
 func (r *InkRouter) isPalm(e Event) bool {
