@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -72,7 +73,7 @@ func (v *tab) Object() fyne.CanvasObject { return v.root.Object() }
 
 // Refresh implements pane.Tab.
 func (v *tab) Refresh() {
-	if v.newNoteField == nil && !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard unasked
+	if v.newNoteField == nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
 		v.Shell.Host.Lifecycle.RunOnMainThread(v.focusNoteField) // it is not on the canvas yet
 	}
 	v.rollCall.Refresh()

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -37,7 +38,7 @@ func (s *Shell) ShowForm(f FormDialog) {
 		if field, ok := o.(*input.TextField); ok {
 			field.OnSubmitted, field.OnCancelled = func(string) { submit() }, dialog.Hide
 			field.OnFocus(func() { scroll.KeepVisible(field) })
-			if !fyne.CurrentDevice().IsMobile() {
+			if !render.IsPhoneOrTablet() {
 				dialog.WithFocus(field)
 			}
 		}

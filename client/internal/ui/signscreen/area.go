@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/official"
 )
@@ -39,7 +40,7 @@ type SigningService interface {
 // only on computers.
 func (a *Area) CanSign() bool {
 	d := fyne.CurrentDevice()
-	return len(a.Signing.SigningMethods()) > 0 && (!d.IsBrowser() || !d.IsMobile())
+	return len(a.Signing.SigningMethods()) > 0 && (!d.IsBrowser() || !render.IsPhoneOrTablet())
 }
 
 // Open shows the page for signing a document, whose name is title. The page closes itself after signing. Call it only

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -102,7 +103,7 @@ func (v *taskPage) newFormOpenHandler(build formActionBuilder) func() {
 func (v *taskPage) openForm(s taskFormAction) {
 	f := &taskForm{Area: v.Area, page: v, action: s, scroll: pane.NewScroll(), dueDate: v.data.Row.Due}
 	v.Shell.Push(f)
-	if !s.needsDate && !s.needsPerson && !fyne.CurrentDevice().IsMobile() {
+	if !s.needsDate && !s.needsPerson && !render.IsPhoneOrTablet() {
 		v.Shell.Window.Canvas().Focus(f.Field.Focusable())
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -78,7 +79,7 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	f.draft = pane.NewDraft(c.draftStore, "figures/"+opinionDraftStorageKey(vote), f.allFields()...)
 	f.onChanged()
 	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: c.isAtDesk}
-	if !fyne.CurrentDevice().IsMobile() {
+	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.firstField().Focusable()
 	}
 	c.stack.Push(page)

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -74,7 +75,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	v.page = pane.WideLayout(title, v.closeForm, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
 	page := pane.Page{Object: v.page, OnBack: v.closeForm}
-	if !fyne.CurrentDevice().IsMobile() {
+	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = v.questionField.Focusable()
 	}
 	d.stack.Push(page)

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -74,7 +75,7 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.body = pane.WideLayout(title, onLeave, widget.DialogButtons(footer), objects...)
 	p.refreshList()
 	page := pane.Page{Object: p.body, IsPanel: true}
-	if !fyne.CurrentDevice().IsMobile() {
+	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = p.searchField.Focusable()
 	}
 	return page

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -111,7 +112,7 @@ func (ed *Editor) openPastePage() {
 		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
 	p.refreshPreview()
 	page := pane.Page{Object: p.page, Refresh: func() bool { return ed.Meeting.View.CanEdit }}
-	if !fyne.CurrentDevice().IsMobile() {
+	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = p.text.Focusable()
 	}
 	ed.host.Stack.Push(page)

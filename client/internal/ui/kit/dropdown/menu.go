@@ -80,7 +80,7 @@ func (menu Menu) ShowBelow(anchor fyne.CanvasObject) {
 	if !m.popup.show(anchor) {
 		return
 	}
-	if m.search != nil && !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard unasked
+	if m.search != nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
 		m.popup.canvas.Focus(m.search.Focusable())
 		return
 	}

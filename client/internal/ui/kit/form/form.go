@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -327,7 +328,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	if f.OnModelChange != nil {
 		page.Refresh = func() bool { f.OnModelChange(); return true }
 	}
-	if len(f.inputs) > 0 && !fyne.CurrentDevice().IsMobile() {
+	if len(f.inputs) > 0 && !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.inputs[0].Field.Focusable()
 	}
 	f.host.Stack.Push(page)

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -245,7 +246,7 @@ func (s *Stack) show() {
 	}
 	s.container.Refresh()
 	switch {
-	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked
+	case top.hadFocus && !render.IsPhoneOrTablet(): // do not open the on-screen keyboard unasked
 		top.savedFocus.restore(s.container)
 	case top.InitialFocus != nil:
 		Focus(s.container, top.InitialFocus)

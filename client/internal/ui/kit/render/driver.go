@@ -10,7 +10,7 @@ func IsMobileDriver() bool {
 }
 
 // IsPhoneOrTablet reports whether the device is a phone or a tablet. Unlike Fyne's IsMobile, it knows an iPad's browser.
-func IsPhoneOrTablet() bool { return fyne.CurrentDevice().IsMobile() || isIPadBrowser() }
+func IsPhoneOrTablet() bool { return fyne.CurrentDevice().IsMobile() || isTabletBrowser() }
 
 // FyneIsPatched reports whether the program was built with the patches of docs/dev/patches.md. Without them, a tap that
 // drifts does nothing, and the page view of a mobile app gets no touches.

@@ -2,4 +2,4 @@
 
 package render
 
-func isIPadBrowser() bool { return false }
+func isTabletBrowser() bool { return false }
