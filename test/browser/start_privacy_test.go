@@ -48,15 +48,40 @@ func (srv *testServer) chooseLevel2() {
 	srv.withSession(session.Token, func() { srv.call("PUT", "/v1/security", roster.SetProfile{Profile: security.Level2}, nil) })
 }
 
-// sleepScript makes six minutes pass on the page's clock while the tab is reloaded.
+// sleepScript makes the page's clock run ahead by window.skew milliseconds, and six minutes pass while the tab is reloaded.
 const sleepScript = `{
-	const RealDate = Date, skew = Number(sessionStorage.getItem("test-skew"));
+	const RealDate = Date;
+	window.skew = Number(sessionStorage.getItem("test-skew"));
 	window.Date = class extends RealDate {
 		constructor(...parts) { if (parts.length) super(...parts); else super(RealDate.now() + skew); }
 		static now() { return RealDate.now() + skew; }
 	};
 	addEventListener("pagehide", () => sessionStorage.setItem("test-skew", 6 * 60 * 1000));
 }`
+
+// Reading for longer than the idle timeout on the HTML pages is not idleness.
+func TestReaderOfTheStartIsNotLockedAtTheHandOver(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript + ";" + sleepScript)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForHTML("main[data-person]", member.Name)
+	h.chooseLevel2()
+	eval[int](b, `window.skew = 4 * 60 * 1000`)
+	b.tapElement(inPages(`a[href="/read/` + h.meetingID + `"]`))
+	b.tapElement(inPages(`a[href^="/read/` + h.meetingID + `/"]`))
+	b.waitForSheet(1)
+	eval[int](b, `window.skew = 6 * 60 * 1000`)
+	b.releaseProgram()
+	b.waitForControl(button("reader.pen"))
+	b.waitUntilScreenIsStable()
+	if b.hasControl(button("signin.sign_out")) {
+		t.Error("the client is locked two minutes after the last tap")
+	}
+}
 
 // Six minutes exceed the idle timeout of a tablet, but not that of the Mac whose user agent an iPad has.
 func TestIPadThatStartsAfterTheIdleTimeoutIsLocked(t *testing.T) {

@@ -19,7 +19,8 @@ import (
 // client. The device continues that session as if it had made the sign-in.
 type PageSignIn struct {
 	Person meeting.PersonID `json:"person"` // "" if there was no such sign-in
-	At     time.Time        `json:"at"`
+	// LastInput is when the person last used the page before its idle lock.
+	LastInput time.Time `json:"last_input"`
 	// PIN lets the idle lock be lifted offline. It is "" if the page was reloaded after the sign-in.
 	PIN       string              `json:"pin"`
 	PINResets []protocol.PINReset `json:"pin_resets"`
@@ -88,7 +89,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 }
 
 func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
-	lock := &idleLock{LastInput: page.At}
+	lock := &idleLock{LastInput: page.LastInput}
 	if hasIdleLock && page.PIN != "" {
 		lock.PIN = lock.Method.verifierOf(page.PIN)
 	}

@@ -49,10 +49,8 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		return
 	}
 	if fresh := d.signIn.idleLock; fresh != nil && server == d.signIn.server {
-		hadRecord := !login.idle.LastInput.IsZero()
-		if login.idle = *fresh; hadRecord || len(fresh.PIN.Hash) > 0 || fresh.Method.External {
-			login.saveIdleLock()
-		}
+		login.idle = *fresh
+		login.saveIdleLock()
 	}
 	d.signIn.cancelPendingRequest()
 	d.signIn, d.pageSignIn = signInState{}, PageSignIn{}

@@ -25,7 +25,7 @@ import (
 // agenda and document pages using only links and forms. Package engine checks access, as for every other client.
 
 // startHeader marks the requests of the client's start page, which shows these pages during the download. Its value is
-// "poll" if the user did not cause the request.
+// "poll" if the user has done nothing since the last request.
 const startHeader = "X-Phonghop-Start"
 
 // idleLimitHeader gives the start page the idle lock's time in seconds, or 0, so that it also locks without a network.

@@ -16,6 +16,7 @@
   var request = null, pollTimer = 0; // request is the AbortController of the running request
   var isRequestByUser = false, isTouched = false, hasNavigated = false, isFollowed = false, isClosed = false, skipsSignIn = false;
   var lastInputAt = Date.now(), idleLimitMillis = 0; // 0 means no idle lock
+  var isLocked = false, hasUnreportedInput = false; // isLocked lasts until the next sign-in
   var pin = ""; // for the client's idle lock; never stored
   var onReady = null, isHandedOver = false, givesPlace = false;
   var onUncovered = null, isUncovered = false;
@@ -71,6 +72,7 @@
     root.addEventListener("click", onClick);
     root.addEventListener("submit", onSubmit);
     root.addEventListener("dragstart", function (e) { e.preventDefault(); }); // a pen that drifts would drag the link instead of tapping it
+    root.addEventListener("contextmenu", function (e) { if (e.target.closest(".sheet")) e.preventDefault(); }); // it offers to save the page
     root.addEventListener("input", function (e) { if (e.target.type === "search") open(formURL(e.target.form)); });
     ["pointerdown", "keydown", "wheel"].forEach(function (name) { host.addEventListener(name, onInput, { passive: true }); });
     document.addEventListener("visibilitychange", lockIfIdle);
@@ -83,6 +85,16 @@
     lockIfIdle();
     isTouched = isTouched || !!root.querySelector("main");
     lastInputAt = Date.now();
+    hasUnreportedInput = !isLocked && !!shown.data.person;
+    if (hasUnreportedInput) storeLastInput();
+  }
+
+  // storeLastInput keeps the client's idle lock from counting the time in which these pages were used.
+  function storeLastInput() {
+    var stored = read(signInKey);
+    if (isHandedOver || !signIn || signIn.person !== shown.data.person) return;
+    signIn.last_input = new Date().toISOString();
+    if (stored && stored.at === signIn.at) write(signInKey, signIn);
   }
 
   function formURL(form) {
@@ -123,6 +135,8 @@
   // load requests a page, in place of any running request, and shows it. With fields, it submits a form.
   function load(url, cause, fields) {
     var headers = { "X-Phonghop-Start": cause, "X-Phonghop-Device-Key": device.key, "Accept-Language": config.lang };
+    if (cause === "poll" && hasUnreportedInput) headers["X-Phonghop-Start"] = "input";
+    hasUnreportedInput = false;
     if (cause === "poll" && shown.etag) headers["If-None-Match"] = shown.etag;
     if (request) request.abort();
     clearTimeout(pollTimer);
@@ -154,7 +168,9 @@
     if (fields && !isSignIn && response.redirected) return load(shown.url, "open"); // stay on the page after checking in
     if (isSignIn && main.dataset.person) {
       pin = (fields.get("new_pin") || fields.get("pin")).trim();
-      write(signInKey, signIn = { person: main.dataset.person, at: new Date().toISOString(), pin_resets: JSON.parse(main.dataset.pinResets) });
+      var now = new Date().toISOString();
+      write(signInKey, signIn = { person: main.dataset.person, at: now, last_input: now, pin_resets: JSON.parse(main.dataset.pinResets) });
+      isLocked = false;
       write(signedOutKey, null);
     }
     var previous = shown, linked = query.get("open") || query.get("check_in"); // a meeting that the tab's address names
@@ -245,6 +261,7 @@
     main.textContent = shown.etag = "";
     requestImage(null);
     idleLimitMillis = 0;
+    isLocked = true;
   }
 
   function showOffline() {
@@ -275,6 +292,7 @@
     var mustWait = !host.hidden && (!!request && isRequestByUser || isTouched && !shown.data.person);
     host.classList.toggle("ready", mustWait);
     if (mustWait) return;
+    if (!isLocked && !idleLimitMillis) storeLastInput(); // a sitting counts as input
     isHandedOver = true;
     host.classList.add("waiting");
     if (!shown.data.person) stopRequests();
