@@ -83,6 +83,30 @@ func TestReaderOfTheStartIsNotLockedAtTheHandOver(t *testing.T) {
 	}
 }
 
+// The page forgets the PIN at a reload, and the client may be reloaded before it has checked the idle time.
+func TestReloadsDoNotLiftTheIdleLock(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	b, member := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI()), h.personWithRole("delegate")
+	b.addInitScript(holdProgramScript + ";" + sleepScript + `;{
+		const Socket = WebSocket; // without a socket, the client gets no roster and cannot lock
+		if (!sessionStorage.getItem("test-socket")) window.WebSocket = class extends Socket { send() {} };
+	}`)
+	b.navigate(h.proxyURL + "/")
+	b.signInOnPages(member, member.PIN, "personal")
+	b.waitForHTML("main[data-person]", member.Name)
+	h.chooseLevel2()
+	b.reloadWithoutProgram()
+	b.releaseProgram()
+	b.waitFor("the client has taken the sign-in", func() bool { return eval[bool](b, `!localStorage.getItem("phonghop-start-sign-in")`) })
+	b.waitUntilScreenIsStable()
+	eval[int](b, `sessionStorage.setItem("test-socket", "open"), 0`)
+	b.reloadWithoutProgram()
+	b.releaseProgram()
+	b.waitForControl(textBox("a11y.pin"))
+}
+
 // Six minutes exceed the idle timeout of a tablet, but not that of the Mac whose user agent an iPad has.
 func TestIPadThatStartsAfterTheIdleTimeoutIsLocked(t *testing.T) {
 	t.Parallel()

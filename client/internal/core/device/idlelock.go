@@ -101,9 +101,9 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	case limit == 0 || me.Kind == roster.KindProjector:
 		lock.LastInput = now
 		return false
-	case slices.ContainsFunc(d.view.MeetingList, isInSession):
+	case lock.LastInput.IsZero() || slices.ContainsFunc(d.view.MeetingList, isInSession):
 		lock.LastInput = now
-	case now.Sub(lock.LastInput).Abs() >= limit: // also without a record, and if there was input: it may be the tap that woke the device
+	case now.Sub(lock.LastInput).Abs() >= limit: // also if there was input: it may be the tap that woke the device
 		lock.Locked = true
 		d.MarkChanged()
 	case hadInput:

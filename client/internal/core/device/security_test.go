@@ -178,18 +178,6 @@ func TestIdleLockSurvivesRestartAndOpensOffline(t *testing.T) { // [G33] [G35]
 	d.waitFor("the names on an approved device", func() bool { return len(d.SignIn().People) > 0 })
 }
 
-// A cookie outlasts the record if the site's storage is cleared, or the tab is reloaded before the record was written.
-func TestDeviceWithoutRecordOfLastInputLocks(t *testing.T) { // [G35]
-	d := signInAtLevel2(t, servertest.New(t), "")
-	d.mu.Lock()
-	d.login.idle = idleLock{}
-	d.mu.Unlock()
-	if !d.locksAfter(0, true, true) {
-		t.Fatal("the device is not locked")
-	}
-	d.unlock("493817", "")
-}
-
 func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 	d := signInAtLevel2(t, servertest.New(t), "")
 	d.CurrentLogin().Session.Close() // so that nothing replaces the view

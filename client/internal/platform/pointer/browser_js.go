@@ -42,6 +42,7 @@ type pointerContact struct {
 	// dragsOnly is true if this touch stopped inertial scrolling or is on an HTML text input. Such a touch is forwarded
 	// to Fyne only if it starts to drag vertically.
 	dragsOnly bool
+	isPalm    bool // it has grown into one
 }
 
 // bufferEvent stores an event until a widget calls AttachReceiver. Of a long path, only the start and the end are kept.
@@ -193,10 +194,10 @@ func (b *Browser) AttachReceiver(x, y float32, emit func(Event)) bool {
 	return true
 }
 
-// activeReceiver returns the function that AttachReceiver attached to a pointer that is still down, or nil.
+// activeReceiver returns the function that AttachReceiver attached to a pointer that is still down and is no palm, or nil.
 func (b *Browser) activeReceiver() func(Event) {
 	for _, c := range b.activeContacts {
-		if c.sendToReceiver != nil {
+		if c.sendToReceiver != nil && !c.isPalm {
 			return c.sendToReceiver
 		}
 	}
@@ -286,9 +287,8 @@ func (b *Browser) pointerMove(event js.Value) {
 		}
 		return
 	}
-	isPalm := false
 	for _, e := range coalescedEvents(event) {
-		isPalm = b.palms.isPalm(e)
+		c.isPalm = b.palms.isPalm(e)
 		if c.sendToReceiver != nil {
 			c.sendToReceiver(e)
 		} else {
@@ -302,7 +302,7 @@ func (b *Browser) pointerMove(event js.Value) {
 		event.Call("stopPropagation")
 		return
 	}
-	if isPalm { // a hand touches with a small part first
+	if c.isPalm { // a hand touches with a small part first
 		if b.mouseOwner == c {
 			b.cancelPress(event)
 			b.mouseOwner = nil

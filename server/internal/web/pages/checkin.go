@@ -27,7 +27,7 @@ type checkInPrompt struct {
 
 // notices shows the warning about plain HTTP, and the CheckIn of the page's data.
 const notices = `<div class="notices">{{if .Unencrypted}}<p class="open">{{.T "plain_http.banner"}}</p>{{end}}{{with .CheckIn}}
-{{if .Vote}}<p class="open" role="alert">{{$.T "noscript.vote"}}: {{.Vote}}<small>{{if .BlocksVote}}{{$.T "vote.obstacle.not_checked_in"}}
+{{if .Vote}}<p class="open" role="alert"><span class="question">{{$.T "noscript.vote"}}: {{.Vote}}</span><small>{{if .BlocksVote}}{{$.T "vote.obstacle.not_checked_in"}}
 {{else if $.IsStart}}{{$.T "browser.vote_waits"}}{{else}}{{$.T "noscript.vote_open"}}{{end}}</small></p>{{end}}
 {{if .NeedsSecretary}}<p class="open">{{$.T "refusal.marked_away"}}</p>
 {{else if .Sitting}}<form method="post" action="/read/{{.Meeting}}/check-in?sitting={{.Sitting}}"><button>{{$.T "attendance.i_am_here"}}</button></form>{{end}}

@@ -91,10 +91,10 @@
 
   // storeLastInput keeps the client's idle lock from counting the time in which these pages were used.
   function storeLastInput() {
-    var stored = read(signInKey);
-    if (isHandedOver || !signIn || signIn.person !== shown.data.person) return;
-    signIn.last_input = new Date().toISOString();
-    if (stored && stored.at === signIn.at) write(signInKey, signIn);
+    var stored = read(signInKey), record = stored || signIn; // an earlier page may have made the sign-in
+    if (isHandedOver || !record || record.person !== shown.data.person) return;
+    record.last_input = new Date().toISOString();
+    if (stored) write(signInKey, stored);
   }
 
   function formURL(form) {
@@ -145,6 +145,7 @@
     return fetch(url, { method: fields ? "POST" : "GET", body: fields, headers: headers, cache: "no-store", signal: mine.signal }).then(function (response) {
       hasResponded = true;
       if (response.status === 409 && response.headers.get("Content-Length") === "0") return close(); // the client must wipe this device
+      if (!idleLimitMillis && !isLocked) lastInputAt = Date.now(); // a sitting counts as input
       if (response.status < 500) idleLimitMillis = 1000 * response.headers.get("X-Phonghop-Idle-Limit");
       return response.text().then(function (html) { if (request === mine && response.status !== 304) return receive(url, response, html, fields); });
     }).catch(function () {
