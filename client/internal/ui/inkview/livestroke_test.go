@@ -47,6 +47,13 @@ func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {
 	}
 }
 
+// waitForPagePixels waits until the page is rendered, which may take longer than waitUntilIdle waits.
+func (f *fixture) waitForPagePixels() {
+	f.t.Helper()
+	f.waitUntilIdle()
+	f.runUntil("the page's pixels", func() bool { return f.placement.Pixels.Read(f.placement.VisiblePixels()) != nil })
+}
+
 // changeAtLift returns how many pixels the saved stroke covers, and how many pixels clearly differ from the live stroke on a surface.
 func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, different int) {
 	view := f.placement.VisiblePixels()
@@ -73,7 +80,7 @@ func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, 
 func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 	f := newFixture(t, fyne.NewSize(1200, 800))
 	f.page.SetFitMode(pageview.FitWidth)
-	f.waitUntilIdle()
+	f.waitForPagePixels()
 	for _, tool := range []ink.Tool{ink.Pen, ink.Highlighter, ink.Line, ink.Arrow, ink.Rect, ink.Ellipse} {
 		s, on := ink.Stroke{Tool: tool, Width: 1}, newTileSurface(f.View)
 		w := newLiveStroke(s, on, f.placement)
@@ -119,7 +126,7 @@ func TestHandwritingDoesNotChangeAtTheLift(t *testing.T) {
 	f := newFixture(t, fyne.NewSize(1200, 800))
 	for _, zoom := range []float32{1, 3, 2} { // the factors multiply
 		f.page.ZoomBy(zoom)
-		f.waitUntilIdle()
+		f.waitForPagePixels()
 		for name, hand := range hands {
 			at := func(i int) ink.Point {
 				x, y, millis := hand(i)
