@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -330,21 +329,4 @@ func (s *Server) shutdown(ctx context.Context) error {
 		}
 	}
 	return err
-}
-
-func (s *Server) announceOverMDNS(ctx context.Context) {
-	name := []rune(s.dataDir.Registry.Roster().State().Name)
-	if len(name) > discovery.MaxNameRunes {
-		name = name[:discovery.MaxNameRunes]
-	}
-	err := discovery.Advertise(ctx, discovery.Service{
-		ID: s.dataDir.RoomID, Name: string(name), Version: protocol.Version, Fingerprint: s.Fingerprint(),
-		Port: uint16(s.Port()), //nolint:gosec // a port has 16 bits
-	}, func(err error) {
-		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err)
-	})
-	if err != nil {
-		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address",
-			"err", err, "port", strconv.Itoa(s.Port()))
-	}
 }

@@ -1,0 +1,54 @@
+package app
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"phonghop/shared/discovery"
+	"phonghop/shared/protocol"
+)
+
+// roomNamePollInterval bounds how long a renamed room announces its old name.
+const roomNamePollInterval = 2 * time.Second
+
+// announceOverMDNS announces the room under its current name until ctx ends.
+func (s *Server) announceOverMDNS(ctx context.Context) {
+	warn := func(err error) {
+		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err, "port", s.Port())
+	}
+	currentName := func() string {
+		name := []rune(s.dataDir.Registry.Roster().State().Name)
+		return string(name[:min(len(name), discovery.MaxNameRunes)])
+	}
+	followRoomName(ctx, currentName, func(ctx context.Context, name string) {
+		service := discovery.Service{
+			ID: s.dataDir.RoomID, Name: name, Version: protocol.Version, Fingerprint: s.Fingerprint(),
+			Port: uint16(s.Port()), //nolint:gosec // a port has 16 bits
+		}
+		if err := discovery.Advertise(ctx, service, warn); err != nil {
+			warn(err)
+		}
+	})
+}
+
+// followRoomName runs announce until ctx ends. When the name changes, it cancels announce, waits for its goodbye, and
+// runs it again.
+func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string)) {
+	poll := time.NewTicker(roomNamePollInterval)
+	defer poll.Stop()
+	for ctx.Err() == nil {
+		var running sync.WaitGroup
+		name := currentName()
+		untilRenamed, cancel := context.WithCancel(ctx)
+		running.Go(func() { announce(untilRenamed, name) })
+		for ctx.Err() == nil && currentName() == name {
+			select {
+			case <-ctx.Done():
+			case <-poll.C:
+			}
+		}
+		cancel()
+		running.Wait()
+	}
+}

@@ -1,0 +1,36 @@
+package app
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
+	synctest.Test(t, func(t *testing.T) {
+		var name atomic.Value
+		var steps []string
+		var running sync.WaitGroup
+		name.Store("Phòng A")
+		ctx, cancel := context.WithCancel(t.Context())
+		running.Go(func() {
+			followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) {
+				steps = append(steps, "announce "+name)
+				<-ctx.Done()
+				steps = append(steps, "goodbye "+name)
+			})
+		})
+		time.Sleep(time.Minute)
+		name.Store("Phòng B")
+		time.Sleep(time.Minute)
+		cancel()
+		running.Wait()
+		if want := []string{"announce Phòng A", "goodbye Phòng A", "announce Phòng B", "goodbye Phòng B"}; !slices.Equal(steps, want) {
+			t.Errorf("got %q, want %q", steps, want)
+		}
+	})
+}
