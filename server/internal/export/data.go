@@ -81,13 +81,6 @@ func (d *dataWriter) allMeetings() (ids []string) {
 	return ids
 }
 
-// shortName returns a title for use in a path. It is short, because Windows limits a whole path to 260 characters.
-func shortName(title string) string {
-	const maxBytes = 32
-	name := protocol.FileNamePart(title)
-	return strings.TrimSuffix(name[:min(len(name), maxBytes)], "-")
-}
-
 func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err := d.Progress(float64(d.step) / float64(d.steps)); err != nil {
 		return err
@@ -104,7 +97,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if !known {
 		group = "library"
 	}
-	folder := group + "/" + day + shortName(s.Title) + "_" + id
+	folder := group + "/" + day + protocol.FileNamePart(s.Title) + "_" + id
 	if err := d.out.AddJSON(folder+"/"+bundle.StateName, bundle.State{ID: id, Reducer: meeting.ReducerVersion, Streams: h.Snapshots}); err != nil {
 		return err
 	}
@@ -180,20 +173,18 @@ func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v mee
 	return d.out.AddJSON(file, list)
 }
 
-func (d *dataWriter) omit(warning, file string) {
-	d.Warn(warning, file)
-	d.out.Manifest.Omitted = append(d.out.Manifest.Omitted, file)
-}
+func (d *dataWriter) omit(warning, file string) { d.Warn(warning, d.out.Omit(file)) }
 
 // readableFiles lists the files of a meeting that the person may read. The numbers in their names keep these unique.
 func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 	for n, id := range s.Agenda {
 		item := fmt.Sprintf("%02d_", n+1)
 		if s.MaySeeItem(who, id) {
-			item += shortName(s.ItemDetails(id).Title)
+			item += protocol.FileNamePart(s.ItemDetails(id).Title)
 			for i, doc := range s.Contents[id].Documents {
 				for _, v := range doc.Versions {
-					files = append(files, storedFile{bundle.DocumentsFolder, fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, shortName(doc.Title), v.Number), v.Hash, doc.Handling.IsConfidential()})
+					name := fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, protocol.FileNamePart(doc.Title), v.Number)
+					files = append(files, storedFile{bundle.DocumentsFolder, name, v.Hash, doc.Handling.IsConfidential()})
 				}
 			}
 		}
@@ -236,7 +227,7 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 }
 
 func nameWithoutExtension(name string) string {
-	return shortName(strings.TrimSuffix(name, path.Ext(name)))
+	return protocol.FileNamePart(strings.TrimSuffix(name, path.Ext(name)))
 }
 
 // addFiles writes each document and, if the person may get it, the file that it was converted from.
@@ -260,7 +251,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
 			continue // it was uploaded as a PDF
 		}
-		extension := strings.TrimSuffix("."+shortName(path.Ext(name)), ".")
+		extension := strings.TrimSuffix("."+protocol.FileNamePart(path.Ext(name)), ".")
 		if err := d.addFile(path.Join(folder, bundle.OriginalsFolder, file.name+extension), f, err); err != nil {
 			return err
 		}
@@ -277,8 +268,7 @@ func (d *dataWriter) addFile(name string, f *document.File, openErr error) error
 		return openErr
 	}
 	defer func() { _ = f.Close() }() // read-only
-	_, err := d.out.Add(name, d.copyVerified(f))
-	return err
+	return d.out.Add(name, d.copyVerified(f))
 }
 
 // addTasks writes the tasks that the person may browse. Only their own have a history and files.

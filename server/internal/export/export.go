@@ -77,7 +77,7 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 	case protocol.ExportOffice:
 		return protocol.ReportFile{Kind: "Dữ liệu cơ quan", Date: j.Now}.Name("zip"), err
 	default:
-		return protocol.ReportFile{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip"), err
+		return bundle.ZIPName(protocol.ReportFile{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip")), err
 	}
 	return file.Name("pdf"), err
 }

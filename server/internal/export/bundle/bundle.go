@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"path"
 	"time"
 
 	"phonghop/server/internal/engine"
@@ -83,9 +84,10 @@ func chainHash(previous string, event []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Writer writes an export as a stream. It is not safe for concurrent use.
+// Writer writes an export as a stream. It shortens the paths that are too long for Windows. It is not safe for
+// concurrent use.
 type Writer struct {
-	*hashzip.Writer
+	zip *hashzip.Writer
 	// Manifest is written by Close.
 	Manifest Manifest
 }
@@ -96,20 +98,33 @@ func NewWriter(w io.Writer, m Manifest) *Writer {
 	return &Writer{hashzip.NewWriter(w, m.ExportedAt), m}
 }
 
+// Add writes a file with the content that write produces.
+func (w *Writer) Add(file string, write func(io.Writer) error) error {
+	_, err := w.zip.Add(shortenPath(file), write)
+	return err
+}
+
+// Omit lists a file as omitted in the manifest, and returns the path that it would have had.
+func (w *Writer) Omit(file string) string {
+	file = shortenPath(file)
+	w.Manifest.Omitted = append(w.Manifest.Omitted, file)
+	return file
+}
+
 // AddJSON writes v as an indented JSON file.
-func (w *Writer) AddJSON(path string, v any) error {
-	_, err := w.Add(path, func(out io.Writer) error {
+func (w *Writer) AddJSON(file string, v any) error {
+	return w.Add(file, func(out io.Writer) error {
 		e := json.NewEncoder(out)
 		e.SetIndent("", " ")
 		return e.Encode(v)
 	})
-	return err
 }
 
 // AddLog writes the events.jsonl of a folder.
 func (w *Writer) AddLog(folder string, entries []engine.LogEntry, withheld int) error {
-	log := Log{Folder: folder, Events: len(entries), Withheld: withheld}
-	_, err := w.Add(folder+"/"+eventsName, func(out io.Writer) error {
+	file := shortenPath(folder + "/" + eventsName)
+	log := Log{Folder: path.Dir(file), Events: len(entries), Withheld: withheld}
+	err := w.Add(file, func(out io.Writer) error {
 		for _, e := range entries {
 			event, err := json.Marshal(loggedEvent{e.Stream, protocol.Event{Seq: e.Seq, At: e.At, By: e.By, For: e.For, Body: e.Body}})
 			if err != nil {
@@ -128,18 +143,18 @@ func (w *Writer) AddLog(folder string, entries []engine.LogEntry, withheld int) 
 
 // Close writes the README, the manifest and the checksums, and ends the ZIP file.
 func (w *Writer) Close() error {
-	if _, err := w.AddBytes("README.txt", readme); err != nil {
+	if _, err := w.zip.AddBytes("README.txt", readme); err != nil {
 		return err
 	}
 	if err := w.AddJSON(manifestName, w.Manifest); err != nil {
 		return err
 	}
 	var sums []byte
-	for _, f := range w.Files {
+	for _, f := range w.zip.Files {
 		sums = fmt.Appendf(sums, "%s  %s\n", f.SHA256, f.Path)
 	}
-	if _, err := w.AddBytes(checksumsName, sums); err != nil {
+	if _, err := w.zip.AddBytes(checksumsName, sums); err != nil {
 		return err
 	}
-	return w.Writer.Close()
+	return w.zip.Close()
 }

@@ -222,7 +222,7 @@ func (v *verifier) checkNoDocumentIsMissing(folder string, contents map[meeting.
 
 // BallotListPath returns the path of a secret vote's ballots.
 func BallotListPath(folder string, item meeting.ItemID, vote meeting.VoteID) string {
-	return fmt.Sprintf("%s/%s/%s.%s.json", folder, BallotsFolder, item, vote)
+	return shortenPath(fmt.Sprintf("%s/%s/%s.%s.json", folder, BallotsFolder, item, vote))
 }
 
 // secretVote is what a meeting says about an announced secret vote.
