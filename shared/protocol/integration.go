@@ -74,16 +74,19 @@ type WebhookEventType string
 
 // Webhook event types.
 const (
-	EventMeetingPublished WebhookEventType = "meeting.published"
-	EventMeetingClosed    WebhookEventType = "meeting.closed"
-	EventMeetingCancelled WebhookEventType = "meeting.cancelled"
-	EventDocumentIssued   WebhookEventType = "document.issued"
-	EventWebhookTest      WebhookEventType = "webhook.test" // sent only when an administrator asks for it
+	EventMeetingPublished   WebhookEventType = "meeting.published"
+	EventMeetingRescheduled WebhookEventType = "meeting.rescheduled" // the planned start or end changed
+	EventMeetingClosed      WebhookEventType = "meeting.closed"
+	EventMeetingCancelled   WebhookEventType = "meeting.cancelled"
+	EventDocumentReplaced   WebhookEventType = "document.replaced" // an agenda item's document has a new version
+	EventDocumentIssued     WebhookEventType = "document.issued"
+	EventWebhookTest        WebhookEventType = "webhook.test" // sent only when an administrator asks for it
 )
 
 // WebhookEventTypes returns the types that a webhook can subscribe to, in display order.
 func WebhookEventTypes() []WebhookEventType {
-	return []WebhookEventType{EventMeetingPublished, EventMeetingClosed, EventMeetingCancelled, EventDocumentIssued}
+	return []WebhookEventType{EventMeetingPublished, EventMeetingRescheduled, EventMeetingClosed, EventMeetingCancelled,
+		EventDocumentReplaced, EventDocumentIssued}
 }
 
 type (

@@ -17,6 +17,8 @@ type Milestones struct {
 	IsClosed  bool
 	// IssuedCount is the number of versions of official documents that were issued, including restricted ones.
 	IssuedCount int
+	// Digest changes with the date, and with the versions of the documents of unrestricted items.
+	Digest string
 }
 
 // MilestonesChangedSince lists, in no order, the published meetings whose list entry changed at or after a time. It
@@ -28,7 +30,7 @@ func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) 
 		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) {
 			continue
 		}
-		m := Milestones{MeetingID: id, IsClosed: isClosed(s.body.Phase)}
+		m := Milestones{MeetingID: id, IsClosed: isClosed(s.body.Phase), Digest: s.body.Content.Milestones}
 		for _, v := range s.body.OfficialVersions {
 			if (official.Version{State: v.State}).WasIssued() {
 				m.IssuedCount++

@@ -41,6 +41,7 @@ type meetingSummaryBody struct {
 	Preparers       preparers                        `json:"preparers,omitzero"`
 	// Confidential lists the files that have handling rules.
 	Confidential []ConfidentialFile `json:"confidential,omitempty"`
+	Content      contentDigests     `json:"content,omitzero"`
 }
 
 func summaryOf(id string, s meeting.State) ([]byte, error) {
@@ -55,6 +56,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
+		Content: contentDigestsOf(s),
 	}
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
@@ -224,8 +226,11 @@ func (reg *Registry) NotifyListChanged() { reg.rosterActor.notifyMeetingListChan
 
 // onSummary is called by an actor after a commit that changed its summary.
 func (reg *Registry) onSummary(s StoredMeetingSummary) {
+	previous := reg.summaryBody(s.MeetingID)
 	if err := reg.cacheSummary(s); err == nil {
-		reg.rosterActor.notifyMeetingListChanged()
+		if previous.differsForDevices(reg.summaryBody(s.MeetingID)) {
+			reg.rosterActor.notifyMeetingListChanged()
+		}
 		select {
 		case reg.summaryChanged <- struct{}{}:
 		default:

@@ -59,34 +59,72 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 		return nil, err
 	}
 	var state meeting.State
+	var events []derivedEvent
 	for _, e := range log {
-		if e.Item != "" {
-			continue // only the meeting's own stream is reported, which has nothing of restricted items
-		}
-		state = meeting.Apply(state, e)
-		event, subject := WebhookEvent{Timestamp: e.At}, ""
-		switch body := e.Body.(type) {
-		case meeting.MeetingPublished:
-			event.Type = protocol.EventMeetingPublished
-		case meeting.MeetingClosed:
-			if event.Type = protocol.EventMeetingClosed; state.IsCancelled() {
-				event.Type = protocol.EventMeetingCancelled
-			}
-		case official.VersionIssued:
-			event.Type, subject = protocol.EventDocumentIssued, fmt.Sprint(body.Type, "/", body.Key, "/", body.Version)
-			for _, d := range issuedDocuments(id, state) {
-				if d.Kind == string(body.Type) && d.Key == body.Key && d.Version == body.Version {
-					event.Data.Document = &d
-				}
-			}
-		default:
+		if e.Item != "" && e.Stream.Kind != meeting.StreamItem {
 			continue
 		}
-		event.Data.Meeting = new(meetingFromState(id, state))
+		before := state
+		state = meeting.Apply(state, e)
+		if event, ok := s.derive(id, before, state, e); ok {
+			event.Timestamp, event.Data.Meeting = e.At, new(meetingFromState(id, state))
+			events = append(events, event)
+		}
+	}
+	for _, event := range events {
+		// A document must also be public now, because a secretary may have restricted it just after the upload.
+		if d := event.Data.AgendaDocument; d != nil {
+			if _, isPublic := s.publicDocument(state, meeting.ItemID(d.Item), meeting.DocumentID(d.ID)); !isPublic {
+				continue
+			}
+		}
 		// The time is part of the ID, because a step that is repeated after a restore is a new event.
-		out = append(out, s.encode(digest(fmt.Sprintln(s.RoomID, id, event.Type, subject, e.At.UnixMilli())), event))
+		out = append(out, s.encode(digest(fmt.Sprintln(s.RoomID, id, event.Type, event.subject, event.Timestamp.UnixMilli())), event.WebhookEvent))
 	}
 	return out, nil
+}
+
+// derivedEvent is a webhook event. subject distinguishes it from the meeting's other events of that type.
+type derivedEvent struct {
+	WebhookEvent
+	subject string
+}
+
+// derive returns the webhook event for e, which changed the state from before to after. ok is false if there is none.
+func (s *EventSource) derive(id string, before, after meeting.State, e meeting.Event) (event derivedEvent, ok bool) {
+	switch body := e.Body.(type) {
+	case meeting.MeetingPublished:
+		event.Type, ok = protocol.EventMeetingPublished, true
+	case meeting.Described:
+		event.Type, event.subject = protocol.EventMeetingRescheduled, fmt.Sprint(after.Starts.UnixMilli(), "/", after.Ends.UnixMilli())
+		ok = !before.Starts.Equal(after.Starts) || !before.Ends.Equal(after.Ends)
+	case meeting.MeetingClosed:
+		if event.Type, ok = protocol.EventMeetingClosed, true; after.IsCancelled() {
+			event.Type = protocol.EventMeetingCancelled
+		}
+	case meeting.DocumentReplaced:
+		var d meeting.Document
+		if d, ok = s.publicDocument(after, e.Item, body.Document); ok {
+			event.Type, event.subject = protocol.EventDocumentReplaced, fmt.Sprint(e.Item, "/", d.ID, "/", d.LatestVersion().Number)
+			event.Data.AgendaDocument = new(visibleMeeting{id: id}.document(e.Item, d))
+		}
+	case official.VersionIssued:
+		event.Type, event.subject = protocol.EventDocumentIssued, fmt.Sprint(body.Type, "/", body.Key, "/", body.Version)
+		ok = e.Item == "" // the others belong to restricted items
+		for _, d := range issuedDocuments(id, after) {
+			if d.Kind == string(body.Type) && d.Key == body.Key && d.Version == body.Version {
+				event.Data.Document = &d
+			}
+		}
+	}
+	return event, ok && after.Phase != meeting.Draft
+}
+
+// publicDocument returns a document, and whether it exists and other systems may read it.
+func (s *EventSource) publicDocument(state meeting.State, item meeting.ItemID, id meeting.DocumentID) (meeting.Document, bool) {
+	d, exists := state.Contents[item].Document(id)
+	listed, isListed := state.Items[item]
+	return d, exists && isListed && !listed.Restricted && !isConfidential(s.Registry, d)
 }
 
 // TestEvent implements webhook.Source.

@@ -25,14 +25,15 @@ type PageQuery struct {
 
 // MeetingQuery holds the parameters of the meeting list.
 type MeetingQuery struct {
-	When     string    `query:"when" enum:"upcoming,past" doc:"Upcoming meetings are in session, or are not closed and their planned time has not passed. They are listed earliest first. All other lists start with the latest."`
-	Person   string    `query:"person" doc:"The ID of a participant."`
-	Unit     string    `query:"unit" doc:"The ID of a unit that hosts, attends or prepares the meeting. It includes the units below it."`
-	UnitRole string    `query:"unit_role" enum:"hosts,attends,prepares" doc:"Limits unit to one of these parts."`
-	Body     string    `query:"body" doc:"The ID of a standing body."`
-	Status   string    `query:"status" enum:"draft,published,in_session,adjourned,closed,cancelled"`
-	From     time.Time `query:"from" doc:"The planned start is at or after this time."`
-	Until    time.Time `query:"until" doc:"The planned start is before this time."`
+	When         string    `query:"when" enum:"upcoming,past" doc:"Upcoming meetings are in session, or are not closed and their planned time has not passed. They are listed earliest first. All other lists start with the latest."`
+	Person       string    `query:"person" doc:"The ID of a participant."`
+	Unit         string    `query:"unit" doc:"The ID of a unit that hosts, attends or prepares the meeting. It includes the units below it."`
+	UnitRole     string    `query:"unit_role" enum:"hosts,attends,prepares" doc:"Limits unit to one of these parts."`
+	Body         string    `query:"body" doc:"The ID of a standing body."`
+	Status       string    `query:"status" enum:"draft,published,in_session,adjourned,closed,cancelled"`
+	From         time.Time `query:"from" doc:"The planned start is at or after this time."`
+	Until        time.Time `query:"until" doc:"The planned start is before this time."`
+	UpdatedSince time.Time `query:"updated_since" doc:"The meeting's updated_at is at or after this time. Also read the whole list daily, because the room's clock can be wrong."`
 	PageQuery
 }
 

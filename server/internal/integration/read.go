@@ -89,7 +89,8 @@ func meetingFromSummary(m protocol.MeetingSummary) Meeting {
 	case m.Phase == string(meeting.Open), m.Phase == string(meeting.Paused):
 		status = statusInSession
 	}
-	return Meeting{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Status: status, StartsAt: m.Starts, EndsAt: m.Ends, HostUnit: string(m.HostUnit), Body: string(m.Body)}
+	return Meeting{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Status: status, StartsAt: m.Starts, EndsAt: m.Ends,
+		HostUnit: string(m.HostUnit), Body: string(m.Body), UpdatedAt: m.Changed}
 }
 
 const statusInSession = "in_session"
@@ -120,7 +121,7 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 		convert: func(m protocol.UnitMeeting) (Meeting, bool, error) {
 			entry := meetingFromSummary(m.MeetingSummary)
 			matches := (q.Status == "" || q.Status == entry.Status) && (q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming"))
-			return entry, matches && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
+			return entry, matches && !entry.UpdatedAt.Before(q.UpdatedSince) && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
 		},
 	}.page(s.Registry.FindMeetings("", filter), q.PageQuery)
 	return out, err
@@ -170,6 +171,11 @@ func (m visibleMeeting) document(item meeting.ItemID, d meeting.Document) Docume
 		File: File{Name: v.Name, SHA256: v.Hash, Pages: v.Pages, Bytes: v.Bytes, Path: filePath(m.id, v.Hash)}}
 }
 
+// isConfidential reports whether a document has handling rules, or its latest file has them in another document.
+func isConfidential(registry *engine.Registry, d meeting.Document) bool {
+	return d.Handling.IsConfidential() || registry.IsConfidential(d.LatestVersion().Hash)
+}
+
 // issuedDocuments lists the issued versions of the documents of the whole meeting. The minutes of a restricted item are
 // in that item's content, and so are never among them.
 func issuedDocuments(id string, s meeting.State) []IssuedDocument {
@@ -198,7 +204,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			if !d.Handling.IsConfidential() && !s.Registry.IsConfidential(d.LatestVersion().Hash) {
+			if !isConfidential(s.Registry, d) {
 				out.Documents = append(out.Documents, m.document(item, d))
 			}
 		}

@@ -11,15 +11,16 @@ import (
 
 // Meeting is an entry of the meeting list.
 type Meeting struct {
-	ID       string    `json:"id"`
-	Title    string    `json:"title"`
-	Kind     string    `json:"kind,omitempty" doc:"Free text, such as \"Phiên họp thường kỳ\"."`
-	Place    string    `json:"place,omitempty"`
-	Status   string    `json:"status" enum:"draft,discarded,published,in_session,adjourned,closed,cancelled" doc:"Only the service account that created a meeting sees it as draft or discarded. Discarded drafts are not listed."`
-	StartsAt time.Time `json:"starts_at,omitzero" doc:"Planned start."`
-	EndsAt   time.Time `json:"ends_at,omitzero" doc:"Planned end."`
-	HostUnit string    `json:"host_unit,omitempty" doc:"The ID of the unit that hosts the meeting."`
-	Body     string    `json:"body,omitempty" doc:"The ID of the standing body that meets."`
+	ID        string    `json:"id"`
+	Title     string    `json:"title"`
+	Kind      string    `json:"kind,omitempty" doc:"Free text, such as \"Phiên họp thường kỳ\"."`
+	Place     string    `json:"place,omitempty"`
+	Status    string    `json:"status" enum:"draft,discarded,published,in_session,adjourned,closed,cancelled" doc:"Only the service account that created a meeting sees it as draft or discarded. Discarded drafts are not listed."`
+	StartsAt  time.Time `json:"starts_at,omitzero" doc:"Planned start."`
+	EndsAt    time.Time `json:"ends_at,omitzero" doc:"Planned end."`
+	HostUnit  string    `json:"host_unit,omitempty" doc:"The ID of the unit that hosts the meeting."`
+	Body      string    `json:"body,omitempty" doc:"The ID of the standing body that meets."`
+	UpdatedAt time.Time `json:"updated_at,omitzero" doc:"Only in the list. The last change of the meeting, its participants, agenda, documents or decisions, by the room's clock. It can step back when that clock is corrected."`
 }
 
 // MeetingPage is one page of the meeting list.
@@ -236,14 +237,15 @@ type NewAgendaItem struct {
 
 // WebhookEvent is the body of a webhook message.
 type WebhookEvent struct {
-	Type      protocol.WebhookEventType `json:"type" enum:"meeting.published,meeting.closed,meeting.cancelled,document.issued,webhook.test"`
+	Type      protocol.WebhookEventType `json:"type" enum:"meeting.published,meeting.rescheduled,meeting.closed,meeting.cancelled,document.replaced,document.issued,webhook.test"`
 	Timestamp time.Time                 `json:"timestamp" doc:"When the event happened."`
 	Data      WebhookData               `json:"data"`
 }
 
 // WebhookData describes what an event is about, as it was at that time.
 type WebhookData struct {
-	Room     string          `json:"room" doc:"The ID of the room that sent the message."`
-	Meeting  *Meeting        `json:"meeting,omitempty" doc:"Absent in a test message."`
-	Document *IssuedDocument `json:"document,omitempty" doc:"Only in document.issued."`
+	Room           string          `json:"room" doc:"The ID of the room that sent the message."`
+	Meeting        *Meeting        `json:"meeting,omitempty" doc:"Absent in a test message."`
+	Document       *IssuedDocument `json:"document,omitempty" doc:"Only in document.issued."`
+	AgendaDocument *Document       `json:"agenda_document,omitempty" doc:"Only in document.replaced: the new version."`
 }

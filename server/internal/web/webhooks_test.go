@@ -111,3 +111,36 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	f.secretary.runCommand(id, meeting.Cancel{Reason: "Hoãn"})
 	w.next(protocol.EventMeetingCancelled)
 }
+
+func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
+	r := servertest.New(t)
+	w := newWebhookReceiver(t, newSignedInDevice(t, r, servertest.Secretary))
+	secretary, _, _ := prepareMeeting(t, r)
+	w.next(protocol.EventMeetingPublished)
+	first := sampleNewMeeting().StartsAt
+	for _, starts := range []time.Time{first, first.AddDate(0, 0, 7), first, {}} {
+		secretary.runCommand(testMeetingID, meeting.Reschedule{Starts: starts, Reason: "Bão"})
+		if m := w.next(protocol.EventMeetingRescheduled).Meeting; !m.StartsAt.Equal(starts) {
+			t.Errorf("moved to %v, want %v", m.StartsAt, starts)
+		}
+	}
+
+	// None of these changes is reported: a draft, a title, a restricted item and a confidential document.
+	secretary.runCommand("draft", meeting.Create{Description: meeting.Description{Title: hidden}})
+	secretary.runCommand("draft", meeting.Describe{Description: meeting.Description{Title: hidden, Starts: first}})
+	secretary.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Tên mới"}})
+	secretary.replaceDocument("closed", "d2", "restricted.pdf")
+	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "closed"}) // opening the item does not report its past
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: hidden, Name: "c.pdf",
+		Hash: secretary.upload("c.pdf", servertest.PDF("confidential", 1)).Hash, Handling: meeting.Handling{Watermark: true}})
+	secretary.replaceDocument("open", "d3", "confidential.pdf")
+
+	s := newOtherSystem(secretary, "a")
+	for i, name := range []string{"second.pdf", "third.pdf"} {
+		secretary.replaceDocument("open", "d1", name)
+		d := w.next(protocol.EventDocumentReplaced).AgendaDocument
+		if d.Item != "open" || d.ID != "d1" || d.Version != i+2 || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
+			t.Errorf("replaced: %+v", d)
+		}
+	}
+}
