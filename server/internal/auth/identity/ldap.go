@@ -17,6 +17,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/neterror"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -91,13 +92,13 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	conn, err := startTLS(ctx, raw, implicitTLS, newTLSConfig(u.Hostname(), d.settings.Certificate))
 	if err != nil {
 		_ = raw.Close()
-		return err
+		return redactLDAPError(err)
 	}
 	defer func() { _ = conn.Close() }() // nothing was written to the directory
 	if err := conn.Bind(d.settings.User, d.settings.Password); ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInvalidDNSyntax) {
 		return fmt.Errorf("%w: %w", errServiceAccountRejected, err)
 	} else if err != nil {
-		return err
+		return redactLDAPError(err)
 	}
 	root, err := conn.Search(&ldap.SearchRequest{Scope: ldap.ScopeBaseObject, Filter: "(objectClass=*)", Attributes: []string{"supportedCapabilities"}})
 	if err != nil {
@@ -105,6 +106,14 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	}
 	isAD := len(root.Entries) == 1 && slices.Contains(root.Entries[0].GetAttributeValues("supportedCapabilities"), activeDirectoryOID)
 	return use(&ldapSession{conn, d.settings, isAD})
+}
+
+// redactLDAPError keeps the text of a well-formed LDAP result. Other errors may quote a service of another kind.
+func redactLDAPError(err error) error {
+	if result, ok := errors.AsType[*ldap.Error](err); ok && result.ResultCode < ldap.ErrorNetwork {
+		return err
+	}
+	return neterror.Redact(err)
 }
 
 // startTLS returns an encrypted LDAP connection. There is no unencrypted mode, because binds carry passwords.

@@ -14,6 +14,8 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -23,6 +25,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/neterror"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -36,6 +39,8 @@ var (
 	// ErrUnknownAccount means that the user has signed in at the provider, but is not a person of this room.
 	ErrUnknownAccount = errors.New("the account is not linked to a person in this room")
 )
+
+var errPlainHTTP = fmt.Errorf("%w: the provider's endpoints must use HTTPS", errBadResponse)
 
 const (
 	codeTTL            = 3 * time.Minute
@@ -69,7 +74,7 @@ func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
 		return (&tls.Dialer{Config: newTLSConfig(host, settings.Certificate)}).DialContext(ctx, network, address)
 	}
 	refusePlainHTTP := func(context.Context, string, string) (net.Conn, error) {
-		return nil, fmt.Errorf("%w: the provider's endpoints must use HTTPS", errBadResponse)
+		return nil, errPlainHTTP
 	}
 	transport := &http.Transport{DialTLSContext: dial, DialContext: refusePlainHTTP, DisableKeepAlives: true}
 	return &oidcClient{settings: settings, http: &http.Client{Transport: transport, Timeout: oidcRequestTimeout}, failureLog: rate.Sometimes{Interval: time.Minute}}
@@ -79,12 +84,40 @@ func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
 func (c *oidcClient) discover(ctx context.Context) (*oidc.Provider, error) {
 	provider, err := oidc.NewProvider(oidc.ClientContext(ctx, c.http), c.settings.Issuer)
 	if err != nil && !isNetworkError(err) {
-		return nil, fmt.Errorf("%w: %w", errBadResponse, err)
+		return nil, fmt.Errorf("%w: %w", errBadResponse, redactOIDCError(err))
 	} else if err != nil {
-		return nil, err
+		return nil, redactOIDCError(err)
 	}
 	c.provider.Store(provider)
 	return provider, nil
+}
+
+// leadingHTTPStatus matches the start of go-oidc's error for a refused request. The body follows it.
+var leadingHTTPStatus = regexp.MustCompile(`^[1-5]\d\d `)
+
+// tokenErrorCodes are the errors of a token endpoint (RFC 6749, 5.2).
+var tokenErrorCodes = []string{"invalid_request", "invalid_client", "invalid_grant", "unauthorized_client", "unsupported_grant_type", "invalid_scope"}
+
+// redactOIDCError removes the response from the error of a request. The libraries quote whole bodies, and both the issuer
+// and the endpoints in its metadata can be the address of any service.
+func redactOIDCError(err error) error {
+	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok && parseURL(mismatch.Discovered, "https", "http") != nil {
+		return err // from a real provider, and the administrator must enter that issuer
+	}
+	if refusal, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
+		text := fmt.Sprintf("HTTP %d from the token endpoint", refusal.Response.StatusCode)
+		if slices.Contains(tokenErrorCodes, refusal.ErrorCode) {
+			text += ": " + refusal.ErrorCode
+		}
+		return neterror.WithText(err, text)
+	}
+	if status := leadingHTTPStatus.FindString(err.Error()); status != "" {
+		return neterror.WithText(err, "HTTP "+strings.TrimSpace(status))
+	}
+	if errors.Is(err, errPlainHTTP) {
+		return neterror.WithText(err, errPlainHTTP.Error())
+	}
+	return neterror.Redact(err)
 }
 
 func isNetworkError(err error) bool {
@@ -187,11 +220,13 @@ func (s *Service) ForgetCode(person roster.PersonID) {
 func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (subject, mail string, err error) {
 	token, err := f.oauth.Exchange(ctx, code, oauth2.VerifierOption(derive(browserSecret, "pkce")))
 	if err != nil {
-		return "", "", err
+		return "", "", redactOIDCError(err)
 	}
 	raw, _ := token.Extra("id_token").(string)
 	id, err := f.provider.Verifier(&oidc.Config{ClientID: f.settings.ClientID}).Verify(ctx, raw)
-	if err != nil {
+	if err != nil && strings.HasPrefix(err.Error(), "failed to verify signature") { // it may quote the response for the keys
+		return "", "", neterror.WithText(err, "the ID token's signature is wrong, or the provider's keys cannot be read")
+	} else if err != nil {
 		return "", "", err
 	}
 	if id.Nonce != derive(browserSecret, "nonce") || id.Subject == "" || len(id.Subject) > maxSubjectBytes {
@@ -207,7 +242,7 @@ func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (sub
 	if claims.Email == "" && f.provider.UserInfoEndpoint() != "" { // an ID token may hold only the subject
 		info, err := f.provider.UserInfo(ctx, oauth2.StaticTokenSource(token))
 		if err != nil {
-			return "", "", err
+			return "", "", fmt.Errorf("user info: %w", redactOIDCError(err))
 		}
 		if info.Subject == id.Subject {
 			claims.Email, claims.EmailVerified = info.Email, info.EmailVerified

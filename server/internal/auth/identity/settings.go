@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-ldap/ldap/v3"
 
+	"phonghop/server/internal/neterror"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -101,7 +102,10 @@ type untrustedError struct {
 	cause       error
 }
 
-func (e *untrustedError) Error() string { return fmt.Sprintf("untrusted certificate: %v", e.cause) }
+func (e *untrustedError) Error() string {
+	return fmt.Sprintf("untrusted certificate: %v", neterror.Redact(e.cause))
+}
+func (e *untrustedError) Unwrap() error { return e.cause }
 
 // newTLSConfig accepts the pinned certificate, and any certificate for host that the system trusts. A pin is needed for
 // Samba's own certificate, which has no subject alternative name.

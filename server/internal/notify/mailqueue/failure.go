@@ -6,14 +6,19 @@ import (
 	"fmt"
 	"net/textproto"
 	"regexp"
+	"strconv"
 	"strings"
 
+	"phonghop/server/internal/neterror"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
 // maxReplyRunes limits the stored reply text.
 const maxReplyRunes = 300
+
+// notSMTP replaces a reply that comes from another kind of service.
+const notSMTP = "not an SMTP reply"
 
 // newServerFailure classifies an error that affects the mail server as a whole. code applies to a permanent rejection
 // that gives no other reason.
@@ -31,6 +36,21 @@ func newServerFailure(code string, err error) *SendFailure {
 		f.Code = ownFault(reply)
 	case reply.Code < 500:
 		f.Code = protocol.MailTryAgainLater
+	}
+	return f
+}
+
+// newGreetingFailure is like newServerFailure, for a peer that has not accepted EHLO and so may be any service. FTP and
+// NNTP replies look like those of SMTP, so the text of a reply is kept only if it has an enhanced status code.
+func newGreetingFailure(code string, err error) *SendFailure {
+	f := newServerFailure(code, err)
+	switch reply, isReply := errors.AsType[*textproto.Error](err); {
+	case errors.As(err, new(textproto.ProtocolError)), isReply && (reply.Code < 400 || reply.Code > 599):
+		f.Code, f.ServerReply = protocol.MailNoServer, notSMTP
+	case !isReply:
+		f.ServerReply = neterror.Redact(err).Error()
+	case statusDetail(reply) == "":
+		f.ServerReply = strconv.Itoa(reply.Code)
 	}
 	return f
 }
@@ -106,7 +126,7 @@ func replyText(err error) string {
 	if reply, ok := errors.AsType[*textproto.Error](err); ok {
 		message = fmt.Sprintf("%d %s", reply.Code, reply.Msg)
 	} else if errors.As(err, new(textproto.ProtocolError)) { // do not reveal what another kind of service sends
-		message = "not an SMTP reply"
+		message = notSMTP
 	}
 	s := []rune(strings.ToValidUTF8(strings.ReplaceAll(message, "\n", " "), "?"))
 	out, _ := text.CleanLine(string(s[:min(len(s), maxReplyRunes)]), 0, maxReplyRunes)

@@ -75,14 +75,14 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 		conn = tls.Client(conn, conf)
 	}
 	if c.client, err = smtp.NewClient(conn, s.Host); err != nil {
-		return newServerFailure(protocol.MailNoServer, err)
+		return newGreetingFailure(protocol.MailNoServer, err)
 	}
 	greeting := s.Greeting
 	if greeting == "" {
 		greeting = ownName(ctx, net.DefaultResolver, conn.LocalAddr())
 	}
 	if err := c.client.Hello(greeting); err != nil {
-		return newServerFailure(protocol.MailGreetingRejected, err)
+		return newGreetingFailure(protocol.MailGreetingRejected, err)
 	}
 	if ok, _ := c.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
 		if err := c.client.StartTLS(conf); err != nil {

@@ -17,6 +17,8 @@ import (
 	"net/url"
 	"strconv"
 	"time"
+
+	"phonghop/server/internal/neterror"
 )
 
 // SecretPrefix precedes the base64 form of a signing key.
@@ -49,7 +51,7 @@ type Message struct {
 }
 
 // Post sends a message. It returns the HTTP status, or 0 if there was no response. The error is nil only for a 2xx
-// status. It never contains the URL, which may contain a credential.
+// status. It never contains the URL, which may contain a credential, or any text of the response.
 func Post(ctx context.Context, client *http.Client, m Message) (status int, err error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, m.URL, bytes.NewReader(m.Body))
 	if err != nil {
@@ -61,11 +63,8 @@ func Post(ctx context.Context, client *http.Client, m Message) (status int, err 
 	r.Header.Set("Webhook-Timestamp", timestamp)
 	r.Header.Set("Webhook-Signature", Sign(m.Secret, m.ID, timestamp, m.Body))
 	resp, err := client.Do(r)
-	if e, ok := errors.AsType[*url.Error](err); ok {
-		err = e.Err
-	}
 	if err != nil {
-		return 0, err
+		return 0, neterror.Redact(err)
 	}
 	_, _ = io.CopyN(io.Discard, resp.Body, 64<<10) // allows connection reuse
 	_ = resp.Body.Close()

@@ -195,9 +195,7 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 	attempt.At = s.timestamp()
 	status, err := Post(ctx, s.config.Client, Message{URL: e.URL, Secret: e.Secret, ID: eventID, SentAt: attempt.At, Body: body})
 	if err != nil {
-		const maxErrorRunes = 300 // the text may quote the receiver's response
-		runes := []rune(err.Error())
-		attempt.Error = string(runes[:min(len(runes), maxErrorRunes)])
+		attempt.Error = err.Error()
 	}
 	return status, attempt, true
 }

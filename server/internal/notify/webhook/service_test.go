@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -66,7 +67,7 @@ func (f *fixture) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 	}
 	if status == 0 {
-		return nil, errors.New("connection refused")
+		return nil, &net.OpError{Op: "dial", Err: errors.New("connection refused")}
 	}
 	return &http.Response{StatusCode: status, Header: http.Header{"Location": {"https://elsewhere"}}, Body: http.NoBody}, nil
 }
@@ -152,7 +153,7 @@ func TestRetriesWithBackoffAcrossRestarts(t *testing.T) { // [I11]
 		f.wantAttempts(2*time.Second, "a 1")  // after another 10 s
 		f.emit("2", protocol.EventMeetingPublished)
 		f.wantAttempts(0, "a 1")
-		if w := f.service.Webhooks()[0]; w.Pending != 2 || w.LastAttempt.Error != "connection refused" {
+		if w := f.service.Webhooks()[0]; w.Pending != 2 || w.LastAttempt.Error != "dial: connection refused" {
 			t.Errorf("status: %+v", w)
 		}
 		f.stop()
