@@ -34,21 +34,22 @@ func programVersion() string { return "phonghop-server " + version }
 type cli struct {
 	Config kong.ConfigFlag `help:"Also read settings from this JSON file. Keys are flag names: {\"data\": \"/var/lib/phonghop\"}." placeholder:"FILE" env:"PHONGHOP_CONFIG"`
 
-	Serve         serveCommand         `cmd:"" help:"Run the server. The first start on an empty data folder creates the room."`
-	Demo          demoCommand          `cmd:"" help:"Create a sample room in a new data folder, and print its PINs."`
-	Setup         setupCommand         `cmd:"" help:"Create the room and its first secretary on a newly installed server."`
-	Unlock        unlockCommand        `cmd:"" help:"Give a locked-out administrator a temporary PIN, while the server runs."`
-	AddRoom       addRoomCommand       `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
-	SetHost       setHostCommand       `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
-	Backup        backupCommand        `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
-	Restore       restoreCommand       `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
-	BackupKey     backupKeyCommand     `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
-	VerifyVote    verifyVoteCommand    `cmd:"" name:"verify-vote" help:"Recount a secret vote from its ballot list, and verify every signature."`
-	VerifyLog     verifyLogCommand     `cmd:"" name:"verify-log" help:"Check that the logs are unchanged, and that the stored meetings, documents and ballots match them."`
-	VerifyArchive verifyArchiveCommand `cmd:"" name:"verify-archive" help:"Check an exported ZIP file offline: its checksums, event logs and secret ballots."`
-	Doctor        doctorCommand        `cmd:"" help:"Check the server and its host, and suggest fixes."`
-	Health        healthCommand        `cmd:"" help:"Exit with status 0 if the local server is healthy. For containers and watchdogs."`
-	Version       versionCommand       `cmd:"" help:"Print the version."`
+	Serve           serveCommand           `cmd:"" help:"Run the server. The first start on an empty data folder creates the room."`
+	Demo            demoCommand            `cmd:"" help:"Create a sample room in a new data folder, and print its PINs."`
+	Setup           setupCommand           `cmd:"" help:"Create the room and its first secretary on a newly installed server."`
+	Unlock          unlockCommand          `cmd:"" help:"Give a locked-out administrator a temporary PIN, while the server runs."`
+	AllowInstallers allowInstallersCommand `cmd:"" name:"allow-installers" help:"Name the app's installers that administrators may upload. It replaces the previous list."`
+	AddRoom         addRoomCommand         `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
+	SetHost         setHostCommand         `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
+	Backup          backupCommand          `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
+	Restore         restoreCommand         `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
+	BackupKey       backupKeyCommand       `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
+	VerifyVote      verifyVoteCommand      `cmd:"" name:"verify-vote" help:"Recount a secret vote from its ballot list, and verify every signature."`
+	VerifyLog       verifyLogCommand       `cmd:"" name:"verify-log" help:"Check that the logs are unchanged, and that the stored meetings, documents and ballots match them."`
+	VerifyArchive   verifyArchiveCommand   `cmd:"" name:"verify-archive" help:"Check an exported ZIP file offline: its checksums, event logs and secret ballots."`
+	Doctor          doctorCommand          `cmd:"" help:"Check the server and its host, and suggest fixes."`
+	Health          healthCommand          `cmd:"" help:"Exit with status 0 if the local server is healthy. For containers and watchdogs."`
+	Version         versionCommand         `cmd:"" help:"Print the version."`
 
 	SystemCommands
 }

@@ -30,7 +30,7 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := os.Remove(answer); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := writeUnlockRequest(request, c.Administrator); err != nil {
+	if err := writeForServer(request, c.Administrator); err != nil {
 		return err
 	}
 	defer func() { _, _ = os.Remove(request), os.Remove(answer) }()
@@ -55,11 +55,11 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-// writeUnlockRequest writes a file that the server can read, although it may run as another user, and never sees half
+// writeForServer writes a file that the server can read, although it may run as another user, and never sees half
 // written. That user can create links in the folder, so no existing name is opened.
-func writeUnlockRequest(path, administrator string) error {
+func writeForServer(path, content string) error {
 	return atomicfile.Write(path, "", func(f *os.File) error {
-		_, err := f.WriteString(administrator)
+		_, err := f.WriteString(content)
 		return errors.Join(err, f.Chmod(0o644))
 	})
 }

@@ -221,6 +221,7 @@ func (r *Room) Start() {
 	r.t.Helper()
 	var err error
 	deps := r.deps
+	deps.DataDir = r.dir
 	if r.WithOCR {
 		deps.Recognizer = recognizer{cmp.Or(r.OCRText, RecognizedText)}
 	}

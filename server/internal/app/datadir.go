@@ -121,7 +121,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	if f.documentTools.ocr.IsAvailable() {
 		deps.Recognizer = f.documentTools.ocr
 	}
-	deps.TrustDir = f.documentTools.trustDir
+	deps.DataDir, deps.TrustDir = f.Path, f.documentTools.trustDir
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), location.Now, log
 	if deps.Now == nil {
 		deps.Now = time.Now

@@ -49,6 +49,7 @@ type Dependencies struct {
 	// Recognizer reads scanned pages. It may be nil.
 	Recognizer document.Recognizer
 
+	DataDir       string             // holds installers.AllowlistFile
 	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
 	HashParams    account.HashParams // for hashing PINs; zero means the defaults
@@ -112,7 +113,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	s := &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs), directory: deps.Directory}
+		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir), directory: deps.Directory}
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())

@@ -1,5 +1,6 @@
 // Package installers stores the native clients' installation files, so that devices can get them from the room without
-// internet access. Store holds at most one Installer for each file format and processor architecture.
+// internet access. Store holds at most one Installer for each file format and processor architecture. It accepts only
+// the files that the operator has listed in the AllowlistFile.
 package installers
 
 import (
@@ -16,6 +17,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"sync"
@@ -75,13 +77,16 @@ type BlobStore interface {
 
 // Store holds one room's installers. It is safe for concurrent use.
 type Store struct {
-	kv    kvstore.Store
-	blobs BlobStore
-	mu    sync.Mutex // held while an entry is replaced or removed
+	kv        kvstore.Store
+	blobs     BlobStore
+	allowlist string     // path of the AllowlistFile
+	mu        sync.Mutex // held while an entry is replaced or removed
 }
 
-// NewStore returns a store that keeps descriptions in kv and content in blobs.
-func NewStore(kv kvstore.Store, blobs BlobStore) *Store { return &Store{kv: kv, blobs: blobs} }
+// NewStore returns a store that keeps descriptions in kv and content in blobs. dataDir holds the AllowlistFile.
+func NewStore(kv kvstore.Store, blobs BlobStore, dataDir string) *Store {
+	return &Store{kv: kv, blobs: blobs, allowlist: filepath.Join(dataDir, AllowlistFile)}
+}
 
 // List returns the installers, sorted by ID.
 func (s *Store) List(ctx context.Context) ([]Installer, error) {
@@ -117,14 +122,15 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 }
 
 // Put stores a file and replaces the installer with the same ID. by is the ID of the person who uploads it. It returns
-// ErrNotInstaller, blob.ErrTooLarge or blob.ErrNoSpace for a file that it does not accept, and then changes nothing.
+// ErrNotInstaller, ErrNotAllowed, blob.ErrTooLarge or blob.ErrNoSpace for a file that it does not accept, and then
+// changes nothing. With ErrNotAllowed, it also returns the file's Name and SHA256.
 func (s *Store) Put(ctx context.Context, name string, content io.Reader, by string, at time.Time) (Installer, error) {
 	buffered := bufio.NewReader(content)
 	head, err := buffered.Peek(8)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return Installer{}, err
 	}
-	in, ok := identify(name, head)
+	uploaded, ok := identify(name, head)
 	if !ok {
 		return Installer{}, ErrNotInstaller
 	}
@@ -133,7 +139,13 @@ func (s *Store) Put(ctx context.Context, name string, content io.Reader, by stri
 	if err != nil {
 		return Installer{}, err
 	}
-	in.SizeBytes, in.SHA256, in.BlobHash, in.UploadedAt = stored.SizeBytes-saltBytes, hex.EncodeToString(sum.Sum(nil)), stored.Hash, at
+	uploaded.SHA256 = hex.EncodeToString(sum.Sum(nil))
+	in, err := s.findAllowed(uploaded.SHA256)
+	if err != nil {
+		_ = s.blobs.Delete(stored.Hash) // a leftover is never served
+		return uploaded, err
+	}
+	in.SizeBytes, in.SHA256, in.BlobHash, in.UploadedAt = stored.SizeBytes-saltBytes, uploaded.SHA256, stored.Hash, at
 	data, err := json.Marshal(in)
 	if err != nil {
 		return Installer{}, err
@@ -145,10 +157,16 @@ func (s *Store) Put(ctx context.Context, name string, content io.Reader, by stri
 
 // identify describes a file by its name and first bytes. ok is false for other formats and for the server's packages.
 func identify(name string, head []byte) (in Installer, ok bool) {
+	in, ok = identifyByName(name)
+	return in, ok && len(head) > 0 && bytes.HasPrefix(head, []byte(formats[strings.TrimSuffix(in.ID, "-arm64")].magic))
+}
+
+// identifyByName is like identify, but does not look at the content.
+func identifyByName(name string) (in Installer, ok bool) {
 	lower := strings.ToLower(name)
 	in.ID = strings.TrimPrefix(path.Ext(lower), ".")
 	format, ok := formats[in.ID]
-	if !ok || len(head) == 0 || !bytes.HasPrefix(head, []byte(format.magic)) || strings.Contains(lower, "phonghop-server") {
+	if !ok || strings.Contains(lower, "phonghop-server") {
 		return in, false
 	}
 	if format.system == "linux" && armPattern.MatchString(lower) {

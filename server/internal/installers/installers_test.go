@@ -1,8 +1,12 @@
 package installers
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -29,6 +33,39 @@ func TestIdentify(t *testing.T) {
 	}
 }
 
+func dirWithAllowlist(t *testing.T, list string) string {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, AllowlistFile), []byte(list), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func TestAllowlistDecidesContentAndName(t *testing.T) {
+	blobDir, kv := t.TempDir(), sqlitetest.New(t).KVStore()
+	blobs, err := blob.Open(blobDir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := dirWithAllowlist(t, fmt.Sprintf("%X *dist/phonghop-1.0.exe\r\n%x  phonghop-server-setup.exe\n", sha256.Sum256([]byte("MZ client")), sha256.Sum256([]byte("MZ server"))))
+	for content, dataDir := range map[string]string{"MZ other": dir, "MZ server": dir, "MZ client": t.TempDir()} {
+		if _, err := NewStore(kv, blobs, dataDir).Put(t.Context(), "phonghop-1.0.exe", strings.NewReader(content), "admin", time.Now()); !errors.Is(err, ErrNotAllowed) {
+			t.Errorf("%s: %v", content, err)
+		}
+	}
+	_ = filepath.WalkDir(blobDir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() {
+			t.Errorf("a refused file is kept: %s, %v", path, err)
+		}
+		return nil
+	})
+	in, err := NewStore(kv, blobs, dir).Put(t.Context(), "phonghop-2.0.dmg", strings.NewReader("MZ client"), "admin", time.Now())
+	if err != nil || in.ID != "exe" || in.Name != "phonghop-1.0.exe" {
+		t.Errorf("a renamed file: %+v, %v", in, err)
+	}
+}
+
 func TestReplacingAndRemovingDeleteOnlyTheInstallersContent(t *testing.T) {
 	ctx := t.Context()
 	blobs, err := blob.Open(t.TempDir())
@@ -40,7 +77,7 @@ func TestReplacingAndRemovingDeleteOnlyTheInstallersContent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := NewStore(sqlitetest.New(t).KVStore(), blobs)
+	s := NewStore(sqlitetest.New(t).KVStore(), blobs, dirWithAllowlist(t, document.Hash+"  phonghop.apk\n"))
 	var uploads []Installer
 	for range 2 {
 		in, err := s.Put(ctx, "phonghop.apk", strings.NewReader(content), "admin", time.Now())

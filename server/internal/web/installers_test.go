@@ -1,16 +1,34 @@
 package web_test
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"net/http"
 	"net/url"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/installers"
 	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
 )
 
 const sampleAPK = "PK\x03\x04 the Android app"
+
+// allowInstallers does what the command allow-installers does.
+func allowInstallers(t *testing.T, r *servertest.Room, files map[string][]byte) {
+	t.Helper()
+	var list []byte
+	for name, content := range files {
+		list = fmt.Appendf(list, "%x  %s\n", sha256.Sum256(content), name)
+	}
+	if err := os.WriteFile(filepath.Join(r.Dir(), installers.AllowlistFile), list, 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
 
 // uploadSampleInstallers signs an administrator in and uploads one installer in each format.
 func uploadSampleInstallers(t *testing.T, r *servertest.Room) *noScriptBrowser {
@@ -20,10 +38,12 @@ func uploadSampleInstallers(t *testing.T, r *servertest.Room) *noScriptBrowser {
 		t.Fatalf("an anonymous user did not get the sign-in page: %s", page)
 	}
 	b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/installers"}}, b.baseURL)
-	status, page := b.sendFiles("/installers", map[string][]byte{
+	files := map[string][]byte{
 		"phonghop-android.apk": []byte(sampleAPK), "phonghop-windows-setup.exe": []byte("MZ"), "phonghop-windows.msi": []byte("\xd0\xcf\x11\xe0"),
 		"phonghop-macos.dmg": []byte("image"), "phonghop_1.0.0_amd64.deb": []byte("!<arch>\n"),
-	})
+	}
+	allowInstallers(t, r, files)
+	status, page := b.sendFiles("/installers", files)
 	if status != http.StatusOK || strings.Count(page, `role="status"`) != 5 {
 		t.Fatalf("upload: %d %s", status, page)
 	}
@@ -100,4 +120,25 @@ func TestInstallersSurviveRestore(t *testing.T) {
 	if status, body := newNoScriptBrowser(t, r).open("/app/apk"); status != http.StatusOK || body != sampleAPK {
 		t.Errorf("%d %q", status, body)
 	}
+}
+
+func TestOnlyAllowedInstallersAreAccepted(t *testing.T) { // [J6]
+	const forged = "PK\x03\x04 spyware"
+	r := servertest.New(t)
+	admin, forgedHash := uploadSampleInstallers(t, r), fmt.Sprintf("%x", sha256.Sum256([]byte(forged)))
+	status, page := admin.sendFiles("/installers", map[string][]byte{"phonghop-android.apk": []byte(forged)})
+	if status != http.StatusUnprocessableEntity || !strings.Contains(page, forgedHash) || !strings.Contains(page, "allow-installers") {
+		t.Errorf("a forged file: %d %s", status, page)
+	}
+	if _, body := admin.open("/app/apk"); body != sampleAPK {
+		t.Errorf("the room offers %q", body)
+	}
+	var log protocol.AuditLog
+	newSignedInDevice(t, r, servertest.Secretary).callJSON("GET", "/v1/audit", nil, &log)
+	var got string
+	for _, record := range log.Records {
+		got += fmt.Sprintln(record.What, record.Person, record.Title, record.Object)
+	}
+	wantTexts(t, got, "installer_refused secretary phonghop-android.apk "+forgedHash,
+		fmt.Sprintf("installer_uploaded secretary phonghop-android.apk %x", sha256.Sum256([]byte(sampleAPK))))
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/installers"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
@@ -160,16 +161,24 @@ func (h *Handler) uploadInstallers(w http.ResponseWriter, r *http.Request, calle
 		switch {
 		case errors.Is(err, installers.ErrNotInstaller), errors.Is(err, blob.ErrTooLarge):
 			data.Errors = append(data.Errors, fillPlaceholders(data.T("installers.rejected"), part.FileName()))
+		case errors.Is(err, installers.ErrNotAllowed):
+			h.recordInstaller(r, "installer_refused", in)
+			data.Errors = append(data.Errors, fillPlaceholders(data.T("installers.not_allowed"), in.Name, in.SHA256))
 		case errors.Is(err, blob.ErrNoSpace):
 			data.Errors = append(data.Errors, fillPlaceholders(data.T("installers.no_space"), part.FileName()))
 		case err != nil:
 			return err
 		default:
-			h.Log.Info("installer uploaded", "name", in.Name, "sha256", in.SHA256, "by", caller.ID())
+			h.recordInstaller(r, "installer_uploaded", in)
 			data.Successes = append(data.Successes, fillPlaceholders(data.T("installers.stored"), in.Name))
 		}
 	}
 	return h.renderInstallers(w, r, data)
+}
+
+func (h *Handler) recordInstaller(r *http.Request, action string, in installers.Installer) {
+	// After an error, the log tries again and reports it.
+	_ = h.Audit.Log.Record(r.Context(), audit.Entry{Action: action, Object: in.SHA256, Title: in.Name})
 }
 
 func (h *Handler) removeInstaller(w http.ResponseWriter, r *http.Request, _ httpx.Caller) error {
