@@ -36,6 +36,7 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 		c.MeetingDay = time.Now().In(workday.VietnamTimeZone) // the time zone that clients use
 	}
 	location := app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}
+	location.Now = time.Now // a new room has no last good time to remember
 	var clock *sample.Clock
 	if c.WithHistory {
 		if c.MeetingDay.After(time.Now().AddDate(0, 0, 1)) {

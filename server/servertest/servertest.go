@@ -71,18 +71,18 @@ type Room struct {
 	// Query runs SQL on the database that the room was opened with. It is nil for PostgreSQL.
 	Query codec.Query
 
-	t           testing.TB
-	deps        app.Dependencies
-	dir         string
-	address     string
-	services    *app.Services
-	web         *web.Server
-	http        *http.Server
-	listener    *trackingListener
-	serveDone   chan struct{}
-	stopJobs    func()
-	clockOffset atomic.Int64 // nanoseconds ahead of the system clock
-	settings    reminder.Settings
+	t         testing.TB
+	deps      app.Dependencies
+	dir       string
+	address   string
+	services  *app.Services
+	web       *web.Server
+	http      *http.Server
+	listener  *trackingListener
+	serveDone chan struct{}
+	stopJobs  func()
+	clocks
+	settings reminder.Settings
 }
 
 // IDs of the people in a new room, and their common PIN.
@@ -186,7 +186,7 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 	deps.Ballots, deps.Blobs, deps.ImageCacheDir = ballotStore, blobs, filepath.Join(dir, "pages")
 	deps.HashParams, deps.Logger = account.HashParams{MemoryKiB: 64, Iterations: 1}, slog.New(slog.DiscardHandler)
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
-	r.deps.Now = r.Now
+	r.deps.ClockSource = r.clockSource()
 	r.deps.CheckNetwork = func(context.Context) []string { problems, _ := r.NetworkProblems.Load().([]string); return problems }
 	if !now.IsZero() {
 		r.AdvanceClock(time.Until(now))
@@ -231,6 +231,9 @@ func (r *Room) Start() {
 	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
 		r.t.Fatal(err)
 	}
+	if r.services.Clock.IsInDoubt() && !r.hasNoTimeServer.Load() { // after a long shutdown, the time server alone is not enough
+		_, _ = r.services.Clock.Set(time.Time{}) // a confirmation cannot fail
+	}
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
 	if err != nil {
 		r.t.Fatal(err)
@@ -253,14 +256,14 @@ func (r *Room) Start() {
 	figures := statistics.New(r.services.Registry, r.services.KV, "test")
 	jobs.Go(func() { figures.Run(ctx) })
 	r.stopJobs = func() { cancel(); jobs.Wait() }
-	provider, err := r.services.OpenIdentityProvider(ctx, r.Now, r.deps.Logger)
+	provider, err := r.services.OpenIdentityProvider(ctx, r.services.Clock.Now, r.deps.Logger)
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	r.web, err = web.New(web.Config{
 		Identity: provider,
 		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: r.annotator(), Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
-		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
+		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.services.Clock.Now,
 		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
 		Erasure:           r.services.Erasure,
 		Approvals:         r.services.Approvals,
@@ -278,7 +281,7 @@ func (r *Room) Start() {
 	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
-	r.serve(app.NewHTTPServer(r.web, identity, r.deps.Logger))
+	r.serve(app.NewHTTPServer(r.web, identity, time.Now, r.deps.Logger))
 }
 
 func (r *Room) annotator() api.Annotator {
@@ -290,7 +293,7 @@ func (r *Room) annotator() api.Annotator {
 
 func (r *Room) newMailQueue() *mailqueue.Service {
 	r.t.Helper()
-	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.Now, Log: r.deps.Logger})
+	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.services.Clock.Now, IsClockInDoubt: r.services.Clock.IsInDoubt, Log: r.deps.Logger})
 	if !r.WithoutMail {
 		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
 	}
@@ -365,12 +368,6 @@ func (r *Room) Stop() {
 
 // SetLogger makes the server log to log after the next Start.
 func (r *Room) SetLogger(log *slog.Logger) { r.deps.Logger = log }
-
-// Now returns the server's time.
-func (r *Room) Now() time.Time { return time.Now().Add(time.Duration(r.clockOffset.Load())) }
-
-// AdvanceClock moves the server's clock forward.
-func (r *Room) AdvanceClock(duration time.Duration) { r.clockOffset.Add(int64(duration)) }
 
 // DropConnections resets all connections, as a network failure would.
 func (r *Room) DropConnections() { r.listener.resetAllConns() }

@@ -170,6 +170,8 @@ const (
 
 	AuditRecoveryKeyStored = "recovery_key_stored"
 	AuditBackupRequested   = "backup_requested"
+	AuditClockConfirmed    = "clock_confirmed"
+	AuditClockSet          = "clock_set"
 	AuditLogRead           = "log_read"
 	AuditLogExported       = "log_exported"
 	AuditLogPruned         = "log_pruned"

@@ -19,6 +19,7 @@ const (
 	CodeWrongUploadOffset = "wrong_upload_offset" // the offset is beyond what has been uploaded
 	CodeUploadLimit       = "upload_limit"        // the person has used up the day's uploads for their private shelf
 	CodeUnreviewedEdits   = "unreviewed_edits"    // a fact has changed under an edited passage
+	CodeCountdownRunning  = "countdown_running"   // the time cannot be set while a vote counts down
 )
 
 // IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.

@@ -41,6 +41,8 @@ type (
 		OtherRooms  []OtherRoomMeeting `json:"other_rooms,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
 		Maintenance *MaintenanceAlerts `json:"maintenance,omitempty"`
+		// ClockInDoubt is true while the room's time may be wrong (SPEC [E13]).
+		ClockInDoubt bool `json:"clock_in_doubt,omitempty"`
 		// Recalled lists the hashes of the files that this device must delete, and then confirm.
 		Recalled []string `json:"recalled,omitempty"`
 	}
@@ -98,6 +100,8 @@ type (
 		RecoverySheet bool `json:"recovery_sheet,omitempty"`
 		// LogMismatch is true if the server's last check found a broken hash chain, or data that differs from the log.
 		LogMismatch bool `json:"log_mismatch,omitempty"`
+		// Clock is also given to secretaries, including those of a meeting.
+		Clock ClockProblem `json:"clock,omitempty"`
 	}
 
 	// MeetingSummary is one entry in the list of meetings that the caller takes part in.

@@ -126,6 +126,7 @@ type NumberOfficial struct {
 	// Serial is a typed number. If it is 0, the version keeps its number or takes the next one from the register.
 	Serial int `json:"serial,omitempty"`
 	// Date is the document's date, as 2006-01-02. If it is empty, the version keeps its date or gets today's.
+	// While the room's time is in doubt, today's date must be stated.
 	Date string `json:"date,omitempty"`
 }
 

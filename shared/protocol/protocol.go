@@ -51,10 +51,12 @@ type Message struct {
 	ClientID string `json:"client_id,omitempty"` // the client's random ID, which persists across restarts
 	Program  string `json:"program,omitempty"`
 
+	// Now is the sender's clock, in "hello" and "welcome" messages.
+	Now time.Time `json:"now,omitzero"`
+
 	// These fields are set in "welcome" messages.
-	Now    time.Time `json:"now,omitzero"` // the server's clock
-	Person string    `json:"person,omitempty"`
-	Room   string    `json:"room,omitempty"` // room ID
+	Person string `json:"person,omitempty"`
+	Room   string `json:"room,omitempty"` // room ID
 	// Address is the host:port at which other devices reach the room. It is set only if it differs from the address
 	// that this client used to connect.
 	Address string `json:"address,omitempty"`

@@ -98,6 +98,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Slips":                reflect.TypeFor[protocol.PINHandoutRequest](),
 	"AuditLog":             reflect.TypeFor[protocol.AuditLog](),
 	"DocumentActivities":   reflect.TypeFor[protocol.DocumentActivities](),
+	"SetClockRequest":      reflect.TypeFor[protocol.SetClockRequest](),
 	"Backups":              reflect.TypeFor[protocol.Backups](),
 	"RecoveryConfirmation": reflect.TypeFor[protocol.RecoveryConfirmation](),
 	"OrgChange":            reflect.TypeFor[org.Change](),

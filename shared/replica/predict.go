@@ -15,7 +15,7 @@ func isPredictable(b meeting.Body) bool {
 		return false
 	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled, meeting.ChairDisconnected, meeting.ChairReconnected:
 		return false
-	case meeting.ConsultationSent, meeting.VoteAnnulled:
+	case meeting.ConsultationSent, meeting.VoteAnnulled, meeting.ClockDoubted, meeting.ClockCorrected:
 		return false
 	case official.VersionSubmitted, official.VersionApproved, official.VersionSigned, official.VersionScanned, official.VersionNumbered, official.VersionIssued:
 		return false

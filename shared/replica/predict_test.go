@@ -11,7 +11,7 @@ import (
 // confirms it. Other people's actions, tallies and notifications are never predictable.
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held_open", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected", "vote.annulled",
-		"vote.voters_reminded", "consultation.sent", "rsvp.invited_reminded", "submission.submitter_reminded", "followers.recalled", "chair.disconnected", "chair.reconnected",
+		"vote.voters_reminded", "consultation.sent", "rsvp.invited_reminded", "submission.submitter_reminded", "followers.recalled", "chair.disconnected", "chair.reconnected", "clock.doubted", "clock.corrected",
 		"official.version_submitted", "official.version_approved", "official.version_signed", "official.version_scanned", "official.version_numbered", "official.version_issued"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "rsvp.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
 		"document.retitled", "document.handling_set", "floor.requested", "floor.cleared", "floor.speaker_list_closed", "floor.request_cancelled", "floor.speech_ended", "floor.given", "floor.speech_limited", "floor.request_moved", "floor.requests_sorted", "question.asked", "question.state_set", "questions.enabled",

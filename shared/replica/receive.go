@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"bytes"
 	"encoding/json"
 	"slices"
 	"time"
@@ -231,7 +232,8 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	if name.Kind != protocol.StreamPrivateNotes {
 		r.adjustClockOffset(localNow, events[len(events)-1].At)
 	}
-	if !areContiguous(events, l.seq) {
+	// The position stays before a correction of times, so that the server sends a snapshot also after a restart.
+	if !areContiguous(events, l.seq) || slices.ContainsFunc(events, changesTimes) {
 		effects.subscribe(markSubscriptionRequested(l, stream))
 		return nil
 	}
@@ -246,6 +248,15 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 		effects.subscribe(markSubscriptionRequested(l, stream))
 	}
 	return nil
+}
+
+// changesTimes reports whether an event corrects the times of earlier events (SPEC [E15]).
+func changesTimes(ev protocol.Event) bool {
+	if !bytes.Contains(ev.Body, []byte(meeting.ClockCorrected{}.Kind())) { // spares other events a second decoding
+		return false
+	}
+	body, err := meeting.DecodeBody(ev.Body)
+	return err == nil && meeting.Event{Body: body}.ChangesTimes()
 }
 
 // areContiguous reports whether the events continue from sequence number from without a gap.

@@ -49,6 +49,7 @@ func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 	requests = append(requests, markSubscriptionRequested(&r.rosterSub, protocol.RoomStream))
 	out := splitPositionsIntoMessages(protocol.TypeHello, requests)
 	out[0].Version, out[0].ClientID, out[0].Program = protocol.Version, r.options.Client, r.options.Program
+	out[0].Now = localNow.UTC().Truncate(time.Second)
 	return out
 }
 

@@ -48,7 +48,7 @@ func (s *Server) maintainAccounts(ctx context.Context) {
 		if err := s.dataDir.AnswerUnlockRequest(ctx, s.dataDir.Path); err != nil {
 			s.options.Log.Error("cannot answer the unlock command", "err", err)
 		}
-		if time.Now().Before(nextCheck) {
+		if time.Now().Before(nextCheck) || !s.dataDir.Clock.AllowsDeletion() {
 			continue
 		}
 		nextCheck = time.Now().Add(time.Hour)
@@ -125,8 +125,11 @@ func temporaryPIN() string {
 const unusedSinceKey = "security/unused-since"
 
 // LockUnusedAccounts locks the accounts that nobody has used for the time that the security profile allows. It spares
-// the last administrator and the participants of a sitting.
+// the last administrator and the participants of a sitting, and does nothing unless the clock allows deletions.
 func (s *Services) LockUnusedAccounts(ctx context.Context) error {
+	if !s.Clock.AllowsDeletion() {
+		return nil
+	}
 	old, countFrom := map[roster.PersonID]time.Time{}, map[roster.PersonID]time.Time{}
 	file, ok, err := s.KV.Open(ctx, unusedSinceKey)
 	if err == nil && ok {

@@ -17,8 +17,8 @@ import (
 const damagedBallotDBAlertDuration = 24 * time.Hour
 
 // maintenanceAlerts returns the warnings for the room's secretaries, or nil if there are none.
-func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < damagedBallotDBAlertDuration}
+func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler) *protocol.MaintenanceAlerts {
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && time.Since(f.openedAt) < damagedBallotDBAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last
@@ -41,7 +41,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	if backups == nil {
 		return
 	}
-	backups.RoomID, backups.Activity = f.RoomID, f.activity
+	backups.RoomID, backups.Activity, backups.Now = f.RoomID, f.activity, f.Clock.Now
 	f.Erasure.ListBackups = backups.ListContents
 	backups.OnChange, backups.OnDamaged = f.Registry.NotifyListChanged, f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {

@@ -18,9 +18,14 @@ func newSyslogForwarder(dataDir *DataDir, options Options) *syslog.Forwarder {
 
 // startAuditJobs deletes expired audit records and forwards new ones, until ctx is done.
 func (s *Server) startAuditJobs(ctx context.Context, wait *sync.WaitGroup) {
-	retention := func() time.Duration { return s.dataDir.Registry.Roster().State().Profile.Policy().AuditRetention }
-	wait.Go(func() { s.dataDir.AuditLog.RunRetention(ctx, retention) })
+	wait.Go(func() { s.dataDir.RunAuditRetention(ctx) })
 	if s.syslog != nil {
 		wait.Go(func() { s.syslog.Run(ctx) })
 	}
+}
+
+// RunAuditRetention deletes the audit records that the security profile no longer keeps, until ctx is done.
+func (s *Services) RunAuditRetention(ctx context.Context) {
+	retention := func() time.Duration { return s.Registry.Roster().State().Profile.Policy().AuditRetention }
+	s.AuditLog.RunRetention(ctx, retention, s.Clock.AllowsDeletion)
 }

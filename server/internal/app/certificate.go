@@ -23,7 +23,7 @@ func (s *Server) certificateStore() pages.CertificateStore {
 
 // maintenanceAlerts returns the maintenance alerts for administrators, or nil if there are none.
 func (s *Server) maintenanceAlerts(now time.Time) *protocol.MaintenanceAlerts {
-	out := s.dataDir.maintenanceAlerts(s.options.Backups, now)
+	out := s.dataDir.maintenanceAlerts(s.options.Backups)
 	if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, now) {
 		if out == nil {
 			out = &protocol.MaintenanceAlerts{}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/vote/keyring"
@@ -35,8 +36,9 @@ type RoomStorageLocation struct {
 	// DocumentTools are shared by all rooms of the process. If this field is nil, the room starts a separate set of
 	// tools.
 	DocumentTools *DocumentTools
-	// Now is the room's clock. If it is nil, the room uses the system clock.
-	Now func() time.Time
+	// ClockSource and Now are optional; see Dependencies.
+	ClockSource roomclock.Source
+	Now         func() time.Time
 }
 
 // database is the part of a database that DataDir uses directly, and not through a store interface.

@@ -123,9 +123,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	}
 	deps.DataDir, deps.TrustDir = f.Path, f.documentTools.trustDir
 	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), location.Now, log
-	if deps.Now == nil {
-		deps.Now = time.Now
-	}
+	deps.ClockSource = location.ClockSource
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
 	}

@@ -16,6 +16,6 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 		return nil, nil, err
 	}
 	source := &integration.EventSource{Registry: s.Registry, RoomID: roomID}
-	webhooks, err := webhook.Open(ctx, webhook.Config{KV: s.KV, Source: source, Client: webhook.NewClient(), Now: s.Registry.Now, Log: log})
+	webhooks, err := webhook.Open(ctx, webhook.Config{KV: s.KV, Source: source, Client: webhook.NewClient(), Now: s.Clock.Now, IsClockInDoubt: s.Clock.IsInDoubt, Log: log})
 	return keys, webhooks, err
 }

@@ -70,7 +70,7 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 			}
 			sqlitetest.Alter(t, f.Path, change)
 			f.logChecker.check(t.Context(), true)
-			if alerts := f.maintenanceAlerts(nil, time.Now()); alerts == nil || !alerts.LogMismatch {
+			if alerts := f.maintenanceAlerts(nil); alerts == nil || !alerts.LogMismatch {
 				t.Errorf("alerts: %+v", alerts)
 			}
 		})

@@ -3,7 +3,6 @@ package app
 import (
 	"context"
 	"log/slog"
-	"time"
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
@@ -14,7 +13,7 @@ import (
 // Another calls the webhook, if a webhook is configured.
 func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
-		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: notifierThatAddsRoomID{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
+		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: notifierThatAddsRoomID{notifier, f.RoomID}, Name: name, Now: f.Clock.Now, IsPaused: f.Clock.IsInDoubt, Log: log})
 	}
 	by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	if hook != nil {

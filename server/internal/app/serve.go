@@ -121,7 +121,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	reg := s.newMetrics()
 	dataDir.setUpMaintenance(reg, options.Backups)
 	roomName := func() string { return dataDir.Registry.Roster().State().Name }
-	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName, Now: time.Now, Log: options.Log})
+	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName,
+		Now: dataDir.Clock.Now, IsClockInDoubt: dataDir.Clock.IsInDoubt, Log: options.Log})
 	if err := s.mail.LoadSettings(ctx); err != nil {
 		return nil, err
 	}
@@ -133,7 +134,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	handler := web.Config{
 		Registry: dataDir.Registry, Accounts: dataDir.Accounts, Approvals: dataDir.Approvals, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
-		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: time.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
+		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: dataDir.Clock.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
 		Statistics:     s.statistics,
 		Erasure:        dataDir.Erasure,
 		Confidential:   dataDir.Confidential,
@@ -145,7 +146,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		IsMisdirected:  options.Cluster.IsMisdirected,
 		Recovery:       recoverySheetProvider{dataDir},
 		CheckHealth:    s.runHealthChecks,
-		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(time.Now()) },
+		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
 	if options.Backups != nil {
@@ -154,7 +155,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
 	}
-	if handler.Identity, err = dataDir.OpenIdentityProvider(ctx, time.Now, options.Log); err != nil {
+	if handler.Identity, err = dataDir.OpenIdentityProvider(ctx, dataDir.Clock.Now, options.Log); err != nil {
 		return nil, err
 	}
 	s.webhooks, s.identityProvider = handler.Webhooks, handler.Identity
@@ -188,7 +189,7 @@ func (s *Server) openListeners(ctx context.Context) (err error) {
 			return fmt.Errorf("listen on %s: %w", s.options.ListenAddr, err)
 		}
 	}
-	s.http = NewHTTPServer(s.web, s.tlsIdentity, s.options.Log)
+	s.http = NewHTTPServer(s.web, s.tlsIdentity, s.dataDir.Clock.Earliest, s.options.Log)
 	s.http.ConnState = s.recordIfClientIsRemote
 	s.doctor = doctor.New(s.doctorConfig())
 	if err := s.listenPlainHTTP(ctx); err != nil {
@@ -219,7 +220,7 @@ func (s *Server) loadTLSIdentity() (err error) {
 			return err
 		}
 		var own *pki.Authority
-		if own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), time.Now(), names); err == nil && s.options.ACME != nil {
+		if own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), s.dataDir.Clock.Earliest(), names); err == nil && s.options.ACME != nil {
 			s.acmeRenewer, err = own.EnableACME(*s.options.ACME, s.options.Log)
 		}
 		s.tlsIdentity = own
@@ -234,11 +235,12 @@ func (s *Server) loadTLSIdentity() (err error) {
 	return err
 }
 
-// NewHTTPServer returns a TLS server for handler, with timeouts set.
-func NewHTTPServer(handler http.Handler, tlsIdentity TLSIdentity, log *slog.Logger) *http.Server {
+// NewHTTPServer returns a TLS server for handler, with timeouts set. Certificates are issued for the time now. They are
+// valid for months after it, so it should be early rather than late.
+func NewHTTPServer(handler http.Handler, tlsIdentity TLSIdentity, now func() time.Time, log *slog.Logger) *http.Server {
 	s := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
 	configureHTTP(s, handler, log)
-	s.TLSConfig = tlsIdentity.TLSConfig(time.Now)
+	s.TLSConfig = tlsIdentity.TLSConfig(now)
 	return s
 }
 

@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/installers"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/ws"
@@ -53,12 +54,15 @@ type Dependencies struct {
 	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
 	HashParams    account.HashParams // for hashing PINs; zero means the defaults
-	Now           func() time.Time
 	Logger        *slog.Logger
+	// ClockSource is the host's if it is zero. If Now is set, the room has a simulated clock that trusts it instead.
+	ClockSource roomclock.Source
+	Now         func() time.Time
 }
 
 // Services holds a room's services, without the network layer.
 type Services struct {
+	Clock     *roomclock.Clock
 	Registry  *engine.Registry
 	Accounts  *account.Service
 	Approvals *deviceapproval.List
@@ -79,6 +83,23 @@ type Services struct {
 
 // NewServices opens a room's services.
 func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
+	deps.Logger = cmp.Or(deps.Logger, slog.Default())
+	clock, err := openClock(ctx, deps)
+	if err != nil {
+		return nil, err
+	}
+	deps.Now = clock.Now
+	s, err := newServices(ctx, deps, clock)
+	if err != nil {
+		clock.Close()
+		return nil, err
+	}
+	clock.OnChange(s.followClock)
+	clock.Check()
+	return s, nil
+}
+
+func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock) (*Services, error) {
 	approvals, err := deviceapproval.Open(ctx, deps.KV, deps.Now)
 	if err != nil {
 		return nil, err
@@ -90,18 +111,18 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
 	}
-	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, Params: deps.HashParams})
+	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, EarliestFor: clock.EarliestFor, Params: deps.HashParams})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
 	auditLog := audit.New(deps.AuditStore, deps.Now)
-	auditLog.Logger = cmp.Or(deps.Logger, auditLog.Logger)
-	lan, err := confidential.OpenLAN(ctx, deps.KV, deps.CheckNetwork, deps.Now, cmp.Or(deps.Logger, slog.Default()))
+	auditLog.Logger = deps.Logger
+	lan, err := confidential.OpenLAN(ctx, deps.KV, deps.CheckNetwork, deps.Now, deps.Logger)
 	if err != nil {
 		return nil, errors.Join(err, docs.Close())
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
-	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Now: deps.Now, PrepareFrame: ws.PrepareMessage, Stats: stats,
+	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Clock: clock, PrepareFrame: ws.PrepareMessage, Stats: stats,
 		IsIndependentLAN: lan.IsActive, Observer: changes.Recorder{Log: auditLog}})
 	if err != nil {
 		box.Close()
@@ -112,7 +133,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	auditLog.OnAlert = registry.NotifyListChanged
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
-	s := &Services{Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
+	s := &Services{Clock: clock, Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
 		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir), directory: deps.Directory}
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
@@ -124,6 +145,7 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 // Close stops the meetings and then the document service. No data is lost, because every change is stored before it is
 // acknowledged.
 func (s *Services) Close() error {
+	s.Clock.Close()
 	s.Confidential.LAN.Close()
 	s.Notes.Close()
 	s.Registry.Close()

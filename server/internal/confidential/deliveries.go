@@ -173,7 +173,8 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 func (s *Service) registeredFiles() []engine.ConfidentialFile {
 	files := s.registry.SecretFiles()
 	slices.SortFunc(files, func(a, b engine.ConfidentialFile) int {
-		return cmp.Or(a.Secret.At.Compare(b.Secret.At), cmp.Compare(a.Meeting, b.Meeting), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Hash, b.Hash))
+		return cmp.Or(cmp.Compare(a.Secret.Order, b.Secret.Order), a.Secret.At.Compare(b.Secret.At),
+			cmp.Compare(a.Meeting, b.Meeting), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Hash, b.Hash))
 	})
 	return files
 }

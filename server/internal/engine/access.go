@@ -73,7 +73,7 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 }
 
 // Events returns a meeting's committed events in log order, except those of annotation layers and the chair's
-// scripts, which are not part of the record. It checks no permissions, and includes restricted and server-only streams.
+// scripts, which are not part of the record. Their times are corrected. It checks no permissions, and includes restricted and server-only streams.
 // An unknown meeting has no events.
 func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
@@ -91,7 +91,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 		}
 		events = append(events, event)
 	}
-	return events, nil
+	return meeting.CorrectTimes(events), nil
 }
 
 // Revision returns a number that changes with every commit to a meeting, before the command is acknowledged. It is

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -41,9 +43,10 @@ type MeetingActor struct {
 	// The fields below are owned by the actor's goroutine.
 	epoch               *LogEpochTracker
 	state               meeting.State
-	stateVersion        uint64        // changes with every committed batch; 0 after loading
-	lastEventAt         time.Time     // of the newest event
-	clockOffset         time.Duration // compensates for a clock that was set back
+	stateVersion        uint64            // changes with every committed batch; 0 after loading
+	lastEventAt         time.Time         // of the newest event
+	clockOffset         time.Duration     // compensates for a clock that was set back
+	reading             roomclock.Reading // see eventTime
 	feedByStream        map[string]*streamFeed
 	receipts            *receiptCache
 	unsavedReceipts     []Receipt // of commands that changed nothing
@@ -89,7 +92,7 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 	if err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
-	if err := actor.restoreStateFromLog(saved); err != nil {
+	if err := actor.restoreStateFromLog(ctx, saved); err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
 	return actor, nil
@@ -97,7 +100,7 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 
 func logOwnerOf(id string) string { return protocol.MeetingStream(id) }
 
-func (a *MeetingActor) restoreStateFromLog(saved LoadResult) error {
+func (a *MeetingActor) restoreStateFromLog(ctx context.Context, saved LoadResult) error {
 	for _, s := range saved.Snapshots {
 		name, ok := protocol.ParseStoredStream(s.Stream)
 		if !ok {
@@ -112,21 +115,26 @@ func (a *MeetingActor) restoreStateFromLog(saved LoadResult) error {
 		f.snapshotBytes.Store(int64(len(s.State)))
 		a.feedByStream[s.Stream] = f
 	}
-	for _, e := range saved.Entries {
-		event, err := decodeEntry(e)
-		if err != nil {
-			return err
-		}
+	events, err := decodeEntries(saved.Entries)
+	if err != nil {
+		return err
+	}
+	for i, e := range saved.Entries {
 		f := a.feedFor(e.Stream)
 		if e.Seq != f.seq+1 {
 			return fmt.Errorf("%s: sequence number %d follows %d", e.Stream, e.Seq, f.seq)
 		}
-		a.state = meeting.Apply(a.state, event)
-		a.keepEntryForReconnectingSubscribers(f, e, event)
+		a.state = meeting.Apply(a.state, events[i])
+		a.keepEntryForReconnectingSubscribers(f, e, events[i])
+	}
+	if slices.ContainsFunc(events, meeting.Event.ChangesTimes) { // the snapshots may have the wrong times
+		if a.state, err = a.replayLog(ctx, nil); err != nil {
+			return err
+		}
 	}
 	a.lastCommittedState.set(a.state)
 	a.snapshotSaver.eventsSinceCheck = len(saved.Entries)
-	a.lastEventAt = laterTime(a.lastEventAt, saved.LastEntryAt)
+	a.lastEventAt = saved.LastEntryAt
 	return nil
 }
 
@@ -153,7 +161,7 @@ func (a *MeetingActor) feedFor(name string) *streamFeed {
 
 // keepEntryForReconnectingSubscribers stores a log entry so that it can be sent to subscribers who reconnect and ask
 // for missed events. These subscribers never get events from before an agenda item became restricted. They also never
-// get events from a period in which an annotation layer was hidden.
+// get events from a period in which an annotation layer was hidden, or events whose times were corrected later.
 func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e LogEntry, event meeting.Event) {
 	feed.storedSnapshot.eventBytesSinceSnapshot += int64(len(e.Body))
 	if event.Stream.Kind == meeting.StreamSealed {
@@ -168,7 +176,9 @@ func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e L
 	if hidden, ok := event.Body.(ink.LayerHidden); ok && !hidden.On {
 		feed.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed
 	}
-	a.lastEventAt = laterTime(a.lastEventAt, e.At)
+	if event.ChangesTimes() {
+		feed.minResumeSeq = e.Seq
+	}
 }
 
 func (a *MeetingActor) run() {

@@ -52,10 +52,10 @@ type pendingBatch struct {
 
 func (c *Command) handle(actor *MeetingActor) {
 	b := &actor.batch
-	if !b.started {
-		b.started, b.state = true, actor.state
-		b.lastSeqByStream = map[string]uint64{}
+	if !c.Actor.IsServer {
+		actor.correctTimes()
 	}
+	actor.startBatch()
 	if !c.Actor.IsServer {
 		actor.extendVotesAfterStall()
 	}
@@ -83,7 +83,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
-	c.Actor.RoomName = actor.options.roomName()
+	actor.addRoomFacts(&c.Actor)
 	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
 		var refusal *meeting.Refusal
@@ -108,13 +108,19 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 	if a.checkAgainstServerData(c, at) != nil {
 		return false
 	}
-	c.Actor.RoomName = a.options.roomName()
+	a.addRoomFacts(&c.Actor)
 	events, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
 	}
 	a.addEventsToBatch(c, events)
 	return true
+}
+
+// addRoomFacts sets the facts of the room that must be current when a command is decided. Call eventTime first.
+func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
+	to.RoomName, to.IsClockInDoubt = a.options.roomName(), a.isInDoubt()
+	to.NextSecretOrder = int(a.options.highestSecretOrder.Load()) + 1
 }
 
 // retryWithReceiptLookup executes a batch again after its commit found a duplicate command. This time it looks up the
@@ -131,26 +137,49 @@ func (a *MeetingActor) retryWithReceiptLookup(commands []*Command) {
 // addEventsToBatch adds the events of a command to the pending batch.
 func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	b := &a.batch
-	entries, err := a.encodeEvents(c.Key.CommandID, events)
+	var positions []protocol.Position
+	var err error
+	if len(events) > 0 {
+		err = a.markDoubt(events[0].At)
+	}
+	if err == nil {
+		positions, err = a.appendEvents(c.Key.CommandID, c.Actor.Person, events)
+	}
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
 		a.replyAfterCommit(c, CommandResult{Code: protocol.CodeUnavailable})
 		return
 	}
-	receipt := Receipt{CommandKey: c.Key}
-	for i, e := range events {
-		b.state = meeting.Apply(b.state, e)
-		if !e.HasLimitedReaders() || b.state.MayRead(c.Actor.Person, e.Stream) { // or the client would wait for it in vain
-			receipt.Positions = setPosition(receipt.Positions, entries[i].Stream, entries[i].Seq)
-		}
-	}
-	b.entries = append(b.entries, entries...)
-	b.events = append(b.events, events...)
+	receipt := Receipt{CommandKey: c.Key, Positions: positions}
 	if len(events) > 0 || !c.Actor.IsServer {
 		b.receipts = append(b.receipts, receipt)
 	}
 	a.observeAfterCommit(c, events)
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
+}
+
+func (a *MeetingActor) startBatch() {
+	if b := &a.batch; !b.started {
+		b.started, b.state, b.lastSeqByStream = true, a.state, map[string]uint64{}
+	}
+}
+
+// appendEvents adds events to the pending batch, all or nothing. It returns the positions that their sender must reach.
+func (a *MeetingActor) appendEvents(command string, sender meeting.PersonID, events []meeting.Event) (positions []protocol.Position, err error) {
+	entries, err := a.encodeEvents(command, events)
+	if err != nil {
+		return nil, err
+	}
+	b := &a.batch
+	for i, e := range events {
+		b.state = meeting.Apply(b.state, e)
+		if !e.HasLimitedReaders() || b.state.MayRead(sender, e.Stream) { // or the client would wait for it in vain
+			positions = setPosition(positions, entries[i].Stream, entries[i].Seq)
+		}
+	}
+	b.entries = append(b.entries, entries...)
+	b.events = append(b.events, events...)
+	return positions, nil
 }
 
 // checkAgainstServerData refuses a command that conflicts with the server's data, such as a command that refers to a
@@ -205,17 +234,6 @@ func (a *MeetingActor) replyAfterCommit(c *Command, r CommandResult) {
 	a.batch.commands = append(a.batch.commands, c)
 }
 
-// eventTime returns the current time at millisecond precision. The result is never earlier than the last logged event.
-// If the clock was set back, the result stays constant until the clock catches up. During a vote countdown, however,
-// the result keeps advancing.
-func (a *MeetingActor) eventTime() time.Time {
-	now := a.options.clock.now().UTC().Truncate(time.Millisecond)
-	if !a.voteScheduler.isCountdownRunning {
-		a.clockOffset = max(0, a.lastEventAt.Sub(now))
-	}
-	return laterTime(now.Add(a.clockOffset), a.lastEventAt)
-}
-
 func laterTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return b
@@ -252,7 +270,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 	}
 	seq++
 	a.batch.lastSeqByStream[stream] = seq
-	a.lastEventAt = laterTime(a.lastEventAt, e.At)
+	a.lastEventAt = e.At
 	return LogEntry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 

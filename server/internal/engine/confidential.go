@@ -65,6 +65,7 @@ func (reg *Registry) indexConfidentialFiles(id string, files []ConfidentialFile)
 		}
 	}
 	for _, f := range files {
+		reg.options.highestSecretOrder.Store(max(reg.options.highestSecretOrder.Load(), int64(f.Secret.Order)))
 		reg.confidentialByHash[f.Hash] = append(slices.Clip(reg.confidentialByHash[f.Hash]), f)
 	}
 }

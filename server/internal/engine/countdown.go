@@ -15,8 +15,8 @@ const (
 	// unresponsive.
 	reconnectGracePeriod = 10 * time.Second
 	// opinionPollGracePeriod is the extra time for a written opinion poll (a vote over several days) whose deadline
-	// passed while the server was unresponsive. The poll is not closed at once, because the system clock may be wrong
-	// and a closed poll cannot be reopened.
+	// passed while the server was unresponsive or its time was in doubt. Devices may hold answers that they could not
+	// deliver, and a closed poll cannot be reopened.
 	opinionPollGracePeriod = 10 * time.Minute
 )
 
@@ -32,11 +32,11 @@ func hasCountdown(s meeting.State) bool {
 }
 
 // setCountdownRunning records whether a vote countdown is running in this meeting. While a countdown runs, the room's
-// clock ignores jumps of the system clock.
+// clock is not adjusted.
 func (a *MeetingActor) setCountdownRunning(enabled bool) {
 	if a.voteScheduler.isCountdownRunning != enabled {
 		a.voteScheduler.isCountdownRunning = enabled
-		a.options.clock.setIgnoreSystemClock(enabled)
+		a.options.Clock.Hold(enabled)
 	}
 }
 
@@ -44,31 +44,39 @@ func (a *MeetingActor) setCountdownRunning(enabled bool) {
 // that devices can deliver the ballots cast in that time. It runs before any command is executed, and reports whether
 // it extended a vote.
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
-	scheduler, now := &a.voteScheduler, a.options.Now()
-	// Check both clocks, because system sleep may stop either the monotonic clock or the wall clock.
-	if !scheduler.nextCheckAt.IsZero() && max(now.Sub(scheduler.nextCheckAt), now.Round(0).Sub(scheduler.nextCheckAt.Round(0))) >= serverStallThreshold {
-		scheduler.nextCheckAt, scheduler.chairAbsentSince, scheduler.lastStallEndedAt = time.Time{}, time.Time{}, a.eventTime()
+	scheduler, at := &a.voteScheduler, a.eventTime()
+	isInDoubt := a.isInDoubt()
+	if scheduler.detectStall(a.options.Clock.Steady(), a.reading.Time, isInDoubt) {
+		scheduler.nextCheckAt, scheduler.chairAbsentSince, scheduler.lastStallEndedAt = time.Time{}, time.Time{}, at
 		clear(scheduler.ballotWaitStartByVote)
 	}
-	graceEnd, at := scheduler.lastStallEndedAt.Add(reconnectGracePeriod), a.eventTime()
+	graceEnd := scheduler.lastStallEndedAt.Add(reconnectGracePeriod)
 	if scheduler.lastStallEndedAt.IsZero() || !at.Before(graceEnd) {
 		return false
 	}
-	s := a.state
-	if a.batch.started {
-		s = a.batch.state
-	}
-	for item, c := range s.Contents {
+	for item, c := range a.currentState().Contents {
 		v, ok := c.ActiveVote()
 		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(graceEnd) || !v.Opened.Before(scheduler.lastStallEndedAt) {
 			continue
 		}
 		until := graceEnd
-		if v.Plan.InAdvance {
+		if v.Plan.InAdvance && isInDoubt {
+			continue // it does not close, and the new deadline would be a wrong date
+		} else if v.Plan.InAdvance {
 			until = scheduler.lastStallEndedAt.Add(opinionPollGracePeriod)
 		}
 		a.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
 		extended = true
 	}
 	return extended
+}
+
+// detectStall reports whether the server was unresponsive since the last call. A step of the room's time counts too,
+// because it may be a sleep that the monotonic clock missed, and so does the end of a doubt.
+func (t *voteScheduler) detectStall(steady, now time.Time, isInDoubt bool) bool {
+	lead := now.Sub(steady)
+	stalled := !t.nextCheckAt.IsZero() && steady.Sub(t.nextCheckAt) >= serverStallThreshold ||
+		(lead-t.clockLead).Abs() >= serverStallThreshold || t.wasInDoubt && !isInDoubt
+	t.clockLead, t.wasInDoubt = lead, isInDoubt
+	return stalled
 }

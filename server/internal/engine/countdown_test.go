@@ -28,17 +28,17 @@ func (fx *fixture) checkTimeMonotonic() {
 	}
 }
 
-// The system clock jumps by hours during a vote. The vote still lasts one minute, and clients that connect meanwhile
-// get the right remaining time.
+// The system clock jumps during a vote. The vote still lasts one minute, and clients that connect meanwhile get the right
+// remaining time.
 func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
-	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
+	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour, "a little": 2 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, fx *fixture) {
+			withHostClock(t, func(t *testing.T, fx *fixture, host *fakeHost) {
 				fx.openSitting()
 				fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
-				fx.clockOffset.Store(int64(by))
+				host.systemError.Store(int64(by))
 				time.Sleep(39 * time.Second)
 				synctest.Wait()
 				fx.castBallot("member", 0)
@@ -52,11 +52,6 @@ func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
 				if s.Voting.State != meeting.Tallied || s.Voting.Closed.Sub(s.Voting.Opened) != time.Minute {
 					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
 				}
-				if d := time.Until(fx.registry.Now()); d != by {
-					t.Errorf("clock offset after the vote = %v, want %v", d, by)
-				}
-				fx.clockOffset.Store(-int64(time.Hour))
-				fx.reopen()
 				fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 				fx.checkTimeMonotonic()
 			})
@@ -64,11 +59,11 @@ func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
 	}
 }
 
-// A vote opened after the clock was set back still lasts one minute.
+// A vote opened after the clock was set back a little still lasts one minute.
 func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.clockOffset.Store(int64(-time.Hour))
+		fx.clockOffset.Store(int64(-4 * time.Minute))
 		time.Sleep(time.Minute)
 		fx.openVote(poll.NamesShownLive, withOneMinuteLimit)
 		time.Sleep(59 * time.Second)

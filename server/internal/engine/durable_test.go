@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -286,17 +287,17 @@ func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 	})
 }
 
-func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
+func TestSmallStepBackKeepsTimesInOrder(t *testing.T) { // [E4]
 	now := time.Date(2026, 11, 24, 1, 0, 0, 123_456_789, time.UTC)
 	fx := newFixture(t)
 	fx.registry.Close()
 	var err error
-	fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Files: fx.files, Now: func() time.Time { return now }})
+	fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Files: fx.files, Clock: roomclock.Simulated(func() time.Time { return now })})
 	must(t, err)
 	defer fx.registry.Close()
 	fx.openSitting()
 	r := fx.newSubscriberTo("head", "item/m1/i1")
-	now = now.Add(-time.Hour)
+	now = now.Add(-time.Minute)
 	fx.mustSubmit("head", "m1", showPageCommand(3))
 	all := withoutPresence(r.takeMessages(t))
 	last := all[len(all)-1]

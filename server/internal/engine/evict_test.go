@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
@@ -167,7 +168,7 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		fx.registry.Close()
 		times := 0
 		var err error
-		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Now: time.Now, Files: evictingFileStore{fx.files, func() {
+		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Clock: roomclock.Simulated(time.Now), Files: evictingFileStore{fx.files, func() {
 			if times++; times == 1 {
 				fx.registry.EvictIdle()
 				if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -141,7 +142,8 @@ type fixture struct {
 	files        fakeFiles
 	stats        engine.Stats
 	ballotBox    *fakeBallotBox
-	clockOffset  atomic.Int64 // clock offset in nanoseconds
+	clockOffset  atomic.Int64     // nanoseconds that have passed without a sleep
+	clock        *roomclock.Clock // nil for a simulated one
 	registry     *engine.Registry
 	commandCount int
 	// encodeCountByMessage maps each message to the number of times that it was encoded as a frame shared by several
@@ -174,8 +176,12 @@ func newFixture(t testingT) *fixture {
 
 func (fx *fixture) open() {
 	fx.t.Helper()
+	clock := fx.clock
+	if clock == nil {
+		clock = roomclock.Simulated(func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) })
+	}
 	registry, err := engine.Open(context.Background(), engine.Options{
-		Log: fx.log, Files: fx.files, BallotBox: fx.ballotBox, Now: func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) }, Stats: &fx.stats,
+		Log: fx.log, Files: fx.files, BallotBox: fx.ballotBox, Clock: clock, Stats: &fx.stats,
 		PrepareFrame: func(data []byte) any {
 			fx.mu.Lock()
 			defer fx.mu.Unlock()

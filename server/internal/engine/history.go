@@ -36,7 +36,8 @@ type History struct {
 	State meeting.State
 	// Snapshots maps the name of each stream that the person may read to its state.
 	Snapshots map[string]json.RawMessage
-	// Entries holds the events of these streams in log order, except for Withheld many that the person may not read.
+	// Entries holds the events of these streams in log order, except for Withheld many that the person may not read. Their
+	// times are as stored; see meeting.CorrectTimes.
 	Entries  []LogEntry
 	Withheld int
 }
@@ -55,12 +56,13 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 	}
 	var s meeting.State
 	who := meeting.PersonID(person)
-	events, draftEnd := make([]meeting.Event, len(saved.Entries)), 0
-	wasOutsideAudience := make([]bool, len(saved.Entries))
-	for i, e := range saved.Entries {
-		if events[i], err = decodeEntry(e); err != nil {
-			return h, false, err
-		}
+	events, err := decodeEntries(saved.Entries)
+	if err != nil {
+		return h, false, err
+	}
+	events = meeting.CorrectTimes(events)
+	wasOutsideAudience, draftEnd := make([]bool, len(events)), 0
+	for i := range events {
 		if s = meeting.Apply(s, events[i]); s.Phase == meeting.Draft {
 			draftEnd = i + 1
 		}

@@ -22,12 +22,12 @@ type Milestones struct {
 }
 
 // MilestonesChangedSince lists, in no order, the published meetings whose list entry changed at or after a time. It
-// checks no permissions.
+// omits a meeting until its times are corrected, and checks no permissions.
 func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) {
+		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) || s.body.HasDoubtfulTimes {
 			continue
 		}
 		m := Milestones{MeetingID: id, IsClosed: isClosed(s.body.Phase), Digest: s.body.Content.Milestones}

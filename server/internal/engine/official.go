@@ -123,7 +123,7 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(ctx context.Context, id string, p
 func (reg *Registry) runOnMeeting(ctx context.Context, id string, f func(*MeetingActor) error) error {
 	return reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 		var result error
-		if err := actor.runOnActorGoroutine(ctx, func() { result = f(actor) }); err != nil {
+		if err := actor.runOnActorGoroutine(ctx, func() { actor.correctTimes(); result = f(actor) }); err != nil {
 			return err
 		}
 		return result
@@ -149,22 +149,27 @@ func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID
 
 // NumberOfficial executes cmd with a number that no other version of that issuer, series and year has; a typed
 // duplicate is refused with meeting.IDAlreadyUsed. An empty date or serial keeps the version's own, or else becomes
-// today or the next free number. Other errors are those of ExecuteTrusted.
+// today or the next free number. While the time is in doubt, a missing date is refused with meeting.ClockInDoubt.
+// Other errors are those of ExecuteTrusted.
 func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeting.PersonID, cmd meeting.NumberOfficial) error {
 	return reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
 		reg.numberMu.Lock() // until the commit has updated the summary
 		defer reg.numberMu.Unlock()
 		now := actor.eventTime()
 		current, _ := actor.state.OfficialDocument(cmd.OfficialRef).Version(cmd.Version)
-		number := &cmd.Number
+		number, isInDoubt := &cmd.Number, actor.isInDoubt()
+		isDateUnconfirmed := isInDoubt && number.Date == "" && current.Number.Date == ""
 		number.Date = cmp.Or(number.Date, current.Number.Date, now.In(workday.VietnamTimeZone).Format(time.DateOnly))
 		year := number.Day().Year()
 		if year == current.Number.Day().Year() {
 			number.Serial = cmp.Or(number.Serial, current.Number.Serial)
 		}
 		number.Serial = cmp.Or(number.Serial, reg.NextSerial(current.Issuing.Issuer, cmd.Type, year))
-		if _, err := meeting.Decide(actor.state, meeting.Actor{Person: person, IsServer: true}, cmd, now); err != nil {
+		if _, err := meeting.Decide(actor.state, meeting.Actor{Person: person, IsServer: true, IsClockInDoubt: isInDoubt}, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
+		}
+		if isDateUnconfirmed {
+			return &meeting.Refusal{Code: meeting.ClockInDoubt, What: "date"}
 		}
 		if slices.ContainsFunc(reg.NumberRegister(year), func(e protocol.RegisterEntry) bool {
 			isOwn := e.Meeting == id && e.Kind == cmd.Type && e.Item == string(cmd.Item) && e.Key == cmd.Key && e.Version == cmd.Version

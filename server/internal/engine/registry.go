@@ -7,13 +7,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
@@ -37,11 +36,11 @@ type FileInfo struct {
 	PageSizes [][2]float64
 }
 
-// Options configures a Registry. Log, Files and Now are required.
+// Options configures a Registry. Log, Files and Clock are required.
 type Options struct {
 	Log   Log
 	Files FileStore
-	Now   func() time.Time
+	Clock *roomclock.Clock
 	// BallotBox stores secret ballots. If it is nil, secret votes are refused.
 	BallotBox BallotBox
 	// PrepareFrame optionally converts an encoded message into a form that is cheap to send many times.
@@ -55,7 +54,6 @@ type Options struct {
 
 	onSummary     func(StoredMeetingSummary)
 	storedSummary func(id string) []byte // returns the stored summary body
-	clock         *clock
 	// roomName returns the room's current name, and projectors returns its current projector accounts.
 	// onProjectorsChanged must not block.
 	roomName            func() string
@@ -68,6 +66,7 @@ type Options struct {
 	onPersonRemoved     func(roster.PersonID)
 	onEvicted           func(*MeetingActor) // called after an actor was evicted
 	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
+	highestSecretOrder  *atomic.Int64       // see meeting.SecretRecord.Order
 	revisionByMeeting   *sync.Map           // see Registry.Revision
 }
 
@@ -120,7 +119,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
 	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
 	reg.confidentialByHash = map[string][]ConfidentialFile{}
-	options.onSummary, options.clock = reg.onSummary, newClock(options.Now)
+	options.onSummary = reg.onSummary
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
 	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
@@ -129,7 +128,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
 	options.onEvicted, options.stateVersionCounter = reg.removeEvicted, &atomic.Uint64{}
-	options.revisionByMeeting = &sync.Map{}
+	options.revisionByMeeting, options.highestSecretOrder = &sync.Map{}, &atomic.Int64{}
 	reg.options = options
 	var err error
 	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
@@ -149,26 +148,9 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 		return nil, err
 	}
 	reg.tasks.reconcileRemovedPeople()
-	reg.startMeetingsWithVotes(ctx)
+	reg.FollowClock(ctx)
 	reg.reassignOrphanedMeetingsAtStart(ctx)
 	return reg, nil
-}
-
-// startMeetingsWithVotes starts the meetings that have a vote to close or count.
-func (reg *Registry) startMeetingsWithVotes(ctx context.Context) {
-	var ids []string
-	reg.mu.Lock()
-	for id, s := range reg.summaryByMeeting {
-		if s.body.HasPendingVote {
-			ids = append(ids, id)
-		}
-	}
-	reg.mu.Unlock()
-	for _, id := range ids {
-		if _, err := reg.getOrStartActor(ctx, id, false); err != nil {
-			slog.Error("cannot start a meeting that has a vote in progress", "meeting", id, "err", err)
-		}
-	}
 }
 
 // Close executes and answers all queued commands, and then stops the room. It is idempotent.
@@ -196,9 +178,6 @@ func (reg *Registry) Close() {
 
 // Epoch returns the identifier of the current history of the room's event log.
 func (reg *Registry) Epoch() *LogEpochTracker { return reg.epoch }
-
-// Now returns the room's time, which vote deadlines are measured against.
-func (reg *Registry) Now() time.Time { return reg.options.clock.now() }
 
 // Tasks returns the room's task service.
 func (reg *Registry) Tasks() *Tasks { return reg.tasks }

@@ -48,6 +48,8 @@ func NewEventReplayer(owner string) EventReplayer {
 type MeetingReplayer struct {
 	ID    string
 	State meeting.State
+
+	events []meeting.Event
 }
 
 // ReducerVersion implements Replay.
@@ -56,10 +58,15 @@ func (*MeetingReplayer) ReducerVersion() int { return meeting.ReducerVersion }
 // Apply implements Replay.
 func (r *MeetingReplayer) Apply(e LogEntry) error {
 	event, err := decodeEntry(e)
-	if err == nil {
+	if err != nil {
+		return err
+	}
+	if r.events = append(r.events, event); event.ChangesTimes() && event.Stream.Kind == meeting.StreamMeeting {
+		r.State = replay(r.events)
+	} else {
 		r.State = meeting.Apply(r.State, event)
 	}
-	return err
+	return nil
 }
 
 // Check implements Replay.

@@ -139,10 +139,13 @@ func (fx *fixture) checkMatchesReplay() {
 		if err != nil {
 			fx.t.Fatal(err)
 		}
-		var s meeting.State
+		replayer := engine.MeetingReplayer{ID: id}
 		for _, e := range saved.Entries {
-			s = meeting.Apply(s, decodeEvent(fx.t, protocol.Message{Stream: e.Stream, By: e.By, For: e.For, At: e.At, Body: e.Body}))
+			if err := replayer.Apply(e); err != nil {
+				fx.t.Fatal(err)
+			}
 		}
+		s := replayer.State
 		for _, stored := range summaries {
 			if want, err := engine.SummaryOf(id, s); stored.MeetingID == id && (err != nil || string(stored.Body) != string(want)) {
 				fx.t.Errorf("in the list\nlive %s\nlog  %s", stored.Body, want)

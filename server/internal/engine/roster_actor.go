@@ -116,7 +116,7 @@ func (ra *RosterActor) run() {
 
 // updateShownPositions applies the transfers that were entered in advance, once per day.
 func (ra *RosterActor) updateShownPositions() {
-	today := org.DateOf(ra.options.clock.now())
+	today := org.DateOf(ra.options.Clock.Now())
 	if today == ra.positionsShownFor {
 		return
 	}
@@ -168,7 +168,7 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 }
 
 func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Command) error {
-	now, before := ra.options.clock.now(), ra.stream.state
+	now, before := ra.options.Clock.Now(), ra.stream.state
 	by.Today = org.DateOf(now)
 	events, err := roster.Decide(before, by, c)
 	if err != nil || len(events) == 0 {

@@ -174,7 +174,7 @@ func (s *streamStore[S, E]) commit(batch LogWriteBatch, changes []*streamChange[
 		}
 		s.options.Stats.CommittedEvents.Add(int64(len(c.entries)))
 		for _, e := range c.entries {
-			s.lastEventAt = laterTime(s.lastEventAt, e.At)
+			s.lastEventAt = e.At
 			c.feed.addRecentEvent(e.wireEvent())
 			s.broadcast(c.feed, eventMessage(e.Stream, e.wireEvent()))
 		}

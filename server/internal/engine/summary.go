@@ -30,6 +30,8 @@ type meetingSummaryBody struct {
 	WasSubmitted bool `json:"was_submitted,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"has_pending_vote,omitempty"`
+	// HasDoubtfulTimes is true if events wait for a correction of the clock.
+	HasDoubtfulTimes bool `json:"has_doubtful_times,omitempty"`
 	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"submission_requests,omitempty"`
 	// OfficialVersions lists the numbered and the issued versions of official documents.
@@ -53,7 +55,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		},
 		RolesByPerson:  make(map[string][]string, len(s.People)),
 		RSVPByPerson:   map[string]string{},
-		HasPendingVote: hasPendingVote(s), SubmissionRequests: submissionRequests(id, s),
+		HasPendingVote: hasPendingVote(s), HasDoubtfulTimes: len(s.ClockPeriods) > 0, SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
 		Content: contentDigestsOf(s),

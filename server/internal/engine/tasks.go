@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
@@ -141,6 +142,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 	if err != nil {
 		return r, err
 	}
+	cmd.actor.IsClockInDoubt = t.registry.Clock().IsInDoubt()
 	events, err := cmd.decide(family.state, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
@@ -165,7 +167,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return laterTime(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.store.lastEventAt)
+	return roomclock.NotBefore(t.registry.Now().UTC().Truncate(time.Millisecond), t.store.lastEventAt)
 }
 
 // rootTaskStreamOf returns the event stream that stores the task of command c. One stream stores a top-level task and

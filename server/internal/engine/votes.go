@@ -34,7 +34,7 @@ func VoteNameInBallotBox(id string, item meeting.ItemID, vote meeting.VoteID) st
 
 const (
 	// maxVoteDeadlineTimer is the longest time that the server waits before it checks a vote's deadline again. One long
-	// timer could miss the deadline, because the wall clock may jump.
+	// timer could miss the deadline, because the room's time may be set.
 	maxVoteDeadlineTimer = 30 * time.Second
 	// failedWriteRetryDelay is the delay after a failed write.
 	failedWriteRetryDelay = 2 * time.Second
@@ -59,10 +59,13 @@ type voteScheduler struct {
 	hasBallotBoxCallByVote map[string]bool
 	// isCountdownRunning is true while a vote countdown runs.
 	isCountdownRunning bool
-	// nextCheckAt is when the votes are checked next, or zero if no check is scheduled. Its initial value is far in the
+	// nextCheckAt is the steady time at which the votes are checked next, or zero if no check is scheduled. Its initial value is far in the
 	// past, so the first check appears overdue. A newly loaded meeting is thus treated as if the server had been
 	// unresponsive.
 	nextCheckAt time.Time
+	// clockLead is the room's time minus the steady time at the last check, and wasInDoubt the clock's status then.
+	clockLead  time.Duration
+	wasInDoubt bool
 	// lastStallEndedAt is when the server last became responsive again after a sleep, hang or restart.
 	lastStallEndedAt time.Time
 	// ballotWaitStartByVote maps the name of a closed secret vote to the time when the server began to wait for the
@@ -105,6 +108,7 @@ func affectsVoteScheduler(b meeting.Body) bool {
 
 // checkVotes closes expired votes, starts counting closed secret votes, and sets the timer for the next deadline.
 func (a *MeetingActor) checkVotes() {
+	a.correctTimes()
 	a.voteScheduler.needsCheck = false
 	extended := a.extendVotesAfterStall()
 	countingDown := hasCountdown(a.state)
@@ -126,6 +130,8 @@ func (a *MeetingActor) checkVotes() {
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			switch {
+			case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && a.isInDoubt():
+				checkWithin(maxVoteDeadlineTimer)
 			case v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
 				if remaining := v.Deadline.Sub(now); remaining > 0 {
 					checkWithin(remaining)
@@ -147,7 +153,7 @@ func (a *MeetingActor) checkVotes() {
 	a.voteScheduler.nextCheckAt = time.Time{}
 	if next >= 0 {
 		a.voteScheduler.timer.Reset(next)
-		a.voteScheduler.nextCheckAt = a.options.Now().Add(next)
+		a.voteScheduler.nextCheckAt = a.options.Clock.Steady().Add(next)
 	}
 }
 

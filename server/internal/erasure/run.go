@@ -42,7 +42,7 @@ func (s *Service) Run(ctx context.Context) {
 	for done := make(chan struct{}); ; {
 		err := s.Finish(ctx)
 		close(done)
-		if !s.config.Registry.HasActiveSitting() && time.Now().After(nextCollection) {
+		if !s.config.Registry.HasActiveSitting() && time.Now().After(nextCollection) && s.config.Registry.Clock().AllowsDeletion() {
 			err, nextCollection = errors.Join(err, s.Collect(ctx)), time.Now().Add(collectInterval)
 		}
 		wait := finishInterval
@@ -111,7 +111,11 @@ func (s *Service) scrub(ctx context.Context, purged []request) error {
 
 // Collect deletes the uploads that nothing has referred to or used for UnusedUploadLifetime, and the personal data of
 // people who were removed longer ago than the security profile's retention period.
+// It does nothing unless the clock allows deletions.
 func (s *Service) Collect(ctx context.Context) error {
+	if !s.config.Registry.Clock().AllowsDeletion() {
+		return nil
+	}
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
 	// In this order, a command that is not in the log yet has either marked its file as used, or will do so.

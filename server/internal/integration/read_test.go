@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -35,7 +36,7 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 		}
 	}
 	open := func() *Service {
-		registry, err := engine.Open(ctx, engine.Options{Log: log, Now: time.Now})
+		registry, err := engine.Open(ctx, engine.Options{Log: log, Clock: roomclock.Simulated(time.Now)})
 		must(err)
 		t.Cleanup(registry.Close)
 		return &Service{Registry: registry}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
@@ -203,9 +204,7 @@ func (b *notebook) addRecentEvent(e StoredEvent) protocol.Event {
 	}
 	event := protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: b.id.Person, Body: e.Body}
 	b.recentEvents = append(b.recentEvents, event)
-	if e.At.After(b.lastEventAt) {
-		b.lastEventAt = e.At
-	}
+	b.lastEventAt = e.At
 	return event
 }
 
@@ -386,10 +385,7 @@ func (s *Service) saveUnsavedCommandResults(book *notebook) {
 
 // execute validates a command, stores the resulting event and notifies the subscribers.
 func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (uint64, error) {
-	at := s.config.Now().UTC().Truncate(time.Millisecond)
-	if at.Before(book.lastEventAt) {
-		at = book.lastEventAt
-	}
+	at := roomclock.NotBefore(s.config.Now().UTC().Truncate(time.Millisecond), book.lastEventAt)
 	event, err := notes.Decide(book.state, c.Payload, bounds, at)
 	if err != nil || event == nil {
 		return 0, err

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/attendance"
@@ -90,7 +91,7 @@ func newRoom(t *testing.T) *room {
 
 func (r *room) start() {
 	var err error
-	r.registry, err = engine.Open(r.t.Context(), engine.Options{Log: r.log, Files: hashFiles{}, Now: func() time.Time { return time.Unix(r.now.Load(), 0) }})
+	r.registry, err = engine.Open(r.t.Context(), engine.Options{Log: r.log, Files: hashFiles{}, Clock: roomclock.Simulated(func() time.Time { return time.Unix(r.now.Load(), 0) })})
 	r.must(err)
 	r.t.Cleanup(r.registry.Close)
 	r.service = New(r.registry, r.kv, "1.0")

@@ -41,6 +41,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	}
 	documents.Register(router)
 	(&api.BackupHandler{Scheduler: c.Backups, Recovery: c.Recovery, Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
+	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure}).Register(router)
 	(&api.IntegrationHandler{
 		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},

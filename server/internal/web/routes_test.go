@@ -148,6 +148,7 @@ var routeCases = []routeCase{
 	route(protocol.PrintPINHandouts, "H26", allowAdminsOnly).withBody("{}"),
 	route(protocol.ReadAuditLog, "H71", allowAdminsOnly),
 	route(protocol.ReportActivities, "H73", allowAnySignedIn).withBody(`{"activities":[]}`),
+	route(protocol.SetClock, "E16", allowAdminsOnly).withBody("{}"),
 	route(protocol.GetBackups, "H65", allowAdminsOnly),
 	route(protocol.StartBackup, "H65", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
 	route(protocol.GetRecoverySheet, "P7", allowIfBoth(allowAdminsOnly, denyAsNotFound)),

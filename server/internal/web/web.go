@@ -27,6 +27,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
@@ -160,11 +161,16 @@ func New(c Config) (*Server, error) {
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
 		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,
-		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr, Now: c.Now,
+		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr,
 	}, responder)
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
 	c.Identity.OnLocked(func(person roster.PersonID) { s.hub.DisconnectPerson(string(person)) })
 	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
+	c.Registry.Clock().OnChange(func(change roomclock.Change) {
+		if change.DevicesMustReconnect {
+			s.hub.DisconnectAll()
+		}
+	})
 
 	metrics := newHTTPMetrics(c.Metrics, s.hub.ConnCount)
 	s.router = &httpx.Router{Mux: http.NewServeMux(), Responder: responder, Auth: auth}

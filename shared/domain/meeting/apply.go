@@ -52,6 +52,8 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 		s.ProjectorView = b.Show
 	case SpeakerClockSet:
 		s.ShowSpeakerClock = b.On
+	case ClockDoubted, ClockCorrected:
+		return s.applyClockEvent(b)
 	case MeetingTakenOver:
 		s.TakenOver, s.IsUnitDraft = AdminTakeoverRecord{e.By, e.At}, false
 	case official.Event:

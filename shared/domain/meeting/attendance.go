@@ -95,6 +95,13 @@ func (s State) checkPresenceMayBeRecorded(at time.Time) error {
 	return nil
 }
 
+func (d *decision) checkPresenceMayBeRecorded() error {
+	if d.actor.IsClockInDoubt { // nobody can be known to be early
+		return d.state.checkPresenceMayBeRecorded(d.state.Starts)
+	}
+	return d.state.checkPresenceMayBeRecorded(d.now)
+}
+
 func (d *decision) recordPresence(c RecordPresence) error {
 	if len(c.People) == 0 {
 		c.People = []PersonID{d.actor.Person}
@@ -103,7 +110,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if err := d.checkRecordPresence(c, isSelf); err != nil {
 		return err
 	}
-	if err := d.state.checkPresenceMayBeRecorded(d.now); err != nil {
+	if err := d.checkPresenceMayBeRecorded(); err != nil {
 		return err
 	}
 	sheet, sitting := d.state.Attendance, c.Sitting

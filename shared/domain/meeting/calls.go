@@ -134,7 +134,7 @@ func (d *decision) requestService(c RequestService) error {
 	if !d.state.MayRead(who, InboxStream(who)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-	if err := d.state.checkPresenceMayBeRecorded(d.now); err != nil {
+	if err := d.checkPresenceMayBeRecorded(); err != nil {
 		return err
 	}
 	switch {

@@ -26,7 +26,7 @@ var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEv
 	RSVPGiven{}, AbsenceExplained{}, InvitedReminded{}, UnitInvited{}, PresenceRecorded{}, GuestPresenceSet{}, SeatsArranged{}, SeatAssigned{}, ProjectorViewSet{},
 	VotePrepared{}, VoteRemoved{}, VotePosed{}, VoteOpened{}, VoteSeatChanged{}, VoterParticipated{}, VoteCast{}, VotersReminded{},
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
-	VoteAnnulled{}, TellersAppointed{},
+	VoteAnnulled{}, TellersAppointed{}, ClockDoubted{}, ClockCorrected{},
 ))
 
 var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands(), consultationCommands()),

@@ -227,7 +227,7 @@ func (d *decision) decideConsultationCommand(c Command) (handled bool, err error
 func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case EndVote:
-		if d.state.ConsultationStage() == StageOpen && !d.state.AcceptsAnswers(d.now) {
+		if d.state.ConsultationStage() == StageOpen && !d.acceptsAnswers() {
 			d.closeConsultation(ClosedByDeadline)
 		}
 		return true, nil

@@ -120,7 +120,7 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 }
 
 func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, error) {
-	out := secretariat.Answer{Person: d.actor.Person, At: d.now.UTC(), Late: !d.state.AcceptsAnswers(d.now)}
+	out := secretariat.Answer{Person: d.actor.Person, At: d.now.UTC(), Late: !d.acceptsAnswers()}
 	questions, textLength := d.state.ConsultationQuestions(), 0
 	if len(c.Ballots) != len(questions) {
 		return out, newRefusal(Invalid, "ballots")
@@ -160,7 +160,7 @@ func (d *decision) findAnswerToSign() (secretariat.Answer, error) {
 		return a, newRefusal(NotFound, "answer")
 	case d.state.IsCancelled():
 		return a, newRefusal(ConsultationCancelled, "answer")
-	case !d.state.AcceptsAnswers(d.now):
+	case !d.acceptsAnswers():
 		return a, newRefusal(BadState, "deadline")
 	}
 	return a, nil

@@ -195,6 +195,8 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return nil
 	case !s.Consultation.IsSubmitted || c.Submission != s.Consultation.Submissions:
 		return newRefusal(ChangedSinceRead, "submission")
+	case d.actor.IsClockInDoubt: // the members would be told a wrong deadline
+		return newRefusal(ClockInDoubt, "deadline")
 	case s.DiffersFromBody(d.actor.Roster, d.now):
 		return newRefusal(BodyMembersDiffer, "members")
 	}

@@ -76,6 +76,9 @@ type SecretRecord struct {
 	Pages int       `json:"pages"`
 	At    time.Time `json:"at"`
 	By    PersonID  `json:"by"`
+	// Order is higher than that of all entries that the room had before. At cannot give the order, because the clock may
+	// have been wrong.
+	Order int `json:"order,omitempty"`
 }
 
 // SetDocumentHandling replaces a document's rules. A secretary may send it in any phase. A grade cannot be removed.
@@ -90,8 +93,9 @@ func (SetDocumentHandling) Kind() string { return "document.set_handling" }
 
 // DocumentHandlingSet replaces a document's rules.
 type DocumentHandlingSet struct {
-	Document DocumentID `json:"document"`
-	Handling Handling   `json:"handling,omitzero"`
+	Document    DocumentID `json:"document"`
+	Handling    Handling   `json:"handling,omitzero"`
+	SecretOrder int        `json:"secret_order,omitempty"` // see SecretRecord.Order
 }
 
 // Kind implements Body.
@@ -135,16 +139,24 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 	case h.Grade != doc.Handling.Grade && d.actor.IsOutsideIndependentLAN:
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
-	d.emit(item, DocumentHandlingSet{doc.ID, h})
+	d.emit(item, DocumentHandlingSet{doc.ID, h, d.secretOrder(h)})
 	return nil
 }
 
+// secretOrder returns the SecretRecord.Order for the new files of a document with these rules, or 0 if it has no grade.
+func (d *decision) secretOrder(h Handling) int {
+	if h.Grade == "" {
+		return 0
+	}
+	return d.actor.NextSecretOrder
+}
+
 // withSecretsRegistered adds the files of a graded document to the item's register, unless they are in it.
-func (c Content) withSecretsRegistered(id DocumentID, e Event) Content {
+func (c Content) withSecretsRegistered(id DocumentID, order int, e Event) Content {
 	doc, _ := c.Document(id)
 	for _, v := range doc.Versions {
 		if doc.Handling.Grade != "" && !slices.ContainsFunc(c.Secrets, func(r SecretRecord) bool { return r.Hash == v.Hash }) {
-			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{Title: doc.Title, Hash: v.Hash, Pages: v.Pages, At: e.At, By: e.By})
+			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{Title: doc.Title, Hash: v.Hash, Pages: v.Pages, At: e.At, By: e.By, Order: order})
 		}
 	}
 	return c

@@ -149,7 +149,9 @@ func (c NumberOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case o.version.HasSignature(official.Seal):
 		return newRefusal(BadState, "sealed")
-	case c.Number.Day().IsZero() || c.Number.Date < dateOf(o.version.Approved.At) || c.Number.Date > dateOf(o.now):
+	case c.Number.Day().IsZero() || !isPlausibleTime(c.Number.Day()):
+		return newRefusal(Invalid, "date")
+	case !o.actor.IsClockInDoubt && (c.Number.Date < dateOf(o.version.Approved.At) || c.Number.Date > dateOf(o.now)):
 		return newRefusal(Invalid, "date")
 	}
 	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})

@@ -177,7 +177,7 @@ func (c CommentOnOfficial) decide(o officialDecision) error {
 		return newRefusal(Invalid, "text")
 	case isRetry:
 		return nil
-	case !o.version.AcceptsComments(o.now):
+	case !o.version.AcceptsComments(o.earliestNow()):
 		return newRefusal(BadState, "comments")
 	case len(o.version.Commenters)-len(without(o.version.Commenters, o.actor.Person)) >= official.MaxCommentsPerPerson:
 		return newRefusal(TooMany, "comments")

@@ -45,6 +45,7 @@ const (
 	RoundDiffers       Code = "round_differs"       // a further round changes its matter, or offers a winner or a filled seat
 	NeedsAmendedText   Code = "needs_amended_text"  // an amendment passed, and the draft has no new version
 	DocumentInVote     Code = "document_in_vote"    // the document was voted on, or is the draft of a prepared vote
+	ClockInDoubt       Code = "clock_in_doubt"      // the command needs today's date, and the room's may be wrong
 	DuplicateCandidate Code = "duplicate_candidate" // two options cannot be told apart
 )
 

@@ -140,6 +140,8 @@ type State struct {
 	Official official.Documents `json:"official,omitempty"`
 	// Consultation is set if the purpose is ForOpinions.
 	Consultation Consultation `json:"consultation,omitzero"`
+	// ClockPeriods lists the periods of doubt about the room's clock whose events are not corrected yet, oldest first.
+	ClockPeriods []string `json:"clock_periods,omitempty"`
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
@@ -167,4 +169,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 21
+const ReducerVersion = 22

@@ -68,7 +68,7 @@ func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Vot
 	if v.State != AcceptingBallots {
 		return v, newRefusal(BadState, string(v.State))
 	}
-	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
+	if d.isPastDeadline(v) && !v.Plan.WaitForOffline {
 		return v, newRefusal(BadState, "late")
 	}
 	if code := d.state.WhyMayNotVote(who, item, v); code != "" {

@@ -169,7 +169,7 @@ func (d *decision) endVote(c EndVote) error {
 		}
 		return nil
 	}
-	if v.Deadline.IsZero() || d.now.Before(v.Deadline) {
+	if !d.isPastDeadline(v) {
 		return nil // extended in the meantime
 	}
 	if v.Plan.WaitForOffline && len(c.CutOff) > 0 {

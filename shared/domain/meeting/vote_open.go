@@ -143,7 +143,7 @@ func (d *decision) openVote(c OpenVote) error {
 	}
 	if v.Plan.Seconds > 0 {
 		e.Deadline = d.now.Add(secondsToDuration(v.Plan.Seconds)).UTC()
-	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) {
+	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) && (!v.Plan.InAdvance || !d.actor.IsClockInDoubt) {
 		return newRefusal(BadState, "until")
 	}
 	if v.Plan.Poll.Mode == poll.Secret {

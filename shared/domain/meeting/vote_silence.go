@@ -20,7 +20,7 @@ func (p VotePlan) DescribeRequiredVotes(roll poll.VoterRoll) poll.Phrase {
 // silentConsent returns the sorted voters whose silence counts as consent if the vote closes now. A person who can no
 // longer answer does not consent.
 func (d *decision) silentConsent(item ItemID, v Voting) (out []PersonID) {
-	if !v.Plan.CountsSilenceAsConsent() || v.Deadline.IsZero() || d.now.Before(v.Deadline) {
+	if !v.Plan.CountsSilenceAsConsent() || !d.isPastDeadline(v) {
 		return nil
 	}
 	for _, who := range v.PendingVoters() {

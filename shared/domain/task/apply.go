@@ -30,7 +30,7 @@ func (t Task) autoAccept(at time.Time) Task {
 
 // apply applies one event to the task.
 func (t Task) apply(e Event) Task {
-	t.UpdatedAt = e.At
+	t.UpdatedAt, t.Revision = e.At, t.Revision+1
 	switch b := e.Body.(type) {
 	case TaskAccepted:
 		t = t.withState(Accepted, e.At)

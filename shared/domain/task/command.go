@@ -38,6 +38,8 @@ type Actor struct {
 	IsServer bool
 	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
 	OpenTasks int
+	// IsClockInDoubt is true if the time of the command may be wrong. Only the server knows it.
+	IsClockInDoubt bool
 }
 
 // These are the task commands. The server fills in people's names, positions and units. A command with a due date also

@@ -208,7 +208,7 @@ func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) 
 	if issuedAt.IsZero() || issuedAt.After(d.now) || d.now.Sub(issuedAt) > maxOfflineDelay {
 		issuedAt = d.now
 	}
-	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) {
+	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) && !d.actor.IsClockInDoubt {
 		return "", newRefusal(meeting.Invalid, "due")
 	}
 	return due, nil

@@ -10,7 +10,7 @@ import (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot is ignored if it was written with a different
 // ReducerVersion.
-const ReducerVersion = 2
+const ReducerVersion = 3
 
 // Limits on a task list.
 const (

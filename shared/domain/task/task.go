@@ -159,6 +159,8 @@ type Task struct {
 	Since      time.Time `json:"since"` // when State was entered
 	// UpdatedAt is the time of the last step.
 	UpdatedAt time.Time `json:"updated_at"`
+	// Revision counts the steps after the assignment. Unlike UpdatedAt, it never decreases.
+	Revision int `json:"revision,omitempty"`
 
 	// Question, Extension and Reassignment are the pending requests that await the assigner's response.
 	Question     RequestToAssigner `json:"question,omitzero"`

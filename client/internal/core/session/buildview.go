@@ -30,6 +30,7 @@ func (s *Session) rebuildView() {
 	}
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
 	v.ClockOffset, _ = s.replica.ClockOffset()
+	v.IsClockInDoubt = s.isClockInDoubt
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
 		v.Me = p
 	}

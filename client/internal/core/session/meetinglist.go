@@ -52,6 +52,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
 		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenanceAlerts = list.Meetings, true, true, list.Maintenance
+		s.isClockInDoubt = list.ClockInDoubt
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
 		s.bookings, s.nonMeetings, s.received = list.Bookings, list.NonMeetings, list.Received
 		s.unitInvitations, s.exportRequests = list.UnitInvitations, list.ExportRequests

@@ -88,6 +88,7 @@ type Session struct {
 	otherRoomMeetings      []protocol.OtherRoomMeeting
 	meetingListLoaded      bool
 	maintenanceAlerts      *protocol.MaintenanceAlerts
+	isClockInDoubt         bool
 	restoreReport          RestoreReport
 	meetingListEpoch       string          // changes when the server is restored from a backup
 	knownMeetingIDs        map[string]bool // meetings that the replica may have state for

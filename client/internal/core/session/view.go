@@ -61,6 +61,8 @@ type View struct {
 	StandbyAddress string
 	// ClockOffset is the server's clock minus the device's.
 	ClockOffset time.Duration
+	// IsClockInDoubt is true while the server's clock may be wrong.
+	IsClockInDoubt bool
 
 	Roster roster.State
 	// MeetingList holds the user's meetings. MeetingListLoaded is false until the list has been loaded from the server

@@ -31,6 +31,6 @@ func SittingJustEnded(s meeting.State, now time.Time) bool {
 
 func (c MeetingContext) checkIn() CheckInStatus {
 	last := c.State.Attendance.LatestEntry(c.Me)
-	asks := c.State.MayCheckIn(c.Me, c.Now)
+	asks := c.State.MayCheckIn(c.Me, c.CalendarTime())
 	return CheckInStatus{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At}
 }

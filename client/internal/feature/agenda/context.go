@@ -48,16 +48,24 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 	return MeetingContext{View: v, ID: meetingID, State: v.Meetings[meetingID], Me: v.Me.ID, Now: v.Now(deviceTime)}
 }
 
+// CalendarTime returns the time against which planned dates are judged: Now, or the device's time while the server's is in doubt.
+func (c MeetingContext) CalendarTime() time.Time {
+	if c.View.IsClockInDoubt {
+		return c.DeviceTime(c.Now)
+	}
+	return c.Now
+}
+
 // WouldAcceptCommand reports whether the command would be accepted.
 func (c MeetingContext) WouldAcceptCommand(cmd meeting.Command) bool {
-	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary()}, cmd, c.Now)
+	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}, cmd, c.Now)
 	return err == nil
 }
 
 // WouldCommandChangeState reports whether the command would be accepted and would change the meeting's state, that is,
 // produce at least one event.
 func (c MeetingContext) WouldCommandChangeState(cmd meeting.Command) bool {
-	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary()}, cmd, c.Now)
+	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}, cmd, c.Now)
 	return err == nil && len(events) > 0
 }
 

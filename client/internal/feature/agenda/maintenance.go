@@ -7,6 +7,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // MaintenanceAlerts lists problems that the room's secretary must handle. The zero value means that there are none.
@@ -23,6 +24,28 @@ type MaintenanceAlerts struct {
 	PINGuessingTargets  []string  // names of the people whose PINs are guessed most, if any
 	AuditAlert          bool      // the audit log has an alert that this auditor has not read
 	LostTitles          []string  // titles of items lost in a server restore
+	Clock               ClockAlert
+}
+
+// ClockAlert is a problem of the room's clock. The zero value means that there is none.
+type ClockAlert struct {
+	Problem protocol.ClockProblem
+	// Offset is the room's time minus the device's, in whole minutes.
+	Offset time.Duration
+}
+
+// ClockAlert returns the problem of the room's clock, and whether the user may confirm or correct the time.
+func (svc *Service) ClockAlert() (alert ClockAlert, mayAnswer bool) {
+	v := svc.device.SessionView()
+	return clockAlert(v), v.Me.Admin
+}
+
+// clockAlert reports nothing without a connection, because this device's own report usually ends a doubt.
+func clockAlert(v session.View) ClockAlert {
+	if v.Maintenance == nil || v.Maintenance.Clock == "" || v.ConnState != session.ConnLive {
+		return ClockAlert{}
+	}
+	return ClockAlert{v.Maintenance.Clock, v.ClockOffset.Round(time.Minute)}
 }
 
 var backupMessageKeys = map[string]string{
@@ -37,11 +60,11 @@ func BackupMessageKey(problem string) string {
 // NeedsAdministrator reports whether there is an alert that an administrator must act on.
 func (a MaintenanceAlerts) NeedsAdministrator() bool {
 	return a.BackupMessageKey != "" || a.DamagedDocuments > 0 || a.BallotsLost || !a.CertificateDeadline.IsZero() || a.RecoverySheet ||
-		a.PINGuessing || a.LogMismatch
+		a.PINGuessing || a.LogMismatch || a.Clock.Problem != ""
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
-	out.LostTitles = v.RestoreReport.MissingTitles
+	out.LostTitles, out.Clock = v.RestoreReport.MissingTitles, clockAlert(v)
 	u := v.Maintenance
 	if u == nil {
 		return out

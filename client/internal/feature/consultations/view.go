@@ -148,7 +148,7 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 	out.IsSecretary, out.IsLeader = me.HasRole(meeting.Secretary), me.HasRole(meeting.Chair)
 	out.IsAsked = me.Member && !out.Sent.At.IsZero() && content.RecusalReason(c.Me) == ""
-	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.Now), s.HasAnswered(c.Me), hasUnsentCommand(c)
+	out.AcceptsAnswers, out.HasAnswered, out.IsUnsent = s.AcceptsAnswers(c.CalendarTime()), s.HasAnswered(c.Me), hasUnsentCommand(c)
 	out.Answer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, false)
 	out.LateAnswer, _ = s.Inboxes[c.Me].Answers.Find(c.Me, true)
 	out.Members, out.DiffersFromBody = buildMembers(c), s.DiffersFromBody(c.View.Roster, c.Now)

@@ -144,7 +144,7 @@ func isNeeded(s meeting.State, ref meeting.OfficialRef) bool {
 // shownVersion returns the version that View.Row describes.
 func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
 	doc, viewer := c.State.OfficialDocument(ref), c.State.OfficialViewer(c.Me, ref)
-	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.Now) {
+	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
 		return doc.Latest(), true
 	}
 	v, _ = doc.InForce()
@@ -160,7 +160,7 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 	_, _, isAdopted := c.State.AdoptedText(ref)
 	row.Subject = c.State.OfficialSubject(ref, v)
 	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
-	if v.AcceptsComments(c.Now) {
+	if v.AcceptsComments(c.CalendarTime()) {
 		row.CommentsUntil = v.CommentsUntil
 	}
 	if ref.Item != "" {

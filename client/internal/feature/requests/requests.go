@@ -66,7 +66,7 @@ func (svc *Service) AssistanceRequests(meetingID string) View {
 
 func buildView(c agenda.MeetingContext) View {
 	s := c.State
-	out := View{CanRequestAssistance: s.MayRead(c.Me, meeting.InboxStream(c.Me)) && s.MayCheckIn(c.Me, c.Now), CanHandleRequests: s.MayRead(c.Me, meeting.SecretariatStream("")) && s.Phase != meeting.Closed}
+	out := View{CanRequestAssistance: s.MayRead(c.Me, meeting.InboxStream(c.Me)) && s.MayCheckIn(c.Me, c.CalendarTime()), CanHandleRequests: s.MayRead(c.Me, meeting.SecretariatStream("")) && s.Phase != meeting.Closed}
 	out.CanSendAnnouncements = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current

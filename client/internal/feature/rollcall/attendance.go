@@ -114,7 +114,7 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 	out.Title, out.Quorum = c.State.Title, QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
-	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.CalendarTime())
 	if c.State.People[c.Me].HasRole(meeting.Secretary) && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}

@@ -71,6 +71,7 @@ type DeviceService interface {
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
+	ClockAlert() (alert agenda.ClockAlert, mayAnswer bool)
 	Updates() []agenda.ReadingListEntry
 	ReadingList() agenda.ReadingListView
 }

@@ -24,6 +24,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 const secretaryID, chairID, memberID meeting.PersonID = "van", "khoi", "ha"
@@ -412,6 +413,18 @@ func TestTypedNumber(t *testing.T) {
 	fields[1].SetText("hôm nay")
 	press(s, "issuing.number")
 	expectText(s, i18n.T("issuing.number_and_date", "45/BB-UBND", "23/11/2026"))
+}
+
+func TestNumberNeedsADateWhileTheTimeIsInDoubt(t *testing.T) { // [O6]
+	f := fakeAfter(secretaryID, submitted, approved)
+	s := startOnMinutes(t, f)
+	f.MeetingsView.Maintenance.Clock.Problem = protocol.ClockUnverified
+	press(s, "issuing.sign_on_paper")
+	press(s, "issuing.number")
+	expectText(s, i18n.T("desk.date_bad"))
+	screentest.FindAll[*input.TextField](s)[1].SetText("23/11/2026")
+	press(s, "issuing.number")
+	expectText(s, ", ngày 23/11/2026")
 }
 
 func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {

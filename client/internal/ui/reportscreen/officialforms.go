@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -202,6 +203,10 @@ func (v *document) openNumberForm() {
 	} else if m.Step != official.StepNumber {
 		f.title, f.help = i18n.T("issuing.sign_on_paper"), i18n.T("issuing.sign_on_paper_help")+" "+f.help
 	}
+	needsDate := m.Number == "" && v.Agenda.Meetings().Maintenance.Clock.Problem.IsDoubt()
+	if needsDate {
+		f.help, now, serialHint, dateHint = i18n.T("issuing.number_help_in_doubt"), clock.Now(), "", ""
+	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = []*input.TextField{serial, date}
 	if v.Agenda.Meetings().CanCreate {
@@ -216,7 +221,7 @@ func (v *document) openNumberForm() {
 				return false
 			}
 		}
-		if strings.TrimSpace(date.Text()) != "" {
+		if strings.TrimSpace(date.Text()) != "" || needsDate {
 			day, ok := form.ParseDate(date.Text(), now)
 			if !require(ok, date, i18n.T("desk.date_bad")) {
 				return false

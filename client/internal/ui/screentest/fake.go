@@ -148,6 +148,11 @@ func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
 
+// ClockAlert returns that of MeetingsView.
+func (f *Fake) ClockAlert() (agenda.ClockAlert, bool) {
+	return f.MeetingsView.Maintenance.Clock, f.MeetingsView.CanAdminister
+}
+
 // CurrentUser returns the user of MeetingsView.
 func (f *Fake) CurrentUser() device.PersonRow { return f.MeetingsView.Me }
 

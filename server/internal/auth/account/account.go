@@ -134,11 +134,13 @@ type Store interface {
 	SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error
 
 	// AddSession adds a session if the person's stored secret still equals the secret argument, and returns
-	// ErrConcurrentChange otherwise. It also deletes all sessions that expired by r.StartedAt, without returning them.
+	// ErrConcurrentChange otherwise. It also deletes all sessions that expired by now, without returning them.
 	// An expired session whose device must still erase its data is kept for an additional
 	// RetentionOfSessionsAwaitingWipe. Finally, if the person has more than limit active sessions, AddSession ends the
 	// oldest ones.
-	AddSession(ctx context.Context, r StoredSession, secret string, limit int) (ended []StoredSession, err error)
+	AddSession(ctx context.Context, r StoredSession, secret string, limit int, now time.Time) (ended []StoredSession, err error)
+	// ShiftSessions adds by to the start and the expiry of the room's sessions that started from from to to, inclusive.
+	ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error
 	// Session returns the session with the given token hash, or ErrNoSession if there is none. It also returns sessions
 	// that have expired or whose device must still erase its data.
 	Session(ctx context.Context, tokenHash TokenHash) (StoredSession, error)

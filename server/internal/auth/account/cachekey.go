@@ -29,7 +29,9 @@ func (s *Service) CacheKey(ctx context.Context, session Session) (key []byte, er
 	}
 	err = s.updateState(ctx, session.Person, func(st *accountSignInState) error {
 		now := s.now()
-		st.CacheKeys = slices.DeleteFunc(st.CacheKeys, func(k cacheKey) bool { return !now.Before(k.ExpiresAt) })
+		st.CacheKeys = slices.DeleteFunc(st.CacheKeys, func(k cacheKey) bool {
+			return !s.earliestFor(k.ExpiresAt.Add(-protocol.CacheKeyTTL)).Before(k.ExpiresAt)
+		})
 		key = fresh
 		if i := slices.IndexFunc(st.CacheKeys, func(k cacheKey) bool { return k.DeviceID == session.Device.ID }); i >= 0 {
 			key = st.CacheKeys[i].Key

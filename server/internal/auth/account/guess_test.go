@@ -248,14 +248,14 @@ type secretChangingStore struct {
 	secrets []string
 }
 
-func (s *secretChangingStore) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
+func (s *secretChangingStore) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
 	if len(s.secrets) > 0 {
 		if _, err := s.SetSecret(ctx, r.Person, s.secrets[0]); err != nil {
 			return nil, err
 		}
 		s.secrets = s.secrets[1:]
 	}
-	return s.Store.AddSession(ctx, r, secret, limit)
+	return s.Store.AddSession(ctx, r, secret, limit, now)
 }
 
 func TestSecretThatChangesDuringSignIn(t *testing.T) {

@@ -63,6 +63,7 @@ func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest
 			return result, err
 		}
 	}
+	now = s.earliestFor(st.SecretSetAt)
 	newSecret, err := rules.replacementSecret(req, st, now)
 	if err != nil {
 		return result, err

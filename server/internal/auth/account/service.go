@@ -35,10 +35,13 @@ const (
 
 // Config configures a Service.
 type Config struct {
-	Store  Store
-	Now    func() time.Time // defaults to time.Now
-	Rand   io.Reader        // defaults to crypto/rand.Reader
-	Params HashParams       // zero means the defaults
+	Store Store
+	Now   func() time.Time // defaults to time.Now
+	// EarliestFor returns the time against which the age of something is measured, so that nothing expires by a wrong
+	// clock; see roomclock.Clock.EarliestFor. It defaults to Now.
+	EarliestFor func(recorded time.Time) time.Time
+	Rand        io.Reader  // defaults to crypto/rand.Reader
+	Params      HashParams // zero means the defaults
 }
 
 // Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
@@ -46,6 +49,7 @@ type Config struct {
 type Service struct {
 	store             Store
 	now               func() time.Time
+	earliestFor       func(recorded time.Time) time.Time
 	rand              io.Reader
 	hasher            *hasher
 	signInRateLimiter *signInRateLimiter
@@ -61,10 +65,13 @@ type Service struct {
 
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
-	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
+	s := &Service{store: c.Store, now: c.Now, earliestFor: c.EarliestFor, rand: c.Rand, signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
 	s.alerts.alertByPerson = map[roster.PersonID]guessingAlertTimes{}
 	if s.now == nil {
 		s.now = time.Now
+	}
+	if s.earliestFor == nil {
+		s.earliestFor = func(time.Time) time.Time { return s.now() }
 	}
 	if s.rand == nil {
 		s.rand = rand.Reader
@@ -341,7 +348,7 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 		Person: person, Device: device, StartedAt: now, ExpiresAt: now.Add(ttl),
 	}}
 	_, _, evictions := s.cache.get(r.TokenHash)
-	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessionsPerPerson)
+	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessionsPerPerson, s.earliestFor(time.Time{}))
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"phonghop/shared/domain/roster"
 )
@@ -35,11 +36,24 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 		session = r.Session
 		s.cache.put(r, evictions)
 	}
-	if !s.now().Before(session.ExpiresAt) {
+	if s.IsExpired(session) {
 		s.cache.evict(h)
 		return Session{}, ErrNoSession
 	}
 	return session, nil
+}
+
+// IsExpired reports whether a session's time has certainly run out.
+func (s *Service) IsExpired(session Session) bool {
+	return !s.earliestFor(session.StartedAt).Before(session.ExpiresAt)
+}
+
+// ShiftSessions adds by to the times of the sessions that started from from to to, inclusive. Call it when the clock has
+// been corrected, so that those sessions keep their lifetime.
+func (s *Service) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
+	err := s.store.ShiftSessions(ctx, from, to, by)
+	s.cache.evictIDs(s.cache.sessionIDs())
+	return err
 }
 
 // SignOut ends the session of a token. For a revoked session, the call confirms that the device has erased its data,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
@@ -14,7 +15,7 @@ type failingStore struct{ account.Store }
 
 var errDisk = errors.New("disk failure")
 
-func (failingStore) AddSession(context.Context, account.StoredSession, string, int) ([]account.StoredSession, error) {
+func (failingStore) AddSession(context.Context, account.StoredSession, string, int, time.Time) ([]account.StoredSession, error) {
 	return nil, errDisk
 }
 

@@ -222,16 +222,20 @@ func (l *Log) Prune(ctx context.Context, retention time.Duration) error {
 	}
 }
 
-// RunRetention calls Prune at once and then daily, until ctx is done. retention returns the current period.
-func (l *Log) RunRetention(ctx context.Context, retention func() time.Duration) {
+// RunRetention calls Prune at once and then daily, until ctx is done. retention returns the current period. While
+// allowsDeletion is false, it waits.
+func (l *Log) RunRetention(ctx context.Context, retention func() time.Duration, allowsDeletion func() bool) {
 	for {
-		if err := l.Prune(ctx, retention()); err != nil && ctx.Err() == nil {
+		wait := 24 * time.Hour
+		if !allowsDeletion() {
+			wait = time.Minute
+		} else if err := l.Prune(ctx, retention()); err != nil && ctx.Err() == nil {
 			l.Logger.Error("cannot delete expired audit records", "err", err)
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(24 * time.Hour):
+		case <-time.After(wait):
 		}
 	}
 }

@@ -56,7 +56,7 @@ func TestRetentionDeletesOnlyExpiredRecordsAndSaysSo(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const day = 24 * time.Hour
 		log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
-		go log.RunRetention(t.Context(), func() time.Duration { return 30 * day })
+		go log.RunRetention(t.Context(), func() time.Duration { return 30 * day }, func() bool { return true })
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditUploaded})
 		time.Sleep(20 * day)
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})

@@ -68,7 +68,7 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	if err != nil {
 		return nil, err
 	}
-	room, now := s.Registry.Roster().State(), s.Registry.Now()
+	room, now := s.Registry.Roster().State(), s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
 	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, room, now)...)
 	for i := range all {
 		all[i].RequestOf = id

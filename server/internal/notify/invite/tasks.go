@@ -28,7 +28,7 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 		}
 		event := calendar.AddEvent(string(t.ID) + "@phonghop")
 		event.SetDtStampTime(t.UpdatedAt)
-		event.SetSequence(int(t.UpdatedAt.Sub(t.AssignedAt) / time.Second))
+		event.SetSequence(t.Revision)
 		event.SetAllDayStartAt(day)
 		event.SetAllDayEndAt(day.AddDate(0, 0, 1))
 		event.SetTimeTransparency(ics.TransparencyTransparent) // does not block the day

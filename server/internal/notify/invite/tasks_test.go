@@ -34,7 +34,8 @@ func TestDeadlineCalendar(t *testing.T) {
 		}
 	}
 	sample.Due, sample.UpdatedAt = "2027-01-20", assignedAt.Add(time.Hour)
-	if next := feedFor(sample); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:3600\r\n") || !strings.Contains(next, "DATE:20270120") {
+	sample.Revision++
+	if next := feedFor(sample); !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:1\r\n") || !strings.Contains(next, "DATE:20270120") {
 		t.Errorf("calendar after the due date changed:\n%s", next)
 	}
 }

@@ -53,7 +53,9 @@ type Config struct {
 	// RoomName returns the sender's name if From has none. It may be nil.
 	RoomName func() string
 	Now      func() time.Time
-	Log      *slog.Logger
+	// IsClockInDoubt keeps e-mails from expiring. It may be nil.
+	IsClockInDoubt func() bool
+	Log            *slog.Logger
 }
 
 // Service sends the e-mails in its store. After a crash or a broken connection, the service may not know whether the
@@ -211,7 +213,7 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 			d := dueEmail{emailKey: emailKey{all[i].ID, email.Person}, mailing: &all[i], email: email}
 			if retry := s.retryByEmail[d.emailKey]; retry != nil {
 				d.attempts = retry.attempts
-				if delay := retry.nextAttempt.Sub(now); delay > 0 && now.Before(all[i].Expires) {
+				if delay := retry.nextAttempt.Sub(now); delay > 0 && delay <= maxRetryDelay && !s.isExpired(&all[i]) { // longer: the clock was set back
 					next = min(next, delay)
 					continue
 				}
@@ -223,6 +225,10 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 	// E-mails that failed before are sent last, so that an e-mail that breaks the connection does not block the others.
 	slices.SortStableFunc(due, func(a, b dueEmail) int { return cmp.Compare(a.attempts, b.attempts) })
 	return min(next, s.sendBatch(ctx, due))
+}
+
+func (s *Service) isExpired(m *Mailing) bool {
+	return !s.Now().Before(m.Expires) && (s.IsClockInDoubt == nil || !s.IsClockInDoubt())
 }
 
 // sendBatch sends e-mails over one connection and returns the delay until the next retry.
@@ -239,7 +245,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			return next
 		}
 		var err error
-		if now := s.Now(); !now.Before(d.mailing.Expires) {
+		if s.isExpired(d.mailing) {
 			s.saveOutcome(ctx, d, s.failureForExpiredEmail(d.emailKey))
 			continue
 		}

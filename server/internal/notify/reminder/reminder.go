@@ -53,7 +53,7 @@ type Notifier interface {
 }
 
 // Service sends reminders through one Notifier. Each notifier has a separate Service, so that notifiers do not block
-// each other. All fields except Name are required. Services with different names save their progress in separate
+// each other. All fields except Name and IsPaused are required. Services with different names save their progress in separate
 // settings.
 type Service struct {
 	Tasks    Tasks
@@ -61,6 +61,7 @@ type Service struct {
 	Notifier Notifier
 	Name     string
 	Now      func() time.Time
+	IsPaused func() bool // true while the time is in doubt
 	Log      *slog.Logger
 }
 
@@ -83,6 +84,9 @@ func (s *Service) Run(ctx context.Context) {
 // interrupted, SendDue normally sends that batch again unchanged. It sends one new batch for the current tasks instead
 // if another morning has passed, or if the clock was days ahead when the interrupted batch started.
 func (s *Service) SendDue(ctx context.Context) error {
+	if s.IsPaused != nil && s.IsPaused() {
+		return nil
+	}
 	saved, _, err := s.Settings.Setting(ctx, progressSettingPrefix+s.Name)
 	if err != nil {
 		return err

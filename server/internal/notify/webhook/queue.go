@@ -56,11 +56,15 @@ type backoff struct {
 func (s *Service) Run(ctx context.Context) {
 	for {
 		delay := maxRetryDelay
-		if err := s.updateQueue(ctx); err != nil && ctx.Err() == nil {
-			s.config.Log.Error("cannot queue webhook messages; will retry", "err", err)
+		if s.config.IsClockInDoubt != nil && s.config.IsClockInDoubt() {
 			delay = storeRetryDelay
+		} else {
+			if err := s.updateQueue(ctx); err != nil && ctx.Err() == nil {
+				s.config.Log.Error("cannot queue webhook messages; will retry", "err", err)
+				delay = storeRetryDelay
+			}
+			delay = min(delay, s.sendDue(ctx))
 		}
-		delay = min(delay, s.sendDue(ctx))
 		select {
 		case <-ctx.Done():
 			return
@@ -85,6 +89,9 @@ func (s *Service) updateQueue(ctx context.Context) error {
 		for id, e := range s.endpointByID {
 			d := delivery{EndpointID: id, EventID: event.ID, EventAt: event.At, QueuedAt: now, State: statePending, Body: event.Body}
 			start, subscribed := e.SubscribedAt[event.Type]
+			if start.After(now) { // the clock was ahead
+				start = since
+			}
 			if _, queued := s.deliveryByName[d.name()]; queued || !subscribed || event.At.Before(start) || event.At.Before(since) {
 				continue
 			}

@@ -51,7 +51,9 @@ type Config struct {
 	Source Source
 	Client *http.Client
 	Now    func() time.Time // the clock of the events
-	Log    *slog.Logger
+	// IsClockInDoubt pauses the queue, because messages are selected and expire by their times. It may be nil.
+	IsClockInDoubt func() bool
+	Log            *slog.Logger
 }
 
 // endpoint is a stored webhook.

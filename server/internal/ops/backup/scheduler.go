@@ -57,13 +57,14 @@ type Scheduler struct {
 	Log                *slog.Logger
 	// Activity must not block. It is required.
 	Activity func() Activity
+	// Now dates the backups. If it is nil, the system clock does.
+	Now func() time.Time
 	// OnChange is called when the Problem or the result of IsKeyUnconfirmed changes. It may be nil.
 	OnChange func()
 	// OnDamaged is called for each document found corrupt in the data folder. It may be nil.
 	OnDamaged func(hash string)
 
 	// Tests replace these functions.
-	wallClock   func() time.Time
 	deviceOf    func(path string) (uint64, bool)
 	beforeWrite func() error
 
@@ -89,8 +90,8 @@ type Scheduler struct {
 }
 
 func (s *Scheduler) now() time.Time {
-	if s.wallClock != nil {
-		return s.wallClock()
+	if s.Now != nil {
+		return s.Now()
 	}
 	return time.Now().Round(0) // the monotonic clock stops while the machine sleeps
 }

@@ -35,8 +35,8 @@ func (r *testRoom) scheduler(folder string) *testScheduler {
 		Activity: func() Activity {
 			return Activity{s.simulatedSitting.Load(), r.db.CommitCount(), s.urgentChanges.Load()}
 		},
-		OnChange:  func() { s.onChangeCalls.Add(1) },
-		wallClock: func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
+		OnChange: func() { s.onChangeCalls.Add(1) },
+		Now:      func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
 		beforeWrite: func() error {
 			if fault := s.injectedFault.Load(); fault != nil {
 				return (*fault)()
@@ -447,7 +447,7 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 	r := newRoom(t)
 	deleted := r.upload([]byte("to be deleted"), 1)
 	s := r.scheduler(t.TempDir())
-	s.wallClock = func() time.Time { return time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC) }
+	s.Now = func() time.Time { return time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC) }
 	s.backUpOnce(t, true)
 	noErr(t, errors.Join(r.db.Documents().DeleteDocument(t.Context(), deleted), r.blobs.Delete(deleted)))
 	for _, name := range []string{"letter.txt", "x.tar.gz.age.1.part", "000009-orphan.tar.gz.age"} {

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
@@ -48,7 +49,7 @@ func (c Config) checks() []check {
 		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.DataDir)) }, timeoutUnknown},
 		{"certificate", func(context.Context) Finding { return c.checkCertificate(probe()) }, timeoutUnknown},
 		{"clock", func(context.Context) Finding {
-			synced, known := isClockSynced()
+			synced, known := roomclock.IsSystemClockSynced()
 			return checkClock(c.Now(), c.lastDBWrite(), synced, known)
 		}, timeoutUnknown},
 		{"office", func(context.Context) Finding { return checkConverters(c.converterCapabilities()) }, timeoutUnknown},

@@ -8,15 +8,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// isClockSynced reports whether the system clock is synchronised with a time server.
-func isClockSynced() (synced, known bool) {
-	var t unix.Timex
-	if _, err := unix.Adjtimex(&t); err != nil {
-		return false, false
-	}
-	return t.Status&unix.STA_UNSYNC == 0, true
-}
-
 // isDHCPAddress reports whether an address is a temporary lease (DHCP), which may change.
 func isDHCPAddress(a netip.Addr) bool {
 	table, err := syscall.NetlinkRIB(syscall.RTM_GETADDR, syscall.AF_UNSPEC)

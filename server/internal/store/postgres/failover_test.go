@@ -203,7 +203,7 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 	}
 	session := account.StoredSession{TokenHash: token}
 	session.ID, session.Person, session.StartedAt, session.ExpiresAt = "s", "p1", time.Now(), time.Now().Add(time.Hour)
-	if _, err := accounts.AddSession(ctx, session, "old", 5); err != nil {
+	if _, err := accounts.AddSession(ctx, session, "old", 5, session.StartedAt); err != nil {
 		t.Fatal(err)
 	}
 	p.standby.StopReplication(t)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -125,12 +126,20 @@ func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID
 	})
 }
 
+// ShiftSessions implements account.Store. It changes only the sessions that were started in this room.
+func (a SharedAccounts) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
+	if _, err := a.pool.Exec(ctx, sqlcommon.ShiftSessionsSQL+` AND rooms[1] = $4`, from.UnixMilli(), to.UnixMilli(), by.Milliseconds(), a.room); err != nil {
+		return fmt.Errorf("shift the sessions: %w", err)
+	}
+	return nil
+}
+
 // AddSession implements account.Store. Expired sessions that another transaction has locked are deleted later.
-func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
+func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
 			WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2) FOR UPDATE SKIP LOCKED)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
+			now.UnixMilli(), now.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
 		}

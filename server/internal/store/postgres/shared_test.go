@@ -155,7 +155,7 @@ func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, n
 	t.Helper()
 	at := time.UnixMilli(1_790_000_000_000).UTC()
 	r := account.StoredSession{TokenHash: account.TokenHash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, StartedAt: at, ExpiresAt: at.Add(time.Hour)}}
-	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9); err != nil {
+	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9, r.StartedAt); err != nil {
 		t.Fatal(err)
 	}
 	return r

@@ -2,6 +2,7 @@ package sqlcommon
 
 import (
 	"context"
+	"time"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/store/codec"
@@ -85,10 +86,10 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 }
 
 // AddSession implements account.Store.
-func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int) ([]account.StoredSession, error) {
+func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(`DELETE FROM session WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2)`,
-			r.StartedAt.UnixMilli(), r.StartedAt.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
+			now.UnixMilli(), now.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
@@ -102,6 +103,17 @@ func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secr
 		return modifySessions(tx, `DELETE FROM session`, active+` AND id NOT IN (SELECT id FROM session WHERE `+active+` ORDER BY id DESC LIMIT $2)`, r.Person, limit)
 	})
 }
+
+// ShiftSessions implements account.Store.
+func (a *Accounts) ShiftSessions(ctx context.Context, from, to time.Time, by time.Duration) error {
+	return wrapError("shift sessions", a.db.Update(ctx, func(tx Tx) error {
+		_, err := tx.Exec(ShiftSessionsSQL, from.UnixMilli(), to.UnixMilli(), by.Milliseconds())
+		return err
+	}))
+}
+
+// ShiftSessionsSQL takes the first and the last start, and the shift, in milliseconds.
+const ShiftSessionsSQL = `UPDATE session SET started_at = started_at + $3, expires_at = expires_at + $3 WHERE started_at >= $1 AND started_at <= $2`
 
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {

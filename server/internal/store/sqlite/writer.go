@@ -90,7 +90,7 @@ func (db *DB) update(ctx context.Context, f func(*txn) error) error {
 	return db.withWriter(ctx, func(w *writer) error {
 		defer db.checkpointer.onCommit()
 		err := w.update(context.WithoutCancel(ctx), f)
-		if err == nil {
+		if err == nil && ctx.Value(uncountedKey{}) == nil {
 			db.commitCount.Add(1)
 		}
 		return wrapDiskFull(err)
@@ -99,6 +99,13 @@ func (db *DB) update(ctx context.Context, f func(*txn) error) error {
 
 // CommitCount returns the number of write transactions that were committed since Open. It never blocks.
 func (db *DB) CommitCount() uint64 { return db.commitCount.Load() }
+
+type uncountedKey struct{}
+
+// WithoutCommitCount returns a context whose commits CommitCount does not count.
+func WithoutCommitCount(ctx context.Context) context.Context {
+	return context.WithValue(ctx, uncountedKey{}, true)
+}
 
 // withWriter runs f with exclusive use of the writer.
 func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {

@@ -28,6 +28,7 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 		{"DuplicateToken", testAccountDuplicateToken},
 		{"SessionLimit", testAccountSessionLimit},
 		{"Expired", testAccountExpiredSessions},
+		{"Shift", testAccountShiftSessions},
 		{"EndSession", testAccountEndSession},
 		{"SecretEndsSessions", testNewSecretEndsSessions},
 		{"Wipe", testAccountDeviceWipe},
@@ -57,7 +58,7 @@ func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret str
 
 func addSession(t *testing.T, s account.Store, r account.StoredSession, secret string, limit int, ended ...account.StoredSession) {
 	t.Helper()
-	got, err := s.AddSession(t.Context(), r, secret, limit)
+	got, err := s.AddSession(t.Context(), r, secret, limit, r.StartedAt)
 	wantSameSessions(t, "AddSession", got, err, ended...)
 }
 
@@ -196,7 +197,7 @@ func testAddSessionRejectsOutdatedSecret(t *testing.T, open func() account.Store
 	r, existing := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	wantRejected := func(secret string) {
 		t.Helper()
-		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrConcurrentChange) {
+		if _, err := s.AddSession(t.Context(), r, secret, 1, r.StartedAt); !errors.Is(err, account.ErrConcurrentChange) {
 			t.Errorf("AddSession: %v, want ErrConflict", err)
 		}
 		wantNoSessions(t, s, r)
@@ -218,7 +219,7 @@ func testAccountDuplicateToken(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p2", "$two")
 	addSession(t, s, newSession("p2", 2, 0), "$two", 9)
 	again := newSession("p2", 1, 1)
-	if _, err := s.AddSession(t.Context(), again, "$two", 1); err == nil {
+	if _, err := s.AddSession(t.Context(), again, "$two", 1, again.StartedAt); err == nil {
 		t.Error("a second session with the same token was added")
 	}
 	wantSessions(t, s, newSession("p1", 1, 0), newSession("p2", 2, 0))
@@ -249,6 +250,20 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	last := newSession("p1", 9, 0)
 	addSession(t, s, last, "$one", 1, all[2:]...)
 	wantSessions(t, s, last)
+}
+
+func testAccountShiftSessions(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	all := []account.StoredSession{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p1", 4, 3)}
+	for _, r := range all {
+		addSession(t, s, r, "$one", 9)
+	}
+	const year = 365 * 24 * 60 // minutes; more milliseconds than 32 bits hold
+	if err := s.ShiftSessions(t.Context(), all[1].StartedAt, all[2].StartedAt, -year*time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	wantSessions(t, open(), all[0], newSession("p1", 2, 1-year), newSession("p1", 3, 2-year), all[3])
 }
 
 func testAccountExpiredSessions(t *testing.T, open func() account.Store) {
@@ -349,7 +364,7 @@ func testAccountCancelledContext(t *testing.T, open func() account.Store) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	r := newSession("p1", 1, 0)
-	if _, err := s.AddSession(ctx, r, "$one", 9); err != nil {
+	if _, err := s.AddSession(ctx, r, "$one", 9, r.StartedAt); err != nil {
 		wantNoSessions(t, s, r)
 	} else {
 		wantSessions(t, s, r)
@@ -372,7 +387,7 @@ func testAccountConcurrent(t *testing.T, open func() account.Store) {
 			secret := fmt.Sprintf("$%d", i%4)
 			r := newSession("p1", byte(i+1), 0)
 			r.Device.Name = secret
-			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrConcurrentChange) {
+			if _, err := s.AddSession(t.Context(), r, secret, 100, r.StartedAt); err != nil && !errors.Is(err, account.ErrConcurrentChange) {
 				t.Errorf("AddSession: %v", err)
 			}
 		})

@@ -35,7 +35,7 @@ func (h *PeopleHandler) listPersonDevices(r httpx.Request) (out protocol.Devices
 	}
 	out = protocol.Devices{Devices: []protocol.SignedInDevice{}}
 	for _, session := range sessions {
-		if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
+		if session.PendingWipe == "" && h.Accounts.IsExpired(session) {
 			continue
 		}
 		out.Devices = append(out.Devices, toSignedInDevice(session, r.Caller))
@@ -104,7 +104,7 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 			return out, err
 		}
 		for _, session := range sessions {
-			if session.PendingWipe == "" && !h.Now().Before(session.ExpiresAt) {
+			if session.PendingWipe == "" && h.Accounts.IsExpired(session) {
 				continue
 			}
 			record := records[session.ID]

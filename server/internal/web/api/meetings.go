@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
@@ -12,6 +13,7 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -62,7 +64,7 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
-	out.Received = h.Registry.Received(r.Caller.ID())
+	out.Received, out.ClockInDoubt = h.Registry.Received(r.Caller.ID()), h.Registry.Clock().IsInDoubt()
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
@@ -85,7 +87,21 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
 		alerts.AuditAlert, out.Maintenance = true, &alerts
 	}
+	if problem := h.clockProblemFor(r.Caller.Person, out.Meetings); problem != "" {
+		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
+		alerts.Clock, out.Maintenance = problem, &alerts
+	}
 	return out, nil
+}
+
+// clockProblemFor tells administrators about every problem of the clock, and secretaries about a doubt.
+func (h *MeetingHandler) clockProblemFor(p roster.Person, meetings []protocol.MeetingSummary) protocol.ClockProblem {
+	problem := h.Registry.Clock().Problem()
+	isSecretaryOf := func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Secretary)) }
+	if p.Admin || problem.IsDoubt() && (p.IsSecretary() || slices.ContainsFunc(meetings, isSecretaryOf)) {
+		return problem
+	}
+	return ""
 }
 
 func (h *MeetingHandler) serveMeetingView(r httpx.Request) (out protocol.MeetingView, err error) {

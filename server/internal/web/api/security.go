@@ -84,7 +84,7 @@ func (h *SecurityHandler) activeSessions(ctx context.Context) (out []account.Ses
 			return nil, err
 		}
 		for _, s := range sessions {
-			if s.PendingWipe == "" && h.Now().Before(s.ExpiresAt) {
+			if s.PendingWipe == "" && !h.Accounts.IsExpired(s) {
 				out = append(out, s)
 			}
 		}

@@ -196,7 +196,7 @@ func HTTPStatusForCode(code string) int {
 		return http.StatusNotFound
 	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
 		return http.StatusBadRequest
-	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse), protocol.CodeIdempotencyConflict:
+	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse), protocol.CodeIdempotencyConflict, string(meeting.ClockInDoubt):
 		return http.StatusConflict
 	case string(document.CodeErased):
 		return http.StatusGone

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
 )
@@ -20,19 +21,20 @@ const PageDevicePrefix = "page-"
 
 func isPageSession(s account.Session) bool { return strings.HasPrefix(s.Device.ID, PageDevicePrefix) }
 
-// pageUseTimes holds when each session last opened a page. After a restart, the start of the session counts.
+// pageUseTimes holds when each session last opened a page, by the room's steady time.
 type pageUseTimes struct {
 	mu          sync.Mutex
 	bySessionID map[string]time.Time
 }
 
-func (t *pageUseTimes) last(s account.Session) time.Time {
+// idleTime returns the time since the session last opened a page. After a restart, the start of the session counts.
+func (t *pageUseTimes) idleTime(s account.Session, clock *roomclock.Clock) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if at, ok := t.bySessionID[s.ID]; ok {
-		return at
+		return clock.Steady().Sub(at)
 	}
-	return s.StartedAt
+	return clock.Now().Sub(s.StartedAt).Abs()
 }
 
 // record notes a use, and deletes the times that are older than maxAge.
@@ -58,7 +60,7 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 	case a.isIdleOnPages(policy, caller.Person, caller.Session):
 		return Caller{}, errSignInRequired
 	case isInput || a.Registry.IsInSitting(caller.ID()):
-		a.pageUse.record(caller.Session, a.Registry.Now(), policy.IdleLock)
+		a.pageUse.record(caller.Session, a.Registry.Clock().Steady(), policy.IdleLock)
 	}
 	return caller, nil
 }
@@ -80,5 +82,5 @@ func (a *Authenticator) idleLimit(policy security.Policy, p roster.Person, s acc
 
 func (a *Authenticator) isIdleOnPages(policy security.Policy, p roster.Person, s account.Session) bool {
 	limit := a.idleLimit(policy, p, s)
-	return limit > 0 && a.Registry.Now().Sub(a.pageUse.last(s)) >= limit
+	return limit > 0 && a.pageUse.idleTime(s, a.Registry.Clock()) >= limit
 }

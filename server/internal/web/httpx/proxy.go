@@ -80,6 +80,15 @@ func IsLocal(r *http.Request) bool {
 		!CameThroughTrustedProxy(r) && !seemsToComeThroughProxy(r)
 }
 
+// IsFromServerHost reports whether the client probably runs on the server's own host, under any of its addresses. Unlike
+// IsLocal, it must not be used to grant access.
+func IsFromServerHost(r *http.Request) bool {
+	client := parseAddress(r.RemoteAddr)
+	local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
+	isOwnAddress := client.IsLoopback() || local != nil && client == parseAddress(local.String())
+	return isOwnAddress && (CameThroughTrustedProxy(r) || !hasForwardingHeader(r))
+}
+
 // RestrictToLocalRequests returns a handler that passes requests from the server's own host (see IsLocal) to the
 // handler next. It passes all other requests to the handler deny.
 func RestrictToLocalRequests(next, deny http.Handler) http.Handler {
@@ -92,15 +101,19 @@ func RestrictToLocalRequests(next, deny http.Handler) http.Handler {
 	})
 }
 
-func seemsToComeThroughProxy(r *http.Request) bool {
+func hasForwardingHeader(r *http.Request) bool {
 	for name := range r.Header {
 		if name == "Forwarded" || name == "Via" || name == "X-Real-Ip" || strings.HasPrefix(name, "X-Forwarded-") {
 			return true
 		}
 	}
+	return false
+}
+
+func seemsToComeThroughProxy(r *http.Request) bool {
 	// By default nginx adds no forwarding header, but its Connection header always asks to close or upgrade the
 	// connection. Local tools may also ask to close. To tell them apart, check ALPN (TLS protocol negotiation): local
 	// tools normally use it, and nginx does not.
 	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
-	return r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
+	return hasForwardingHeader(r) || r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
 }

@@ -41,7 +41,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 			t.Error(err)
 			return
 		}
-		c := newConn(ws, httpx.Caller{Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
+		c := newConn(ws, httpx.Caller{Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, func() bool { return false })
 		for _, f := range frames {
 			if err := c.writeFrame(f); err != nil {
 				t.Error(err)

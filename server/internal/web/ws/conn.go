@@ -55,8 +55,8 @@ type conn struct {
 	netConn           *writeMergingConn // the underlying connection
 	personID          string
 	sessionID         string
-	sessionExpiresAt  time.Time
-	now               func() time.Time
+	isSessionExpired  func() bool
+	isOnServerHost    bool
 	clientID          string // set by the hello; guarded by the hub
 	userAgent         string
 	advertisedAddress string // for join links, see httpx.AdvertisedAddressFunc
@@ -81,9 +81,9 @@ type conn struct {
 	writeDone chan struct{} // closed when writing has ended
 }
 
-func newConn(ws *websocket.Conn, caller httpx.Caller, now func() time.Time) *conn {
+func newConn(ws *websocket.Conn, caller httpx.Caller, isSessionExpired func() bool) *conn {
 	c := &conn{
-		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, sessionExpiresAt: caller.Session.ExpiresAt, now: now,
+		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, isSessionExpired: isSessionExpired,
 		writeDone: make(chan struct{}), removedFromHub: make(chan struct{}), readDone: make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
@@ -189,7 +189,7 @@ func (c *conn) startPings() {
 	defer c.mu.Unlock()
 	var timer *time.Timer
 	timer = time.AfterFunc(protocol.PingInterval, func() {
-		if c.now().After(c.sessionExpiresAt) {
+		if c.isSessionExpired() {
 			c.closeWith(protocol.CloseSignInRequired)
 		}
 		c.mu.Lock()

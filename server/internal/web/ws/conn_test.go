@@ -70,7 +70,7 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 		t.Fatal(err)
 	}
 	p.writeCount.Store(0)
-	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, time.Now)
+	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, func() bool { return false })
 	if code := h.addConn(p.conn); code != 0 {
 		t.Fatal(code)
 	}

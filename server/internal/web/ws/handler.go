@@ -28,7 +28,6 @@ type Config struct {
 	Devices  *DeviceTracker
 	Registry *engine.Registry
 	Notes    *privatenotes.Service
-	Now      func() time.Time
 
 	// The fields below are sent in the welcome message; see web.Config.
 	RoomID, ProgramVersion string
@@ -46,7 +45,7 @@ type Handler struct {
 
 // NewHandler creates a Handler.
 func NewHandler(c Config, responder *httpx.Responder) *Handler {
-	h := &Handler{Config: c, Responder: responder, tickets: newTicketStore(c.Now)}
+	h := &Handler{Config: c, Responder: responder, tickets: newTicketStore(c.Registry.Clock().Steady)}
 	h.hostWarningLimiter.Interval, h.upgradeWarningLimiter.Interval = time.Minute, time.Minute
 	return h
 }
@@ -129,14 +128,14 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		closeNow(ws, protocol.CloseSignInRequired)
 		return
 	}
-	c := newConn(ws, caller, h.Now)
+	c := newConn(ws, caller, func() bool { return h.Auth.Accounts.IsExpired(caller.Session) })
 	if code := h.Hub.addConn(c); code != 0 {
 		c.netConn.setCloseDeadline()
 		closeNow(ws, code)
 		return
 	}
 	c.userAgent, c.isBrowser = r.UserAgent(), r.Header.Get("Origin") != ""
-	c.advertisedAddress = h.AdvertisedAddress.ForRequest(r)
+	c.advertisedAddress, c.isOnServerHost = h.AdvertisedAddress.ForRequest(r), httpx.IsFromServerHost(r)
 	defer h.Hub.removeConn(c)
 	defer h.recordDisconnect(c)
 	c.startPings()

@@ -78,6 +78,12 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	}
 	s.helloReceived, s.clientID = true, m.ClientID
 	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
+	if !s.conn.isOnServerHost {
+		s.handler.Registry.Clock().Report(s.conn.personID, m.Now)
+	}
+	if s.conn.ctx.Err() == nil && s.conn.isSessionExpired() { // the report may have ended the doubt that kept it valid
+		return closeError(protocol.CloseSignInRequired)
+	}
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
 	"phonghop/client/internal/ui/deskscreen/units"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -48,6 +49,7 @@ const (
 	readSignIns        remedy = "read sign-ins"
 	uploadCertificate  remedy = "upload certificate"
 	dismissRestore     remedy = "dismiss restore"
+	checkClock         remedy = "check clock"
 	readAdvice         remedy = "read advice" // shows the row's advice
 	readAllChecks      remedy = "read all checks"
 )
@@ -199,6 +201,11 @@ func (f facts) alertRows() (out []row) {
 	if a.PINGuessing {
 		detail := i18n.Join(" ", names("maintenance.guessing_names", a.PINGuessingTargets), i18n.T("maintenance.guessing_help"))
 		out = append(out, row{failed, i18n.T("maintenance.guessing"), detail, "integrations.log", readSignIns, ""})
+	}
+	if p := a.Clock.Problem; p.IsDoubt() {
+		out = append(out, row{failed, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
+	} else if p != "" {
+		out = append(out, row{toDo, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
 	}
 	if a.LogMismatch {
 		out = append(out, row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,

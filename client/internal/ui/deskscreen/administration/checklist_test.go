@@ -79,6 +79,7 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 		"no approvals":    {func(f *facts) { f.security = &protocol.Security{Devices: make([]protocol.DeviceApproval, 1)} }, nil},
 		"lost in restore": {func(f *facts) { f.alerts.LostTitles = []string{"Đề án"} }, []remedy{dismissRestore}},
 		"changed log":     {func(f *facts) { f.alerts.LogMismatch = true }, []remedy{readAdvice}},
+		"wrong clock":     {func(f *facts) { f.alerts.Clock.Problem = protocol.ClockSystemDiffers }, []remedy{checkClock}},
 		"damage":          {func(f *facts) { f.alerts.BallotsLost, f.alerts.DamagedDocuments = true, 2 }, []remedy{readAdvice, readAdvice}},
 		"failures first":  {func(f *facts) { f.alerts.RecoverySheet, f.alerts.PINGuessing = true, true }, []remedy{readSignIns, printRecoverySheet}},
 	} {

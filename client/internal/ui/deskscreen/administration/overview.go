@@ -14,6 +14,8 @@ import (
 	"phonghop/client/internal/ui/deskscreen/auditscreen"
 	"phonghop/client/internal/ui/deskscreen/section"
 	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -26,13 +28,13 @@ import (
 // overview is the checklist, beside the code with which devices connect.
 type overview struct {
 	*Screen
-	health   pane.Remote[protocol.HealthReport]
-	language i18n.Language // of health
-	mail     pane.Remote[protocol.MailSettings]
-	devices  pane.Remote[protocol.AllDevices]
-	security pane.Remote[protocol.Security]
-	backups  pane.Remote[protocol.Backups]
-	printErr error
+	health    pane.Remote[protocol.HealthReport]
+	language  i18n.Language // of health
+	mail      pane.Remote[protocol.MailSettings]
+	devices   pane.Remote[protocol.AllDevices]
+	security  pane.Remote[protocol.Security]
+	backups   pane.Remote[protocol.Backups]
+	actionErr error
 
 	rows []row
 }
@@ -75,7 +77,7 @@ func loaded[T any](r *pane.Remote[T]) *T {
 
 // err returns one error for all requests, because they fail together when the server is unreachable.
 func (o *overview) err() error {
-	return cmp.Or(o.printErr, o.health.Err, o.mail.Err, o.devices.Err, o.security.Err)
+	return cmp.Or(o.actionErr, o.health.Err, o.mail.Err, o.devices.Err, o.security.Err)
 }
 
 func (o *overview) model() any {
@@ -132,7 +134,7 @@ func (o *overview) buildJoinCard() fyne.CanvasObject {
 func (o *overview) printInstructions() {
 	address := strings.TrimPrefix(o.services.Device.JoinInfo().URL, "https://")
 	section.Print(o.host, protocol.GetJoinSheet.At().Query("address", address), func(err error) {
-		o.printErr = err
+		o.actionErr = err
 		o.Refresh()
 	})
 }
@@ -170,6 +172,8 @@ func (o *overview) apply(r row) {
 		}
 	case dismissRestore:
 		o.services.Agenda.DismissRestoreReport()
+	case checkClock:
+		o.openClock()
 	case readAdvice:
 		o.openReport(i18n.T("admin.advice"), r.advice)
 	case readAllChecks:
@@ -191,5 +195,20 @@ func (o *overview) openReport(title, text string) {
 		button.SetIcon(icons.Check)
 	})
 	page := pane.FormLayout(title, o.host.Back, widget.DialogButtons(button), pane.Paragraphs(text, widget.StyleBody))
+	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+}
+
+// openClock lets the administrator compare the room's time with the device's, and confirm or correct it.
+func (o *overview) openClock() {
+	alert := o.services.Agenda.Meetings().Maintenance.Clock
+	buttons := display.ClockButtons(alert, func(call protocol.Call) {
+		o.host.Back()
+		o.host.Send(call, func(err error) {
+			o.actionErr = err
+			o.Refresh()
+		})
+	})
+	text := i18n.Join("\n", display.ClockTimes(alert, clock.Now()), display.ClockHelp(alert.Problem))
+	page := pane.FormLayout(display.ClockTitle(alert.Problem), o.host.Back, widget.DialogButtons(buttons...), pane.Paragraphs(text, widget.StyleBody))
 	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }

@@ -1,0 +1,206 @@
+package roomclock
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/protocol"
+)
+
+const (
+	// saveInterval is how often the last good time is stored.
+	saveInterval = 5 * time.Minute
+	// checkInterval is how often a clock that nobody reads looks for a jump, and asks whether a time server has answered.
+	checkInterval = 15 * time.Second
+	saveTimeout   = 5 * time.Second
+	recordKey     = "clock"
+)
+
+// Store holds the clock's record. It is part of kvstore.Store.
+type Store interface {
+	Open(ctx context.Context, name string) (f kvstore.File, ok bool, err error)
+	Put(ctx context.Context, f kvstore.File) error
+}
+
+// record is what the clock remembers between runs.
+type record struct {
+	// LastGood is a time that had certainly been reached when the record was saved.
+	LastGood time.Time `json:"last_good"`
+	// SystemCorrection is the room's time minus the system time, so that a correction outlasts a restart.
+	SystemCorrection time.Duration `json:"system_correction,omitempty"`
+	Periods          []period      `json:"periods,omitempty"`
+}
+
+func load(ctx context.Context, store Store, log *slog.Logger) (r record, err error) {
+	f, ok, err := store.Open(ctx, recordKey)
+	if err != nil {
+		return r, fmt.Errorf("read the clock's record: %w", err)
+	}
+	if ok && json.Unmarshal(f.Data, &r) != nil {
+		log.Warn("the clock's record is unreadable; check the server's time")
+		return record{}, nil
+	}
+	return r, nil
+}
+
+// Change describes what happened to a clock since the last Change. The zero value means that only its Problem changed.
+type Change struct {
+	// Step is by how much the room's time was set. IsAutomatic is false if an administrator did that.
+	Step        time.Duration
+	IsAutomatic bool
+	// Shifts lists the recorded times that have become wrong, in the order in which they must be moved.
+	Shifts []Shift
+	// DevicesMustReconnect means that the devices must learn the room's time, or report their own again.
+	DevicesMustReconnect bool
+}
+
+// Shift says that the room times from From to To, inclusive, must be moved by By.
+type Shift struct {
+	From, To time.Time
+	By       time.Duration
+}
+
+// worker saves a Clock's record and calls its listeners.
+type worker struct {
+	isSimulated bool
+	store       Store
+	log         *slog.Logger
+	wakeUp      chan struct{}
+	stop        func()
+
+	publishMu sync.Mutex // taken before Clock.mu; guards the fields below
+	listeners []func(Change)
+	published protocol.ClockProblem
+	savedAt   time.Duration // monotonic
+}
+
+func (w *worker) wake() {
+	select {
+	case w.wakeUp <- struct{}{}:
+	default:
+	}
+}
+
+// OnChange adds a listener. Listeners run one at a time, in the order in which they were added, after the record was
+// saved. They may block, and may call every method except Report, Set, OnChange and Close. A change that happens before the
+// first listener is added is kept for it.
+func (c *Clock) OnChange(f func(Change)) {
+	c.publishMu.Lock()
+	defer c.publishMu.Unlock()
+	c.listeners = append(c.listeners, f)
+}
+
+func (c *Clock) start(store Store, log *slog.Logger) {
+	quit, done := make(chan struct{}), make(chan struct{})
+	c.store, c.log, c.wakeUp = store, log, make(chan struct{}, 1)
+	c.stop = sync.OnceFunc(func() { close(quit); <-done })
+	c.published = c.problem()
+	c.warn(c.published)
+	c.save()
+	go func() {
+		defer close(done)
+		ticker := time.NewTicker(checkInterval)
+		defer ticker.Stop()
+		for {
+			select {
+			case <-quit:
+				return
+			case <-ticker.C:
+			case <-c.wakeUp:
+			}
+			c.Check()
+		}
+	}()
+}
+
+// Check looks at the system clock and the time server at once, and calls the listeners if something has changed.
+func (c *Clock) Check() {
+	c.lockAndObserve()
+	c.weighEvidence()
+	c.mu.Unlock()
+	c.publish()
+}
+
+// Close saves the record and stops calling the listeners. The clock can still be read.
+func (c *Clock) Close() {
+	if c.isSimulated {
+		return
+	}
+	c.stop()
+	c.publishMu.Lock()
+	defer c.publishMu.Unlock()
+	c.listeners = nil
+	c.save()
+}
+
+// publish saves the record if it has changed or is due, and gives the pending change to the listeners.
+func (c *Clock) publish() {
+	c.publishMu.Lock()
+	defer c.publishMu.Unlock()
+	c.mu.Lock()
+	change, problem, step := c.pending, c.problem(), c.unappliedStep
+	if len(c.listeners) > 0 {
+		c.pending = Change{}
+	}
+	c.mu.Unlock()
+	changed := problem != c.published || change.DevicesMustReconnect || len(change.Shifts) > 0
+	if changed || c.source.Monotonic()-c.savedAt >= saveInterval {
+		c.save()
+	}
+	if !changed {
+		return
+	}
+	if problem != c.published {
+		c.published = problem
+		c.warn(problem)
+	}
+	for _, f := range c.listeners {
+		f(change)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.unappliedStep -= step
+}
+
+func (c *Clock) warn(problem protocol.ClockProblem) {
+	switch {
+	case problem == protocol.ClockUnverified:
+		c.log.Info("the time is not verified yet; deadlines and deletions wait for a device on another machine, or an administrator")
+	case problem != "":
+		c.log.Warn("the server's time may be wrong; confirm or correct it in the administration", "problem", problem,
+			"room", c.Now().Format(time.RFC3339), "system", c.source.System().Format(time.RFC3339))
+	}
+}
+
+// save stores the record. After a failure, the next start doubts more than necessary.
+func (c *Clock) save() {
+	if c.isSimulated {
+		return
+	}
+	c.savedAt = c.lockAndObserve()
+	r := record{LastGood: c.origin.Add(c.savedAt).UTC(), SystemCorrection: roundStep(c.origin.Sub(c.systemOrigin))}
+	if c.doubt != "" {
+		c.updateOpenPeriod()
+		r.LastGood = c.lowerOrigin.Add(c.savedAt).UTC()
+		if c.doubt != protocol.ClockUnverified && c.doubt != protocol.ClockDisputed { // nothing says that the system clock is the wrong one
+			r.SystemCorrection = 0
+		}
+	}
+	r.Periods = slices.Clone(c.periods)
+	c.mu.Unlock()
+	data, err := json.Marshal(r)
+	if err == nil {
+		ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
+		defer cancel()
+		err = c.store.Put(ctx, kvstore.File{Name: recordKey, At: r.LastGood, Data: data})
+	}
+	if err != nil {
+		c.log.Warn("cannot save the last good time", "err", err)
+	}
+}
