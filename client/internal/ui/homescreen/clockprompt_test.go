@@ -17,7 +17,7 @@ func TestClockPrompt(t *testing.T) { // [E13] [E16]
 	f := screentest.SignedInFake()
 	f.MeetingsView.Maintenance.Clock = agenda.ClockAlert{Problem: protocol.ClockDisputed, Offset: 7 * time.Hour}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("Đề nghị báo quản trị viên") || s.ShowsText("Dùng giờ của thiết bị này") {
+	if !s.ShowsText("Đề nghị báo quản trị viên") || s.ShowsText("Dùng giờ thiết bị") {
 		t.Error("a secretary is not sent to the administrator")
 	}
 	f.MeetingsView.CanAdminister = true
@@ -26,14 +26,14 @@ func TestClockPrompt(t *testing.T) { // [E13] [E16]
 	if !s.ShowsText(datefmt.TimeAndDate(clock.Now().Add(7 * time.Hour).Local())) {
 		t.Error("the room's time is not shown")
 	}
-	s.Tap("Dùng giờ của thiết bị này")
-	s.Tap("Giờ của phòng họp đúng")
+	s.Tap("Dùng giờ thiết bị")
+	s.Tap("Giờ phòng họp đúng")
 	sent := slices.DeleteFunc(slices.Clone(f.RecordedCommands), func(c string) bool { return !strings.HasPrefix(c, "PUT /v1/clock") })
 	if want := []string{"PUT /v1/clock {Now:" + clock.Now().UTC().Format("2006-01-02T15:04") + "}", "PUT /v1/clock {}"}; !slices.Equal(sent, want) {
 		t.Errorf("sent %q, want %q", sent, want)
 	}
 	f.MeetingsView.Maintenance.Clock.Problem = protocol.ClockSystemDiffers
-	if s.Update(); s.ShowsText("Giờ của phòng họp đúng") {
+	if s.Update(); s.ShowsText("Giờ phòng họp đúng") {
 		t.Error("a mere warning interrupts the work")
 	}
 }

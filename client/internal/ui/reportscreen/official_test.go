@@ -416,9 +416,8 @@ func TestTypedNumber(t *testing.T) {
 }
 
 func TestNumberNeedsADateWhileTheTimeIsInDoubt(t *testing.T) { // [O6]
-	f := fakeAfter(secretaryID, submitted, approved)
-	s := startOnMinutes(t, f)
-	f.MeetingsView.Maintenance.Clock.Problem = protocol.ClockUnverified
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
+	s.Fake.MeetingsView.Maintenance.Clock.Problem = protocol.ClockUnverified
 	press(s, "issuing.sign_on_paper")
 	press(s, "issuing.number")
 	expectText(s, i18n.T("desk.date_bad"))
