@@ -9,11 +9,9 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/web/httpx"
 )
@@ -41,7 +39,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 			t.Error(err)
 			return
 		}
-		c := newConn(ws, httpx.Caller{Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, func() bool { return false })
+		c := newConn(ws, httpx.Caller{}, func() bool { return false })
 		for _, f := range frames {
 			if err := c.writeFrame(f); err != nil {
 				t.Error(err)

@@ -15,7 +15,6 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
@@ -70,7 +69,8 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 		t.Fatal(err)
 	}
 	p.writeCount.Store(0)
-	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{ExpiresAt: time.Now().Add(time.Hour)}}, func() bool { return false })
+	expiry := time.Now().Add(time.Hour)
+	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}}, func() bool { return time.Now().After(expiry) })
 	if code := h.addConn(p.conn); code != 0 {
 		t.Fatal(code)
 	}
