@@ -25,6 +25,13 @@ func (c *clocks) SetSystemClockError(d time.Duration) {
 	c.systemError.Store(int64(d))
 }
 
+// confirmIfRight ends the doubt of a host with a time server. After a long shutdown, that server alone is not enough.
+func (c *clocks) confirmIfRight(clock *roomclock.Clock) {
+	if clock.IsInDoubt() && !c.hasNoTimeServer.Load() {
+		_, _ = clock.Set(time.Time{}) // a confirmation cannot fail
+	}
+}
+
 func (c *clocks) clockSource() roomclock.Source {
 	start := time.Now()
 	return roomclock.Source{

@@ -231,9 +231,7 @@ func (r *Room) Start() {
 	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
 		r.t.Fatal(err)
 	}
-	if r.services.Clock.IsInDoubt() && !r.hasNoTimeServer.Load() { // after a long shutdown, the time server alone is not enough
-		_, _ = r.services.Clock.Set(time.Time{}) // a confirmation cannot fail
-	}
+	r.confirmIfRight(r.services.Clock)
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
 	if err != nil {
 		r.t.Fatal(err)

@@ -130,7 +130,7 @@ func (a *MeetingActor) checkVotes() {
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			switch {
-			case v.State == meeting.AcceptingBallots && v.Plan.InAdvance && a.isInDoubt():
+			case a.waitsForClock(v):
 				checkWithin(maxVoteDeadlineTimer)
 			case v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
 				if remaining := v.Deadline.Sub(now); remaining > 0 {
@@ -155,6 +155,11 @@ func (a *MeetingActor) checkVotes() {
 		a.voteScheduler.timer.Reset(next)
 		a.voteScheduler.nextCheckAt = a.options.Clock.Steady().Add(next)
 	}
+}
+
+// waitsForClock reports whether v is an open written poll, whose deadline cannot be judged while the time is in doubt.
+func (a *MeetingActor) waitsForClock(v meeting.Voting) bool {
+	return v.State == meeting.AcceptingBallots && v.Plan.InAdvance && a.isInDoubt()
 }
 
 // connectedPeople returns the people subscribed to a stream, except projectors.

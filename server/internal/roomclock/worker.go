@@ -44,7 +44,7 @@ func load(ctx context.Context, store Store, log *slog.Logger) (r record, err err
 	}
 	if ok && json.Unmarshal(f.Data, &r) != nil {
 		log.Warn("the clock's record is unreadable; check the server's time")
-		return record{}, nil
+		r = record{}
 	}
 	return r, nil
 }
