@@ -217,7 +217,7 @@ func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Ro
 }
 
 // Start starts the server, at its previous address if it ran before.
-func (r *Room) Start() {
+func (r *Room) Start() { //nolint:funlen // wires every service, without logic
 	r.t.Helper()
 	var err error
 	deps := r.deps
