@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"time"
 )
@@ -22,7 +21,7 @@ type skewedClock struct{ offsetFile string }
 const clockFileEnv = "PHONGHOP_CHAOS_CLOCK_FILE"
 
 // skewedClockSource is the source code of the replacement clock.
-const skewedClockSource = `package app
+const skewedClockSource = `package roomclock
 
 import (
 	"os"
@@ -39,29 +38,26 @@ func skewed(now func() time.Time) func() time.Time {
 }
 `
 
-// clockUsePattern matches the places where the server passes time.Now to its components.
-var clockUsePattern = regexp.MustCompile(`(Now: |, |\.Now = )time\.Now([,\n])`)
+// systemClockUse is the place in roomclock.Host where the server takes the system clock.
+const systemClockUse = "System: time.Now,"
 
 // buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
 func buildServer(ctx context.Context, dir string) (binaryPath string, clock *skewedClock, err error) {
-	const from = "server/internal/app"
+	const from = "server/internal/roomclock"
 	replace := map[string]string{}
 	put := func(name string, data []byte) {
 		at, failed := filepath.Abs(filepath.Join(from, name))
 		replace[at] = filepath.Join(dir, name)
 		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
 	}
-	for _, name := range []string{"serve.go", "datadir.go"} {
-		data, err := os.ReadFile(filepath.Join(from, name))
-		if err != nil {
-			return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
-		}
-		patched := clockUsePattern.ReplaceAll(data, []byte("${1}skewed(time.Now)$2"))
-		if bytes.Equal(patched, data) {
-			return "", nil, fmt.Errorf("%s no longer passes time.Now as a clock: update clockUsePattern or the file list", name)
-		}
-		put(name, patched)
+	source, err := os.ReadFile(filepath.Join(from, "clock.go"))
+	if err != nil {
+		return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
 	}
+	if !bytes.Contains(source, []byte(systemClockUse)) {
+		return "", nil, errors.New("roomclock takes the system clock in another way: update systemClockUse")
+	}
+	put("clock.go", bytes.Replace(source, []byte(systemClockUse), []byte("System: skewed(time.Now),"), 1))
 	put("skewedclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
 	list := filepath.Join(dir, "overlay.json")
