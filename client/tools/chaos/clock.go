@@ -43,21 +43,22 @@ const systemClockUse = "System: time.Now,"
 
 // buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
 func buildServer(ctx context.Context, dir string) (binaryPath string, clock *skewedClock, err error) {
-	const from = "server/internal/roomclock"
+	const clockFile = "server/internal/roomclock/clock.go"
+	from := filepath.Dir(clockFile)
 	replace := map[string]string{}
 	put := func(name string, data []byte) {
 		at, failed := filepath.Abs(filepath.Join(from, name))
 		replace[at] = filepath.Join(dir, name)
 		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
 	}
-	source, err := os.ReadFile(filepath.Join(from, "clock.go"))
+	source, err := os.ReadFile(clockFile)
 	if err != nil {
 		return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
 	}
 	if !bytes.Contains(source, []byte(systemClockUse)) {
 		return "", nil, errors.New("roomclock takes the system clock in another way: update systemClockUse")
 	}
-	put("clock.go", bytes.Replace(source, []byte(systemClockUse), []byte("System: skewed(time.Now),"), 1))
+	put(filepath.Base(clockFile), bytes.Replace(source, []byte(systemClockUse), []byte("System: skewed(time.Now),"), 1))
 	put("skewedclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
 	list := filepath.Join(dir, "overlay.json")
