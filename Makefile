@@ -156,7 +156,7 @@ gallery: build-packages ## save the components of the UI kit, in their states an
 	SCREENSHOT_DIR='$(abspath $(BIN))/gallery' $(PATCHED) test -vet=off -count=1 -run '^TestGallery' ./client/internal/ui/kit/widget
 
 .PHONY: test-all
-test-all: ## run every check (over an hour on two cores; needs root)
+test-all: ## run every check (over two hours on two cores; needs root)
 	.ci/run all
 
 # These CPU-bound dependencies run up to 50 times slower under the race detector, so they are not instrumented; their callers are.

@@ -217,21 +217,9 @@ func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Ro
 }
 
 // Start starts the server, at its previous address if it ran before.
-func (r *Room) Start() { //nolint:funlen // wires every service, without logic
+func (r *Room) Start() {
 	r.t.Helper()
-	var err error
-	deps := r.deps
-	deps.DataDir = r.dir
-	if r.WithOCR {
-		deps.Recognizer = recognizer{cmp.Or(r.OCRText, RecognizedText)}
-	}
-	if r.WithConverter {
-		deps.Converter = converter{r.t.TempDir()}
-	}
-	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
-		r.t.Fatal(err)
-	}
-	r.confirmIfRight(r.services.Clock)
+	r.openServices()
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
 	if err != nil {
 		r.t.Fatal(err)
@@ -280,6 +268,23 @@ func (r *Room) Start() { //nolint:funlen // wires every service, without logic
 		r.t.Fatal(err)
 	}
 	r.serve(app.NewHTTPServer(r.web, identity, time.Now, r.deps.Logger))
+}
+
+func (r *Room) openServices() {
+	r.t.Helper()
+	deps := r.deps
+	deps.DataDir = r.dir
+	if r.WithOCR {
+		deps.Recognizer = recognizer{cmp.Or(r.OCRText, RecognizedText)}
+	}
+	if r.WithConverter {
+		deps.Converter = converter{r.t.TempDir()}
+	}
+	var err error
+	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
+		r.t.Fatal(err)
+	}
+	r.confirmIfRight(r.services.Clock)
 }
 
 func (r *Room) annotator() api.Annotator {

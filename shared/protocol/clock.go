@@ -11,7 +11,7 @@ type SetClockRequest struct {
 	Now time.Time `json:"now,omitzero"`
 }
 
-// ClockProblem says what is wrong with the room's time. The zero value means that nothing is.
+// ClockProblem is a problem with the room's time. The zero value means no problem.
 type ClockProblem string
 
 // While the clock has one of these problems, the time is in doubt (SPEC [E13]).

@@ -18,7 +18,7 @@ const (
 	// minDevicesToMove is how many devices must agree to give the room a time that the host does not have. They must also be
 	// three quarters of all devices.
 	minDevicesToMove = 5
-	// minDevicesToWarn is how many devices must agree with each other against a verified time before the desk is told.
+	// minDevicesToWarn is how many devices must agree with each other against a verified time before the desk is warned.
 	minDevicesToWarn = 3
 	// probation is how long more devices can overrule the few that supported a time.
 	probation = 12 * time.Hour
@@ -66,7 +66,7 @@ func (c *Clock) Report(person string, deviceTime time.Time) {
 	}
 }
 
-// Problem returns what the desk must be told about the time, or "".
+// Problem returns the current problem of the clock, or "" if there is none.
 func (c *Clock) Problem() protocol.ClockProblem {
 	c.lockAndObserve()
 	defer c.mu.Unlock()
@@ -94,8 +94,8 @@ func (c *Clock) problem() protocol.ClockProblem {
 	return ""
 }
 
-// weighEvidence begins or ends a doubt. Devices never change a verified time: whoever can create accounts could
-// otherwise close a poll early.
+// weighEvidence begins or ends a doubt. Devices never change a verified time, because an administrator could
+// otherwise create accounts and use them to close a poll early.
 func (c *Clock) weighEvidence() {
 	if c.doubt == "" && c.source.Monotonic() < c.verifiedAt {
 		c.checkProbation()

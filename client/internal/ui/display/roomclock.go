@@ -21,7 +21,7 @@ var clockTitleKeys = map[protocol.ClockProblem]string{
 // ClockTitle names a problem of the room's clock.
 func ClockTitle(p protocol.ClockProblem) string { return i18n.T(clockTitleKeys[p]) }
 
-// ClockHelp says what a problem of the room's clock means for the work.
+// ClockHelp describes the consequences of a problem of the room's clock.
 func ClockHelp(p protocol.ClockProblem) string {
 	switch {
 	case p.IsDoubt():
