@@ -17,7 +17,7 @@ const (
 	CodeVersionMismatch   = "version_mismatch"
 	CodeOtherRoom         = "other_room"          // the person belongs to another room of the installation
 	CodeWrongUploadOffset = "wrong_upload_offset" // the offset is beyond what has been uploaded
-	CodeUploadLimit       = "upload_limit"        // the person has used up the day's uploads for their private shelf
+	CodeUploadLimit       = "upload_limit"        // the person has used up the day's uploads
 	CodeUnreviewedEdits   = "unreviewed_edits"    // a fact has changed under an edited passage
 	CodeCountdownRunning  = "countdown_running"   // the time cannot be set while a vote counts down
 )

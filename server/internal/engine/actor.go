@@ -48,6 +48,7 @@ type MeetingActor struct {
 	clockOffset         time.Duration     // compensates for a clock that was set back
 	reading             roomclock.Reading // see eventTime
 	feedByStream        map[string]*streamFeed
+	sizeByStream map[meeting.Stream]snapshotSize // includes the pending batch
 	receipts            *receiptCache
 	unsavedReceipts     []Receipt // of commands that changed nothing
 	snapshotSaver       snapshotSaver
@@ -81,7 +82,7 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 	actor := &MeetingActor{
 		id: id, streamGroupName: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
 		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
-		epoch: epoch, feedByStream: map[string]*streamFeed{}, receipts: newReceiptCache(),
+		epoch: epoch, feedByStream: map[string]*streamFeed{}, sizeByStream: map[meeting.Stream]snapshotSize{}, receipts: newReceiptCache(),
 	}
 	actor.snapshotSaver.done = make(chan struct{}, 1)
 	actor.idleTracker.timer = time.NewTimer(idleCheckInterval)

@@ -145,6 +145,10 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	if err == nil {
 		positions, err = a.appendEvents(c.Key.CommandID, c.Actor.Person, events)
 	}
+	if refusal, ok := errors.AsType[*meeting.Refusal](err); ok {
+		a.refuse(c, refusal)
+		return
+	}
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
 		a.replyAfterCommit(c, CommandResult{Code: protocol.CodeUnavailable})
@@ -166,18 +170,27 @@ func (a *MeetingActor) startBatch() {
 
 // appendEvents adds events to the pending batch, all or nothing. It returns the positions that their sender must reach.
 func (a *MeetingActor) appendEvents(command string, sender meeting.PersonID, events []meeting.Event) (positions []protocol.Position, err error) {
-	entries, err := a.encodeEvents(command, events)
-	if err != nil {
-		return nil, err
-	}
 	b := &a.batch
+	state, lastSeqByStream := b.state, maps.Clone(b.lastSeqByStream)
+	entries := make([]LogEntry, len(events))
 	for i, e := range events {
-		b.state = meeting.Apply(b.state, e)
-		if !e.HasLimitedReaders() || b.state.MayRead(sender, e.Stream) { // or the client would wait for it in vain
+		if entries[i], err = a.encodeEvent(command, e); err != nil {
+			err = fmt.Errorf("%s: %w", e.Body.Kind(), err)
+			break
+		}
+		state = meeting.Apply(state, e)
+		if !e.HasLimitedReaders() || state.MayRead(sender, e.Stream) { // or the client would wait for it in vain
 			positions = setPosition(positions, entries[i].Stream, entries[i].Seq)
 		}
 	}
-	b.entries = append(b.entries, entries...)
+	if err == nil {
+		err = a.checkSnapshotSizes(sender, events, entries, state)
+	}
+	if err != nil {
+		b.lastSeqByStream = lastSeqByStream
+		return nil, err
+	}
+	b.state, b.entries = state, append(b.entries, entries...)
 	b.events = append(b.events, events...)
 	return positions, nil
 }
@@ -239,21 +252,6 @@ func laterTime(a, b time.Time) time.Time {
 		return b
 	}
 	return a
-}
-
-// encodeEvents encodes the events of one command, all or nothing.
-func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]LogEntry, error) {
-	before := maps.Clone(a.batch.lastSeqByStream)
-	out := make([]LogEntry, 0, len(events))
-	for _, e := range events {
-		entry, err := a.encodeEvent(command, e)
-		if err != nil {
-			a.batch.lastSeqByStream = before
-			return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
-		}
-		out = append(out, entry)
-	}
-	return out, nil
 }
 
 func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, error) {

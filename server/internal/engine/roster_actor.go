@@ -44,6 +44,7 @@ type RosterActor struct {
 	options            Options
 	store              *streamStore[roster.State, roster.Event]
 	stream             *storedStream[roster.State] // guarded by the store
+	size snapshotSize // likewise
 	quit, done         chan struct{}
 	lastCommittedState atomic.Pointer[roster.State] // the durable state
 	projectors         atomic.Pointer[[]roster.PersonID]
@@ -182,13 +183,21 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 		}
 		change.append(LogEntry{At: now.UTC().Truncate(time.Millisecond), By: string(by.Person), Body: body})
 	}
+	limit := maxRosterBytesForUnits
+	if by.IsOwner || before.People[by.Person].IsAdmin() || before.People[by.Person].IsSecretary() {
+		limit = maxSnapshotBytes
+	}
+	size, ok := ra.size.grow(change.entries, limit, before.Snapshot, change.after.Snapshot)
+	if !ok {
+		return &roster.Refusal{Code: protocol.CodeTooMany, What: "bytes"}
+	}
 	batch := LogWriteBatch{Owner: rosterLogOwner}
 	for id, p := range change.after.People {
 		if p != before.People[id] {
 			batch.People = append(batch.People, p)
 		}
 	}
-	publish := func() { ra.publishState(change.after) }
+	publish := func() { ra.size = size; ra.publishState(change.after) }
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/integration"
 	"phonghop/server/internal/openapi"
@@ -17,13 +18,13 @@ import (
 // registerRoutes creates the handlers and registers their routes.
 func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	router, auth, responder := s.router, s.router.Auth, s.router.Responder
+	admit := &admission.Controller{}
 
 	people := &api.PeopleHandler{
-		Identity: c.Identity,
+		Identity: c.Identity, Workbooks: c.Annotator, Admission: admit,
 		Auth:     auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
 		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
-	people.Workbooks = c.Annotator
 	people.Register(router)
 	(&api.SecurityHandler{PeopleHandler: people, Keys: c.APIKeys}).Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
@@ -37,7 +38,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
 	(&api.MeetingHandler{Approvals: approvals, AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
 	documents := &api.DocumentHandler{
-		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, MaxConcurrentUploads: c.MaxConcurrentUploads, Log: c.Log, Now: c.Now,
+		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, Admission: admit, Log: c.Log, Now: c.Now,
 	}
 	documents.Register(router)
 	(&api.BackupHandler{Scheduler: c.Backups, Recovery: c.Recovery, Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
@@ -48,7 +49,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
-		Worker: c.Annotator, Statistics: c.Statistics,
+		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)

@@ -126,8 +126,6 @@ type Config struct {
 
 	// MaxSockets limits the open WebSocket connections. The default is 5,000.
 	MaxSockets int
-	// MaxConcurrentUploads limits concurrent uploads. The default is 8.
-	MaxConcurrentUploads int
 }
 
 // Server is the HTTP handler of one room. It is safe for concurrent use.
@@ -148,9 +146,6 @@ func New(c Config) (*Server, error) {
 	}
 	if c.MaxSockets <= 0 {
 		c.MaxSockets = 5_000
-	}
-	if c.MaxConcurrentUploads <= 0 {
-		c.MaxConcurrentUploads = 8
 	}
 	translator, err := httpx.LoadTranslator()
 	if err != nil {

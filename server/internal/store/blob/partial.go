@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -9,14 +10,17 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 )
 
 // Limits on stored partial uploads.
 const (
-	maxPartialUploads = 64             // files; the oldest is deleted first
+	maxPartialUploads = 64             // files; the sender with the most loses their oldest
 	partialUploadTTL  = 24 * time.Hour // since the last write
 )
 
@@ -43,13 +47,14 @@ type activeUpload struct {
 // errSuperseded is the reason for cancelling an upload request when a newer request resumes the same upload.
 var errSuperseded = errors.New("upload was resumed by another request")
 
+// partialUploadPath returns a path whose file name is the sender's hash, a hyphen and the key's hash.
 func (s *Store) partialUploadPath(key string) string {
-	sum := sha256.Sum256([]byte(key))
-	return filepath.Join(s.partialUploadDir, hex.EncodeToString(sum[:16])+".part")
+	senderSum, keySum := sha256.Sum256([]byte(path.Dir(key))), sha256.Sum256([]byte(key))
+	return filepath.Join(s.partialUploadDir, fmt.Sprintf("%x-%x.part", senderSum[:8], keySum[:16]))
 }
 
 // UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. key is
-// an identifier that the sender chooses. An upload cannot be accessed without its key.
+// the sender's ID, a slash, and an ID that the sender chooses. An upload cannot be accessed without its key.
 func (s *Store) UploadProgress(ctx context.Context, key string) (HashAndSize, error) {
 	unlock, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
@@ -200,7 +205,7 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 }
 
 // removeStalePartialUploads removes expired partial uploads. If more than maxPartialUploads remain, it also removes
-// the oldest. It never removes an active upload or the file whose path is in the parameter keep.
+// others. It never removes an active upload or the file whose path is in the parameter keep.
 func (s *Store) removeStalePartialUploads(keep string) {
 	s.partialUploadLocks.mu.Lock()
 	defer s.partialUploadLocks.mu.Unlock()
@@ -213,30 +218,31 @@ func (s *Store) removeStalePartialUploads(keep string) {
 		busy[s.partialUploadPath(key)] = true
 	}
 	type part struct {
-		path    string
-		modTime time.Time
+		path, sender string
+		modTime      time.Time
 	}
 	var remaining []part
+	countBySender := map[string]int{}
 	for _, e := range entries {
-		path := filepath.Join(s.partialUploadDir, e.Name())
+		file := filepath.Join(s.partialUploadDir, e.Name())
 		info, err := e.Info()
-		if err != nil || busy[path] {
+		if err != nil || busy[file] {
 			continue
 		}
 		if time.Since(info.ModTime()) > partialUploadTTL {
-			_ = os.Remove(path) // on failure, the next sweep retries
+			_ = os.Remove(file) // on failure, the next sweep retries
 			continue
 		}
-		remaining = append(remaining, part{path, info.ModTime()})
+		sender, _, _ := strings.Cut(e.Name(), "-")
+		remaining = append(remaining, part{file, sender, info.ModTime()})
+		countBySender[sender]++
 	}
 	for len(remaining)+len(busy) > maxPartialUploads && len(remaining) > 0 {
-		oldest := 0
-		for i, p := range remaining {
-			if p.modTime.Before(remaining[oldest].modTime) {
-				oldest = i
-			}
-		}
-		_ = os.Remove(remaining[oldest].path) // on failure, the next sweep retries
-		remaining = append(remaining[:oldest], remaining[oldest+1:]...)
+		next := slices.MinFunc(remaining, func(a, b part) int {
+			return cmp.Or(countBySender[b.sender]-countBySender[a.sender], a.modTime.Compare(b.modTime))
+		})
+		_ = os.Remove(next.path) // on failure, the next sweep retries
+		remaining = slices.DeleteFunc(remaining, func(p part) bool { return p == next })
+		countBySender[next.sender]--
 	}
 }

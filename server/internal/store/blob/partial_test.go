@@ -161,6 +161,17 @@ func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	}
 }
 
+func TestSenderCannotDisplaceThePartialUploadsOfOthers(t *testing.T) {
+	s := openAt(t, t.TempDir())
+	_, _ = s.ResumeUpload(t.Context(), "secretary/u", 0, 10, readerFailingAfter([]byte("012")), 100, nil)
+	for i := range 2 * maxPartialUploads {
+		_, _ = s.ResumeUpload(t.Context(), fmt.Sprint("member/", i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
+	}
+	if progress, _ := s.UploadProgress(t.Context(), "secretary/u"); progress.SizeBytes != 3 {
+		t.Error("the secretary's partial upload is gone")
+	}
+}
+
 func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	dir := t.TempDir()
 	s, ctx := openAt(t, dir), context.Background()

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
@@ -54,12 +55,11 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
 	defer cancel()
-	select {
-	case h.exportSemaphore <- struct{}{}:
-		defer func() { <-h.exportSemaphore }()
-	case <-ctx.Done():
-		return ctx.Err()
+	ticket, err := h.Admission.Enter(ctx, admission.Rewrite, r.Caller.ID())
+	if err != nil {
+		return err
 	}
+	defer ticket.Close()
 	file, err := h.Documents.Open(ctx, hash)
 	if err != nil {
 		return err
@@ -74,6 +74,7 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	if err := write(ctx, file.Name(), out); err != nil {
 		return err
 	}
+	ticket.Release()
 	result, err := os.Open(out) //nolint:gosec // in our own temporary directory
 	if err != nil {
 		return err

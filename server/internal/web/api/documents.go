@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
@@ -34,13 +35,10 @@ type DocumentHandler struct {
 	Confidential         *confidential.Service
 	Notes                *privatenotes.Service
 	Annotator            Annotator
-	MaxConcurrentUploads int // concurrent uploads
+	Admission *admission.Controller
 	Log                  *slog.Logger
 	Now                  func() time.Time
 
-	allowance       uploadAllowance
-	uploadSemaphore chan struct{} // semaphore for uploads in progress
-	exportSemaphore chan struct{} // one export at a time: exports share workers with page rendering
 	compressedTexts compressedTextCache
 }
 
@@ -52,9 +50,8 @@ type readableFile struct {
 	request    confidential.Request
 }
 
-// Register initializes h and adds its routes.
+// Register adds the routes of h.
 func (h *DocumentHandler) Register(r *httpx.Router) {
-	h.uploadSemaphore, h.exportSemaphore = make(chan struct{}, h.MaxConcurrentUploads), make(chan struct{}, 1)
 	h.registerConfidential(r)
 	h.registerDocumentExport(r)
 	h.registerNotes(r)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/web/httpx"
 )
 
@@ -33,10 +34,13 @@ func sendGenerated(r httpx.Request, name string, write func(io.Writer) error) er
 
 // sendLarge is like sendGenerated, but first waits until no other large document is being generated.
 func (h *ReportHandler) sendLarge(r httpx.Request, name string, write func(io.Writer) error) error {
-	release, err := h.acquireRenderSlot(r.Context())
+	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return err
 	}
-	defer release()
-	return sendGenerated(r, name, write)
+	defer ticket.Close()
+	return sendGenerated(r, name, func(w io.Writer) error {
+		defer ticket.Release()
+		return write(w)
+	})
 }

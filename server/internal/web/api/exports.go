@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
@@ -29,12 +30,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Limits on exports.
-const (
-	maxRunningPDFExports = 1 // leaves a PDF worker free for the pages of a meeting
-	maxRunningZIPExports = 2
-	maxExportsPerPerson  = 4 // finished ones are forgotten first
-)
+// maxExportsPerPerson limits the remembered exports. Finished ones are forgotten first.
+const maxExportsPerPerson = 4
 
 // ExportHandler serves meeting packs, archive packages and data exports. An export is only a request and its progress,
 // in memory. Its file is produced while it is downloaded, so nothing is left to clean up.
@@ -46,7 +43,6 @@ type ExportHandler struct {
 	ProgramVersion string
 	Approvals      *export.Approvals
 
-	slots        map[bool]chan struct{} // semaphores, by export.Job.IsPDF
 	mu           sync.Mutex             // guards jobsByPerson and each status
 	jobsByPerson map[string][]*exportJob
 }
@@ -59,7 +55,6 @@ type exportJob struct {
 // Register initializes h and adds its routes.
 func (h *ExportHandler) Register(r *httpx.Router) {
 	h.jobsByPerson = map[string][]*exportJob{}
-	h.slots = map[bool]chan struct{}{true: make(chan struct{}, maxRunningPDFExports), false: make(chan struct{}, maxRunningZIPExports)}
 	httpx.Handle(r, protocol.CreateExport, h.createExport,
 		httpx.Route{Summary: "Request an export", Routine: true, Status: http.StatusCreated})
 	httpx.Handle(r, protocol.GetExportStatus, h.serveExportStatus, httpx.Route{Summary: "Get the progress of an export"})
@@ -209,13 +204,15 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 
 // writeExport waits for a free slot, and writes the file to out.
 func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error {
-	job := h.newJob(r.Caller, out.job.request)
-	select {
-	case h.slots[job.IsPDF()] <- struct{}{}:
-		defer func() { <-h.slots[job.IsPDF()] }()
-	case <-r.Context().Done():
-		return r.Context().Err()
+	job, kind := h.newJob(r.Caller, out.job.request), admission.ZIPExport
+	if out.contentType = "application/zip"; job.IsPDF() {
+		out.contentType, kind = "application/pdf", admission.PDFExport
 	}
+	ticket, err := h.Documents.Admission.Enter(r.Context(), kind, r.Caller.ID())
+	if err != nil {
+		return err
+	}
+	defer ticket.Close()
 	job.Progress = func(share float64) error {
 		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
 		_, err := h.Auth.Authenticate(r.Request) // the device may have been reported lost meanwhile
@@ -229,9 +226,8 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 		})
 	}
 	h.recordExport(r.Context(), job, out.name)
-	out.contentType = map[bool]string{true: "application/pdf", false: "application/zip"}[job.IsPDF()]
 	const bufferBytes = 64 << 10
-	buffered := bufio.NewWriterSize(out, bufferBytes)
+	buffered := bufio.NewWriterSize(ticket.ClientWriter(r.Context(), out), bufferBytes)
 	if err := job.Progress(0); err != nil {
 		return err
 	}

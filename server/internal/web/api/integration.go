@@ -231,12 +231,12 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 		// A PDF reader would accept the form as a file with extra bytes, which breaks the file's signatures.
 		return httpx.NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "send the file as the body, not as a form")
 	}
-	release, err := h.Documents.acquireUploadSlot()
+	body, err := h.Documents.openUpload(r, "service/"+r.Key.AccountID, secretaryUploadQuota)
 	if err != nil {
 		return err
 	}
-	defer release()
-	d, err := h.Documents.Documents.Upload(r.Context(), q.Name, &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)})
+	defer body.ticket.Close()
+	d, err := h.Documents.Documents.Upload(r.Context(), q.Name, body)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
@@ -166,11 +167,11 @@ func (h *ReportHandler) toProtocolInvitations(inv invitationWithDeliveries) prot
 // sendInvitations queues invitation emails. The queue is durably stored before the HTTP response is written. The emails
 // are then sent in the background.
 func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvitations) (out protocol.Invitations, err error) {
-	release, err := h.acquireRenderSlot(r.Context()) // also prevents two secretaries from sending duplicate invitations
+	ticket, err := h.Admission.Enter(r.Context(), admission.Invitation, r.Caller.ID())
 	if err != nil {
 		return out, err
 	}
-	defer release()
+	defer ticket.Close()
 	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
 		return out, err
@@ -196,7 +197,7 @@ func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvit
 	return h.invitationStatus(r)
 }
 
-// queueInvitations queues one mailing for the recipients among selected. The caller must hold a render slot.
+// queueInvitations queues one mailing for the recipients among selected. The caller must hold the slot of admission.Invitation.
 func (h *ReportHandler) queueInvitations(r httpx.Request, inv invitationWithDeliveries, mailingID string, selected []roster.PersonID) error {
 	recipients, err := inv.recipients(selected)
 	if err != nil || len(recipients) == 0 {
@@ -215,11 +216,11 @@ func (h *ReportHandler) queueInvitations(r httpx.Request, inv invitationWithDeli
 // mailIssuedInvitation sends the due invitations, if the invitation was just issued with e-mail. If the server stops before
 // that, the invitees get only the announcement of the document, and their invitations stay due.
 func (h *ReportHandler) mailIssuedInvitation(r httpx.Request) error {
-	release, err := h.acquireRenderSlot(r.Context())
+	ticket, err := h.Admission.Enter(r.Context(), admission.Invitation, r.Caller.ID())
 	if err != nil {
 		return err
 	}
-	defer release()
+	defer ticket.Close()
 	inv, err := h.loadInvitationWithDeliveries(r)
 	v := inv.State.OfficialDocument(invitationRef).Latest()
 	if err != nil || !v.Mail || inv.State.Phase == meeting.Closed {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/docgen/notespdf"
 	"phonghop/shared/domain/reanchor"
@@ -65,14 +66,14 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	select {
-	case h.exportSemaphore <- struct{}{}:
-		defer func() { <-h.exportSemaphore }()
-	case <-ctx.Done():
-		return ctx.Err()
+	ticket, err := h.Admission.Enter(ctx, admission.Rewrite, r.Caller.ID())
+	if err != nil {
+		return err
 	}
+	defer ticket.Close()
 	files := &notedFiles{h, r, map[audittrail.File]notespdf.Access{}}
 	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
+		defer ticket.Release()
 		if err := summary.Write(ctx, w, files); err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -23,11 +24,11 @@ func (h *ReportHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPage,
 	if err != nil {
 		return out, err
 	}
-	release, err := h.acquireRenderSlot(r.Context())
+	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return out, err
 	}
-	defer release()
+	defer ticket.Close()
 	pdf, err := h.draftPDF(r, text)
 	if err != nil {
 		return out, err

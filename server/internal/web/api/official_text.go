@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"strings"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/report"
 	"phonghop/server/internal/notify/mailqueue"
@@ -85,11 +86,11 @@ func (t officialText) concludedItems() (out []meeting.ItemID) {
 // storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
 // search, backups and the check by verify-log.
 func (h *ReportHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document) (official.File, official.Anchors, error) {
-	release, err := h.acquireRenderSlot(r.Context())
+	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return official.File{}, official.Anchors{}, err
 	}
-	defer release()
+	defer ticket.Close()
 	doc.Created = h.Now().In(workday.VietnamTimeZone)
 	var out bytes.Buffer
 	a, err := doc.PDFForSigning(&out)

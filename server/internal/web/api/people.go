@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/identity"
@@ -29,19 +30,17 @@ type PeopleHandler struct {
 	Identity       *identity.Service
 	Directory      Directory // nil on a single server
 	Workbooks      document.JobRunner
+	Admission *admission.Controller
 	Hub            *ws.Hub
 	Devices        *ws.DeviceTracker
 	Translator     *httpx.Translator
 	ProgramVersion string
 	Now            func() time.Time
 	Log            *slog.Logger
-
-	workbookSemaphore chan struct{}
 }
 
-// Register initializes h and adds its routes.
+// Register adds the routes of h.
 func (h *PeopleHandler) Register(r *httpx.Router) {
-	h.workbookSemaphore = make(chan struct{}, 1)
 	h.registerDevices(r)
 	h.registerDirectory(r)
 	h.registerIdentity(r)

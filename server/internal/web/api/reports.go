@@ -2,7 +2,6 @@ package api
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -11,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/docgen/decree30"
 	"phonghop/server/internal/docgen/record"
 	"phonghop/server/internal/docgen/report"
@@ -33,7 +33,8 @@ import (
 // ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
 // and templates, takes them from draft to issued, and sends invitations by email.
 type ReportHandler struct {
-	Registry                *engine.Registry
+	Registry *engine.Registry
+	Admission *admission.Controller
 	KV                      kvstore.Store
 	Documents               *document.Service
 	Worker                  document.JobRunner
@@ -43,7 +44,6 @@ type ReportHandler struct {
 	Room, Fingerprint, Code string // for join links and handouts
 	Now                     func() time.Time
 
-	renderSemaphore chan struct{} // one large document is rendered at a time
 	schedules       *scheduleAnnouncer
 	editMu          sync.Mutex // held while a generated document is edited
 	copiesMu        sync.Mutex // held while a copy of an invitation is recorded
@@ -61,7 +61,6 @@ var generators = map[official.Kind]func(report.MeetingData) (decree30.Document, 
 
 // Register initializes h and adds its routes.
 func (h *ReportHandler) Register(r *httpx.Router) {
-	h.renderSemaphore = make(chan struct{}, 1)
 	h.schedules = &scheduleAnnouncer{handler: h}
 	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.ScheduleChanged())
 	h.registerAnswerForm(r)
@@ -171,16 +170,6 @@ func (d requestedReport) generate() (decree30.Document, error) {
 		return d.data.Resolution(d.meetingState.Contents[item].MatterOf(vote)), nil
 	}
 	return generators[d.ref.Type](d.data)
-}
-
-// acquireRenderSlot waits until no other large document is being generated. Call release when finished.
-func (h *ReportHandler) acquireRenderSlot(ctx context.Context) (release func(), err error) {
-	select {
-	case h.renderSemaphore <- struct{}{}:
-		return func() { <-h.renderSemaphore }, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
 }
 
 // errMeetingCancelled refuses to generate an invitation to a meeting that will not be held.

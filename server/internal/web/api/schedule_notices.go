@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
@@ -75,11 +76,11 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	if err != nil || string(stored.Data) == scheduleChangeID(meetingID, state) {
 		return err
 	}
-	release, err := h.acquireRenderSlot(ctx) // a secretary may be sending the same e-mails
+	ticket, err := h.Admission.Enter(ctx, admission.Invitation, "") // a secretary may be sending the same e-mails
 	if err != nil {
 		return err
 	}
-	defer release()
+	defer ticket.Close()
 	if state, err = h.Registry.UnfilteredState(ctx, meetingID); err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/orgsheet"
 	"phonghop/server/internal/web/httpx"
@@ -100,13 +101,12 @@ func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) e
 
 // withOffice calls use with the data that the caller may export or import. Workbooks take much memory, so only one
 // call runs at a time.
-func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) error) (err error) {
-	select {
-	case h.workbookSemaphore <- struct{}{}:
-		defer func() { <-h.workbookSemaphore }()
-	case <-r.Context().Done():
-		return r.Context().Err()
+func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) error) error {
+	ticket, err := h.Admission.Enter(r.Context(), admission.Workbook, r.Caller.ID())
+	if err != nil {
+		return err
 	}
+	defer ticket.Close()
 	office := orgsheet.Office{Roster: h.Registry.Roster().State()}
 	if office.Scope = office.Roster.ScopeOf(h.rosterActor(r.Caller)); r.Caller.Person.Admin {
 		if office.Contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {

@@ -24,16 +24,15 @@ func (h *DocumentHandler) registerUploads(r *httpx.Router) {
 // upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it
 // keeps sending.
 func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, err error) {
-	source, err := h.uploadBody(r)
+	quota := h.uploadQuota(r.Caller)
+	if quota == 0 {
+		return out, httpx.ErrNotAllowed
+	}
+	body, err := h.openUpload(r, r.Caller.ID(), quota)
 	if err != nil {
 		return out, err
 	}
-	release, err := h.acquireUploadSlot()
-	if err != nil {
-		return out, err
-	}
-	defer release()
-	body := &idleTimeoutReader{body: source, controller: http.NewResponseController(r.Writer)}
+	defer body.ticket.Close()
 	d, err := h.receiveUpload(r, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
 		return out, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
@@ -66,21 +65,9 @@ func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {
 	_ = h.Auth.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditUploaded, Object: hash, Title: name}) // the log tries again, and reports the error
 }
 
-// acquireUploadSlot limits the number of concurrent uploads. It fails at once if all slots are taken.
-func (h *DocumentHandler) acquireUploadSlot() (release func(), err error) {
-	select {
-	case h.uploadSemaphore <- struct{}{}:
-		return func() { <-h.uploadSemaphore }, nil
-	default:
-		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
-		p.RetryAfter = 5
-		return nil, p
-	}
-}
-
 // receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an
 // upload ID can continue an interrupted upload at a byte offset.
-func (h *DocumentHandler) receiveUpload(r httpx.Request, body *idleTimeoutReader) (document.Document, error) {
+func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (document.Document, error) {
 	q := r.URL.Query()
 	id := q.Get("upload")
 	if id == "" {

@@ -136,6 +136,10 @@ func (h *MeetingHandler) castSecretBallot(r httpx.Request) (out protocol.BallotR
 		// clients never send a session token with a ballot.
 		return out, httpx.NewBadRequestError("a ballot comes without session")
 	}
+	body, err := httpx.ReadJSON[protocol.SecretBallot](r) // before the slot is taken, because the sender may be slow
+	if err != nil {
+		return out, err
+	}
 	select {
 	case h.ballotSemaphore <- struct{}{}:
 		defer func() { <-h.ballotSemaphore }()
@@ -143,10 +147,6 @@ func (h *MeetingHandler) castSecretBallot(r httpx.Request) (out protocol.BallotR
 		p := httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "")
 		p.RetryAfter = 1
 		return out, p
-	}
-	body, err := httpx.ReadJSON[protocol.SecretBallot](r)
-	if err != nil {
-		return out, err
 	}
 	b := ballotbox.Ballot{Vote: body.Vote, Signature: body.Signature, Marks: body.Marks}
 	raw, err := hex.DecodeString(body.Token)

@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
@@ -120,6 +121,12 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 		return *NewError(HTTPStatusForCode(string(documentRefusal.Code)), string(documentRefusal.Code), what)
 	case errors.Is(err, engine.ErrStorageFull):
 		return *NewError(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
+	case errors.Is(err, admission.ErrQuotaExceeded):
+		return *NewError(http.StatusUnprocessableEntity, protocol.CodeUploadLimit, "bytes per day")
+	case errors.Is(err, admission.ErrBusy):
+		p := NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many requests at a time")
+		p.RetryAfter = 5
+		return *p
 	case errors.As(err, &tooLarge):
 		return *NewError(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))
 	case malformed:

@@ -9,10 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const (
-	ticketTTL  = 30 * time.Second
-	maxTickets = 10_000
-)
+const ticketTTL = 30 * time.Second
 
 // ticketStore issues tickets that authenticate WebSocket requests from browsers. Browsers cannot set headers on these
 // requests, so they put the ticket in the URL. URLs can appear in logs, so each ticket works only once and expires
@@ -21,6 +18,7 @@ type ticketStore struct {
 	now         func() time.Time
 	mu          sync.Mutex
 	ticketsByID map[string]socketTicket
+	idsByPerson map[string][]string // oldest first; may include redeemed tickets
 }
 
 type socketTicket struct {
@@ -29,27 +27,21 @@ type socketTicket struct {
 }
 
 func newTicketStore(now func() time.Time) *ticketStore {
-	return &ticketStore{now: now, ticketsByID: map[string]socketTicket{}}
+	return &ticketStore{now: now, ticketsByID: map[string]socketTicket{}, idsByPerson: map[string][]string{}}
 }
 
-// issue creates a ticket for a session token. ok is false if too many unused tickets already exist.
-func (s *ticketStore) issue(token string) (id string, ok bool) {
+// issue creates a ticket for a person's session token. Beyond maxSocketsPerPerson, it replaces that person's oldest.
+func (s *ticketStore) issue(person, token string) (id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now := s.now()
-	if len(s.ticketsByID) >= maxTickets {
-		for id, t := range s.ticketsByID {
-			if now.After(t.expiresAt) {
-				delete(s.ticketsByID, id)
-			}
-		}
-		if len(s.ticketsByID) >= maxTickets {
-			return "", false
-		}
+	now, ids := s.now(), s.idsByPerson[person]
+	for len(ids) >= maxSocketsPerPerson || len(ids) > 0 && now.After(s.ticketsByID[ids[0]].expiresAt) {
+		delete(s.ticketsByID, ids[0])
+		ids = ids[1:]
 	}
 	id = rand.Text()
-	s.ticketsByID[id] = socketTicket{token, now.Add(ticketTTL)}
-	return id, true
+	s.ticketsByID[id], s.idsByPerson[person] = socketTicket{token, now.Add(ticketTTL)}, append(ids, id)
+	return id
 }
 
 // redeem consumes a ticket and returns its session token.
@@ -66,11 +58,5 @@ func (s *ticketStore) redeem(id string) (token string, ok bool) {
 
 // IssueTicket responds with a single-use ticket. The caller uses the ticket to authenticate a WebSocket connection.
 func (h *Handler) IssueTicket(r httpx.Request) (protocol.SocketTicket, error) {
-	id, ok := h.tickets.issue(r.Caller.Token)
-	if !ok {
-		p := *httpx.ErrInternal
-		p.RetryAfter = httpx.RoundUpToSeconds(ticketTTL)
-		return protocol.SocketTicket{}, &p
-	}
-	return protocol.SocketTicket{Ticket: id}, nil
+	return protocol.SocketTicket{Ticket: h.tickets.issue(r.Caller.ID(), r.Caller.Token)}, nil
 }

@@ -1,0 +1,192 @@
+// Package admission decides when a room does costly work for a request, so that no person can delay the others (SPEC [H80]).
+//
+// Each kind of work has a few slots. A request has a [Ticket] for its whole life, but holds a slot only while the server works
+// for it, never while it waits for the client. People take turns for free slots.
+package admission
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"sync"
+)
+
+// Kind is a kind of work.
+type Kind int
+
+// The kinds of work.
+const (
+	Upload     Kind = iota // inspecting and converting a received file
+	Generate               // typesetting a document, such as minutes or paper ballots
+	Invitation             // building a meeting's e-mails; the single slot also prevents duplicates
+	Rewrite                // writing an annotated or rotated copy, with the workers that also render pages
+	PDFExport              // writing a meeting pack, likewise
+	ZIPExport              // writing an archive package or a data export
+	Workbook               // reading or writing the workbook of units and people
+	kindCount
+)
+
+// limits are the limits of one kind of work.
+type limits struct {
+	slots          int // in the room
+	slotsPerPerson int
+}
+
+var limitsByKind = [kindCount]limits{
+	Upload: {8, 2}, Generate: {1, 1}, Invitation: {1, 1}, Rewrite: {1, 1}, PDFExport: {1, 1}, ZIPExport: {2, 1}, Workbook: {1, 1},
+}
+
+// MaxTickets is how many requests of one kind a person may have at a time.
+const MaxTickets = 16
+
+// ErrBusy reports that the person has MaxTickets requests of the kind. They may try again when one has ended.
+var ErrBusy = errors.New("too many requests of one person at a time")
+
+// Controller admits the work of one room. The zero value is ready to use, and it is safe for concurrent use.
+type Controller struct {
+	mu      sync.Mutex
+	queues  [kindCount]queue
+	uploads dailyCounts
+}
+
+// queue is the state of one kind of work.
+type queue struct {
+	shares    map[string]*share // by person, for those who have a ticket
+	waiting   []*Ticket         // oldest first
+	usedSlots int
+	turnCount uint64 // slots granted so far
+}
+
+// share is one person's use of a queue.
+type share struct {
+	tickets, usedSlots int
+	lastTurn           uint64 // queue.turnCount when the person last got a slot
+}
+
+// Ticket is one request's claim to a kind of work. It is not safe for concurrent use.
+type Ticket struct {
+	controller *Controller
+	kind       Kind
+	person     string
+	share      *share        // nil after Close
+	granted    chan struct{} // closed when a waiting ticket gets its slot
+	hasSlot    bool
+}
+
+// Open returns a ticket without a slot, or ErrBusy. person is "" for the server itself. The caller must call Close.
+func (c *Controller) Open(kind Kind, person string) (*Ticket, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	q := &c.queues[kind]
+	if q.shares == nil {
+		q.shares = map[string]*share{}
+	}
+	if q.shares[person] == nil {
+		q.shares[person] = &share{}
+	}
+	s := q.shares[person]
+	if s.tickets >= MaxTickets {
+		return nil, ErrBusy
+	}
+	s.tickets++
+	return &Ticket{controller: c, kind: kind, person: person, share: s}, nil
+}
+
+// Enter is Open followed by Acquire. After an error there is no ticket to close.
+func (c *Controller) Enter(ctx context.Context, kind Kind, person string) (*Ticket, error) {
+	t, err := c.Open(kind, person)
+	if err != nil {
+		return nil, err
+	}
+	if err := t.Acquire(ctx); err != nil {
+		t.Close()
+		return nil, err
+	}
+	return t, nil
+}
+
+// Acquire waits for a slot, unless the ticket has one. It returns the error of ctx if that ends first.
+func (t *Ticket) Acquire(ctx context.Context) error {
+	c, q := t.controller, &t.controller.queues[t.kind]
+	c.mu.Lock()
+	if t.hasSlot {
+		c.mu.Unlock()
+		return nil
+	}
+	t.granted, q.waiting = make(chan struct{}), append(q.waiting, t)
+	q.grantFreeSlots(limitsByKind[t.kind])
+	c.mu.Unlock()
+	select {
+	case <-t.granted:
+		return nil
+	case <-ctx.Done():
+		t.Release()
+		return ctx.Err()
+	}
+}
+
+// Release gives up the ticket's slot, if it has one. Call it before waiting for the client.
+func (t *Ticket) Release() {
+	c, q := t.controller, &t.controller.queues[t.kind]
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !t.hasSlot {
+		q.waiting = slices.DeleteFunc(q.waiting, func(other *Ticket) bool { return other == t })
+		return
+	}
+	t.hasSlot = false
+	t.share.usedSlots--
+	q.usedSlots--
+	q.grantFreeSlots(limitsByKind[t.kind])
+}
+
+// ClientWriter returns a writer to a client's connection w. It releases the slot for each write, and then waits for it again.
+func (t *Ticket) ClientWriter(ctx context.Context, w io.Writer) io.Writer {
+	return writerFunc(func(p []byte) (int, error) {
+		t.Release()
+		n, err := w.Write(p)
+		if err != nil {
+			return n, err
+		}
+		return n, t.Acquire(ctx)
+	})
+}
+
+type writerFunc func([]byte) (int, error)
+
+func (f writerFunc) Write(p []byte) (int, error) { return f(p) }
+
+// Close releases the slot and ends the ticket. Further calls do nothing.
+func (t *Ticket) Close() {
+	if t.share == nil {
+		return
+	}
+	t.Release()
+	t.controller.mu.Lock()
+	defer t.controller.mu.Unlock()
+	if t.share.tickets--; t.share.tickets == 0 {
+		delete(t.controller.queues[t.kind].shares, t.person)
+	}
+	t.share = nil
+}
+
+// grantFreeSlots gives each free slot to the oldest ticket of the person who was served least recently.
+func (q *queue) grantFreeSlots(limit limits) {
+	for q.usedSlots < limit.slots {
+		next := -1
+		for i, t := range q.waiting {
+			if t.share.usedSlots < limit.slotsPerPerson && (next < 0 || t.share.lastTurn < q.waiting[next].share.lastTurn) {
+				next = i
+			}
+		}
+		if next < 0 {
+			return
+		}
+		t := q.waiting[next]
+		q.waiting = slices.Delete(q.waiting, next, next+1)
+		q.usedSlots, q.turnCount = q.usedSlots+1, q.turnCount+1
+		t.hasSlot, t.share.usedSlots, t.share.lastTurn = true, t.share.usedSlots+1, q.turnCount
+		close(t.granted)
+	}
+}
