@@ -53,6 +53,9 @@ const CodeAccountLocked = "account_locked"
 // CodeAccountProtected is the code of roster.ErrAccountProtected.
 const CodeAccountProtected = "account_protected"
 
+// CodeNameReserved refuses a unit's administrator the name of somebody whom they do not manage.
+const CodeNameReserved = "name_reserved"
+
 // CodeAmbiguousUnit refuses a name that several units have.
 const CodeAmbiguousUnit = "ambiguous_unit"
 

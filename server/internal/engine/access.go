@@ -45,8 +45,7 @@ func (reg *Registry) committedStateOf(ctx context.Context, id string) (meeting.S
 	}
 	actor.idleTracker.usedSinceCheck.Store(true)
 	s := actor.lastCommittedState.get()
-	s.RoomProjectors = reg.options.projectors()
-	return s, nil
+	return reg.options.accounts().applyTo(s), nil
 }
 
 // VisibleState returns the meeting state that the given person's device would receive, without annotation layers,

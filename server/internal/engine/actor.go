@@ -48,7 +48,7 @@ type MeetingActor struct {
 	clockOffset         time.Duration     // compensates for a clock that was set back
 	reading             roomclock.Reading // see eventTime
 	feedByStream        map[string]*streamFeed
-	sizeByStream map[meeting.Stream]snapshotSize // includes the pending batch
+	sizeByStream        map[meeting.Stream]snapshotSize // includes the pending batch
 	receipts            *receiptCache
 	unsavedReceipts     []Receipt // of commands that changed nothing
 	snapshotSaver       snapshotSaver
@@ -213,7 +213,7 @@ func (a *MeetingActor) run() {
 
 // handleQueuedRequests handles the queued requests as one batch.
 func (a *MeetingActor) handleQueuedRequests(first request) {
-	a.refreshProjectors()
+	a.refreshAccounts()
 	a.handleRequestAndMarkUsed(first)
 	for range maxRequestsPerBatch - 1 {
 		select {

@@ -130,7 +130,7 @@ func (a *MeetingActor) replayLog(ctx context.Context, more []meeting.Event) (mee
 		return meeting.State{}, err
 	}
 	state := replay(append(events, more...))
-	state.RoomProjectors = a.state.RoomProjectors
+	state = accountListsOf(a.state).applyTo(state)
 	return state, nil
 }
 

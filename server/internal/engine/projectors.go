@@ -13,19 +13,33 @@ import (
 // During this time, a projector can show that the meeting has ended.
 const closedMeetingProjectorListDuration = 12 * time.Hour
 
-// refreshProjectors updates the meeting's list of projector accounts. It unsubscribes accounts that are no longer
-// projectors.
-func (a *MeetingActor) refreshProjectors() {
-	projectors := a.options.projectors()
-	if slices.Equal(projectors, a.state.RoomProjectors) {
-		return
-	}
-	a.state.RoomProjectors, a.isSummaryStale = projectors, true
-	a.unsubscribeThoseWithoutAccess()
+// accountLists are the lists from the roster that decide who sees a meeting or a shelf without taking part. Both are sorted, and
+// must not be modified.
+type accountLists struct{ projectors, excludedFromLibrary []meeting.PersonID }
+
+func accountListsOf(s meeting.State) accountLists {
+	return accountLists{s.RoomProjectors, s.ExcludedFromLibrary}
 }
 
-// refreshProjectors asynchronously refreshes the projectors of all running meetings.
-func (reg *Registry) refreshProjectors() {
+func (l accountLists) equal(other accountLists) bool {
+	return slices.Equal(l.projectors, other.projectors) && slices.Equal(l.excludedFromLibrary, other.excludedFromLibrary)
+}
+
+func (l accountLists) applyTo(s meeting.State) meeting.State {
+	s.RoomProjectors, s.ExcludedFromLibrary = l.projectors, l.excludedFromLibrary
+	return s
+}
+
+// refreshAccounts updates the meeting's accountLists, and unsubscribes the accounts that have lost access.
+func (a *MeetingActor) refreshAccounts() {
+	if lists := a.options.accounts(); !lists.equal(accountListsOf(a.state)) {
+		a.state, a.isSummaryStale = lists.applyTo(a.state), true
+		a.unsubscribeThoseWithoutAccess()
+	}
+}
+
+// refreshAccounts asynchronously refreshes the accountLists of all running meetings.
+func (reg *Registry) refreshAccounts() {
 	reg.mu.Lock()
 	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
 	for _, slot := range reg.actorByMeeting {
@@ -39,7 +53,7 @@ func (reg *Registry) refreshProjectors() {
 		for _, slot := range slots {
 			<-slot.ready
 			if slot.actor != nil {
-				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshProjectors)) // a stopping actor needs no refresh
+				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshAccounts)) // a stopping actor needs no refresh
 			}
 		}
 	}()

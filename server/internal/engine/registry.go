@@ -54,12 +54,12 @@ type Options struct {
 
 	onSummary     func(StoredMeetingSummary)
 	storedSummary func(id string) []byte // returns the stored summary body
-	// roomName returns the room's current name, and projectors returns its current projector accounts.
-	// onProjectorsChanged must not block.
-	roomName            func() string
-	projectors          func() []roster.PersonID
-	onProjectorsChanged func()
-	removedPeople       func() map[roster.PersonID]bool
+	// roomName returns the room's current name, and accounts its current accountLists.
+	// onAccountsChanged must not block.
+	roomName          func() string
+	accounts          func() accountLists
+	onAccountsChanged func()
+	removedPeople     func() map[roster.PersonID]bool
 	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
 	onOfficeChanged func(context.Context, roster.PersonID)
 	// onPersonRemoved is called when a person is removed from the roster.
@@ -122,8 +122,8 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.onSummary = reg.onSummary
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
-	options.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
-	options.onProjectorsChanged = reg.refreshProjectors
+	options.accounts = func() accountLists { return *reg.rosterActor.accounts.Load() }
+	options.onAccountsChanged = reg.refreshAccounts
 	options.onOfficeChanged = reg.followOffice
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	options.storedSummary = reg.storedSummary
@@ -348,7 +348,7 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 		return reg.tasks.store.subscribe(ctx, sub, position)
 	}
 	if name.Kind == protocol.StreamRoom {
-		return reg.rosterActor.store.subscribe(ctx, sub, position)
+		return reg.rosterActor.subscribe(ctx, sub, position)
 	}
 	if ok && name.Meeting != "" {
 		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
@@ -374,7 +374,7 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 		return reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
 	}
 	if name.Meeting == "" {
-		return reg.rosterActor.store.unsubscribe(ctx, sub, protocol.RoomStream)
+		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream}) })
 }
@@ -395,7 +395,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 		}
 	}
 	_ = reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
-	_ = reg.rosterActor.store.unsubscribe(ctx, sub, protocol.RoomStream)
+	_ = reg.rosterActor.unsubscribe(ctx, sub)
 }
 
 // SendPresence forwards a presence update from sub to the stream's meeting.

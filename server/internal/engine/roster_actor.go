@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -44,10 +43,11 @@ type RosterActor struct {
 	options            Options
 	store              *streamStore[roster.State, roster.Event]
 	stream             *storedStream[roster.State] // guarded by the store
-	size snapshotSize // likewise
+	size               snapshotSize                // likewise
+	seqByOutsider      map[Subscriber]uint64       // likewise
 	quit, done         chan struct{}
 	lastCommittedState atomic.Pointer[roster.State] // the durable state
-	projectors         atomic.Pointer[[]roster.PersonID]
+	accounts           atomic.Pointer[accountLists]
 	meetingListChanged chan struct{}
 	// positionsShownFor is the last day on which updateShownPositions succeeded. The goroutine of run owns it.
 	positionsShownFor org.Date
@@ -55,7 +55,7 @@ type RosterActor struct {
 
 func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
-		options: options, store: newStreamStore(rosterModel, options, epoch),
+		options: options, store: newStreamStore(rosterModel, options, epoch), seqByOutsider: map[Subscriber]uint64{},
 		quit: make(chan struct{}), done: make(chan struct{}), meetingListChanged: make(chan struct{}, 1),
 	}
 	var err error
@@ -70,15 +70,15 @@ func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Option
 
 func (ra *RosterActor) publishState(s roster.State) {
 	ra.lastCommittedState.Store(&s)
-	if projectors := s.Projectors(); ra.projectors.Load() == nil || !slices.Equal(projectors, ra.Projectors()) {
-		ra.projectors.Store(&projectors)
-		ra.options.onProjectorsChanged()
+	lists := accountLists{s.Projectors(), s.ExcludedFromLibrary()}
+	if old := ra.accounts.Swap(&lists); old == nil || !lists.equal(*old) {
+		ra.options.onAccountsChanged()
 		ra.notifyMeetingListChanged()
 	}
 }
 
 // Projectors returns the room's projector accounts. The caller must not modify the slice.
-func (ra *RosterActor) Projectors() []roster.PersonID { return *ra.projectors.Load() }
+func (ra *RosterActor) Projectors() []roster.PersonID { return ra.accounts.Load().projectors }
 
 // State returns the committed roster. The caller must not modify its maps.
 func (ra *RosterActor) State() roster.State { return *ra.lastCommittedState.Load() }
@@ -201,6 +201,7 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
+	ra.deliverToOutsiders(events, change.entries[0].At)
 	if ra.options.Observer != nil {
 		ra.options.Observer.RosterChanged(ctx, by.Person, before, events)
 	}
@@ -218,10 +219,14 @@ func (ra *RosterActor) notifyMeetingListChanged() {
 
 func (ra *RosterActor) broadcastMeetingsChanged() {
 	_ = ra.store.exclusively(context.Background(), func() error { // fails only after close
-		ra.store.broadcast(ra.stream.feed, protocol.Message{
+		msg := protocol.Message{
 			Type: protocol.TypePresence, Stream: protocol.RoomStream,
 			Body: []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
-		})
+		}
+		ra.store.broadcast(ra.stream.feed, msg)
+		for sub := range ra.seqByOutsider {
+			deliverMessage(sub, msg)
+		}
 		return nil
 	})
 }

@@ -10,12 +10,13 @@ import (
 
 // Shelves lists the library shelves that exist and that person may read: the shared one, then their own.
 func (reg *Registry) Shelves(person string) (out []protocol.MeetingSummary) {
-	if slices.Contains(reg.rosterActor.Projectors(), roster.PersonID(person)) {
-		return nil
+	ids := []string{meeting.SharedShelfID, meeting.PrivateShelfID(meeting.PersonID(person))}
+	if slices.Contains(reg.options.accounts().excludedFromLibrary, roster.PersonID(person)) {
+		ids = ids[1:]
 	}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for _, id := range []string{meeting.SharedShelfID, meeting.PrivateShelfID(meeting.PersonID(person))} {
+	for _, id := range ids {
 		if s := reg.summaryByMeeting[id].body; s.isShelf() {
 			out = append(out, s.MeetingSummary)
 		}
@@ -32,6 +33,6 @@ func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).I
 
 // mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
 func (reg *Registry) mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind != roster.KindProjector ||
+	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind == roster.KindPerson ||
 		purpose == meeting.ForMeeting && reg.rosterActor.State().Org.AdministersAny(who.ID))
 }

@@ -25,7 +25,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 		actor.commit()
 	}
 	if !actor.state.MayRead(who, s.name.Stream) {
-		s.reply(subscriptionRefusedMessage(stream, protocol.CodeNotFound))
+		deliverMessage(s.subscriber, subscriptionRefusedMessage(stream, protocol.CodeNotFound))
 		return
 	}
 	f := actor.feedFor(stream)
@@ -35,7 +35,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 			slog.Error("cannot encode stream message", "stream", stream, "err", err)
 			return
 		}
-		s.reply(msg)
+		deliverMessage(s.subscriber, msg)
 	} else {
 		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.position, actor.encoder, actor.snapshotEncoder(stream)))
 	}
@@ -43,16 +43,6 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 	if s.name.Kind == meeting.StreamItem {
 		actor.sendInitialPresence(s.subscriber, s.name)
 	}
-}
-
-// reply sends a short message to the subscriber.
-func (s *subscribeRequest) reply(msg protocol.Message) {
-	frame, err := frameEncoder{}.encodeFrame(msg)
-	if err != nil {
-		slog.Error("cannot encode stream message", "stream", msg.Stream, "err", err)
-		return
-	}
-	s.subscriber.Deliver(frame)
 }
 
 // readableStreams lists the streams of a meeting that person may read, except annotation layers.

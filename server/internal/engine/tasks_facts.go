@@ -90,12 +90,12 @@ func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Pe
 	return c, nil
 }
 
-// fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector account.
+// fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector or an outsider.
 func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party) error {
 	room := reg.rosterActor.State()
 	for _, p := range parties {
 		person, inRoster := room.People[p.Person]
-		if !inRoster || person.Kind == roster.KindProjector {
+		if !inRoster || person.Kind == roster.KindProjector || person.IsOutsider() {
 			return &meeting.Refusal{Code: meeting.NotFound, What: field}
 		}
 		*p = task.PartyOf(room, person.ID)

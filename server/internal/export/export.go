@@ -119,6 +119,8 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 		return s, refuse(meeting.Invalid, "kind")
 	case j.Person.Kind == roster.KindProjector:
 		return s, refuse(meeting.NotAllowed, "projector")
+	case j.Person.IsOutsider() && j.Kind != protocol.ExportPack:
+		return s, refuse(meeting.NotAllowed, "outsider")
 	case j.Kind == protocol.ExportData && j.Meeting == "":
 		return s, nil
 	}

@@ -13,9 +13,11 @@ import (
 	"time"
 
 	"phonghop/server/internal/admission"
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -142,7 +144,9 @@ func BenchmarkStalledClient(b *testing.B) {
 					stop()
 				}
 			}
-			median := func(times []time.Duration) float64 { return slices.Sorted(slices.Values(times))[len(times)/2].Seconds() }
+			median := func(times []time.Duration) float64 {
+				return slices.Sorted(slices.Values(times))[len(times)/2].Seconds()
+			}
 			b.ReportMetric(median(timesByStall[true])/median(timesByStall[false]), "stalled/idle")
 		})
 	}
@@ -208,6 +212,25 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 
 func TestMeetingStreamStaysWithinOneMessage(t *testing.T) { // [H82]
 	secretary, _, _ := prepareMeeting(t, servertest.New(t))
-	registry := secretary.room.Services().Registry
-	_ = registry
+	plan, _ := meeting.VoteTemplate(meeting.TemplateChoiceAmongProposals)
+	plan.Question, plan.Poll.Options = "Chọn phương án nào?", nil
+	for i := range poll.MaxOptions {
+		plan.Poll.Options = append(plan.Poll.Options, poll.Option{Key: fmt.Sprint("o", i), Label: fmt.Sprint(i, strings.Repeat("<", 290))})
+	}
+	results, count := make(chan engine.CommandResult, 1), 0
+	for code := ""; code == ""; code = (<-results).Code {
+		count++
+		id := fmt.Sprint("v", count)
+		if err := secretary.room.Services().Registry.Submit(t.Context(), testMeetingID, engine.Command{
+			Key: engine.CommandKey{PersonID: servertest.Secretary, ClientID: "c", CommandID: id}, Actor: meeting.Actor{Person: servertest.Secretary},
+			Payload: meeting.PrepareVote{Item: "open", Vote: meeting.VoteID(id), Plan: plan}, OnResult: func(r engine.CommandResult) { results <- r },
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	secretary.runCommand(testMeetingID, meeting.RetitleDocument{Item: "open", Document: "d1", Title: "Báo cáo tháng"})
+	m := secretary.connect(protocol.Position{Stream: protocol.ItemStream(testMeetingID, "open")}).readUntil(protocol.TypeStream)
+	if size := len(m.Snapshot); size > protocol.MaxServerMessage || size < protocol.MaxServerMessage*3/4 {
+		t.Errorf("the first refusal came after %d votes, at %d bytes", count, size)
+	}
 }

@@ -110,11 +110,14 @@ func (p *roleFixture) advanceMeetingToPhase(to meeting.Phase) {
 	}
 }
 
-// request sends the request of a table row and returns the error code.
-func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
+// requestTarget holds the values for a route's path.
+type requestTarget struct{ meeting, item, hash string }
+
+// send sends the request of a table row.
+func (p *roleFixture) send(t *testing.T, row routeCase, role string, at requestTarget) *httptest.ResponseRecorder {
 	t.Helper()
 	method, path, _ := strings.Cut(strings.TrimSuffix(row.route, "{$}")+row.query, " ")
-	path = strings.NewReplacer("{meeting}", testMeetingID, "{item}", item, "{hash}", p.documentHashByItemID[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "positions",
+	path = strings.NewReplacer("{meeting}", at.meeting, "{item}", at.item, "{hash}", at.hash, "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "positions",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{kind}", "official/minutes", "{kind}", "minutes.docx").Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
@@ -131,7 +134,13 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	resp := httptest.NewRecorder()
 	p.room.Handler().ServeHTTP(resp, r)
 	checkAgainstOpenAPI(t, r, resp.Code, resp.Header(), resp.Body.Bytes())
-	switch resp.Code {
+	return resp
+}
+
+// request sends the request of a table row and returns the error code.
+func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
+	t.Helper()
+	switch p.send(t, row, role, requestTarget{testMeetingID, item, p.documentHashByItemID[item]}).Code {
 	case http.StatusUnauthorized:
 		return protocol.CodeSignInRequired
 	case http.StatusForbidden:

@@ -22,7 +22,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 
 	people := &api.PeopleHandler{
 		Identity: c.Identity, Workbooks: c.Annotator, Admission: admit,
-		Auth:     auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
+		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
 		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
 	}
 	people.Register(router)

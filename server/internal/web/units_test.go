@@ -43,6 +43,7 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	head.expectStatus("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusNoContent)
 
 	auditor := newSignedInDevice(t, r, "auditor")
+	head.expectError("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: "830571"}, http.StatusForbidden, protocol.CodeAccountProtected)
 	socket := auditor.connect()
 	head.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}, http.StatusNoContent)
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
@@ -57,6 +58,21 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	}
 	admin.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{}, http.StatusNoContent)
 	auditor.expectStatus("POST", "/v1/sessions", signIn, http.StatusCreated)
+}
+
+func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
+	admin, head := newUnits(t, servertest.New(t))
+	request := func(id roster.PersonID, name string) protocol.CreatePersonRequest {
+		return protocol.CreatePersonRequest{Person: roster.Person{ID: id, Name: name}, PIN: servertest.PIN, Positions: []org.Position{{Unit: "audit", Title: "Chủ tịch"}}}
+	}
+	for _, name := range []string{"Đỗ Khắc Tường", "ĐỖ KHẮC TƯỜNG.", "Do Khac Tuong", "Ông Đỗ Khắc Tường (Chủ tịch)", "Đỗ Khắc-Tường 2", "Ðỗ Khắc Tường", "Đỗ \u041ahắc Tường"} {
+		if head.callJSON("POST", "/v1/people", request("double", name), nil) < 400 || head.callJSON("PUT", "/v1/people/auditor", roster.Person{Name: name}, nil) < 400 {
+			t.Fatalf("%q was accepted", name)
+		}
+	}
+	head.expectError("POST", "/v1/people", request("double", "Đỗ Khắc Tường"), http.StatusUnprocessableEntity, protocol.CodeNameReserved)
+	head.expectStatus("POST", "/v1/people", request("in-the-unit", "Vũ Thị Chi"), http.StatusCreated)
+	admin.expectStatus("POST", "/v1/people", request("namesake", "Đỗ Khắc Tường"), http.StatusCreated)
 }
 
 func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]

@@ -16,9 +16,16 @@ type FollowOffice struct{}
 // Kind implements Command.
 func (FollowOffice) Kind() string { return "office.follow" }
 
-// WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn.
+// WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn. An outsider becomes a guest
+// of single items, unless p is a guest of the whole meeting.
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
 	p.Person, p.Name, p.Order = r.ID, r.Name, r.Order
+	if r.IsOutsider() {
+		p.Member, p.Chairman, p.StandInFor, p.Roles = false, false, "", []Role{Guest}
+		if p.WholeMeetingGuest {
+			p.Roles = nil
+		}
+	}
 	return p.withPositionOf(r)
 }
 

@@ -88,7 +88,7 @@ func (s State) fileSizesByHash() map[string]int64 {
 // maySeeShelf implements MaySeeMeeting. The only participant of a private shelf is its owner.
 func (s State) maySeeShelf(who PersonID) bool {
 	if s.Purpose == ForLibrary {
-		return who != "" && !slices.Contains(s.RoomProjectors, who)
+		return who != "" && !slices.Contains(s.RoomProjectors, who) && !slices.Contains(s.ExcludedFromLibrary, who)
 	}
 	_, isOwner := s.People[who]
 	return isOwner
@@ -119,7 +119,7 @@ func (d *decision) createShelf(c Create) error {
 }
 
 // decideShelfCommand decides all commands for an existing shelf, except Create. The owner edits a private shelf.
-// Administrators edit the folders of the shared shelf that they may read.
+// Room secretaries edit the folders of the shared shelf that they may read.
 func (d *decision) decideShelfCommand(c Command) error {
 	if d.actor.IsServer {
 		if c, ok := c.(Reassign); ok && d.state.Purpose == ForLibrary {

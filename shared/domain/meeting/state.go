@@ -145,6 +145,8 @@ type State struct {
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
+	// ExcludedFromLibrary is roster.State.ExcludedFromLibrary. A replica does not set it.
+	ExcludedFromLibrary []PersonID `json:"-"`
 	// Contents maps an agenda item's ID to its content. It has entries only for items whose event stream is loaded.
 	Contents map[ItemID]Content `json:"-"`
 	// Layers holds the shared annotation layers that are loaded, keyed by item and document.

@@ -248,7 +248,8 @@ var meetingPart = statePart{
 }
 
 func (s State) withoutMeetingPart() State {
-	return State{RoomProjectors: s.RoomProjectors, Contents: s.Contents, Layers: s.Layers, Sealed: s.Sealed, Secretariat: s.Secretariat,
+	return State{RoomProjectors: s.RoomProjectors, ExcludedFromLibrary: s.ExcludedFromLibrary,
+		Contents: s.Contents, Layers: s.Layers, Sealed: s.Sealed, Secretariat: s.Secretariat,
 		Inboxes: s.Inboxes, AbsenceReasons: s.AbsenceReasons, Scripts: s.Scripts}
 }
 

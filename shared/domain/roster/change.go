@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 
@@ -156,13 +157,16 @@ func decideSetPerson(s State, a Actor, c SetPerson) ([]Event, error) {
 		return nil, err
 	}
 	old, exists := s.People[p.ID]
-	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind != KindProjector {
+	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind == KindPerson {
 		p.Roles = old.Roles // the command names no roles
 	}
 	if !exists {
 		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
 			return nil, err
 		}
+	}
+	if err := cmp.Or(checkOutsider(old, p, a.Today), s.checkNamesake(a, p)); err != nil {
+		return nil, err
 	}
 	if !p.Admin && s.isLastAdmin(old) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
@@ -196,10 +200,13 @@ func (p Person) Normalize() (Person, error) {
 	if p.Order < 0 || p.Order > MaxOrder {
 		return p, &Refusal{"invalid", "person.order"}
 	}
-	switch p.Kind {
-	case "":
-		p.Kind = KindPerson
+	switch p.Kind = cmp.Or(p.Kind, KindPerson); p.Kind {
 	case KindPerson, KindProjector:
+		p.Until = ""
+	case KindOutsider:
+		if p.Until == "" || !(org.Period{Until: p.Until}).IsValid() {
+			return p, &Refusal{"invalid", "person.until"}
+		}
 	default:
 		return p, &Refusal{"invalid", "person.kind"}
 	}

@@ -22,11 +22,12 @@ type Match struct {
 	Candidates []Person
 }
 
-// NewMatcher returns a matcher for people with their past, present and future positions. It ignores projectors.
+// NewMatcher returns a matcher for people with their past, present and future positions. It ignores projectors
+// and outsiders.
 func NewMatcher(structure org.State, people []Person) *Matcher {
 	m := &Matcher{map[string][]Person{}, map[PersonID][]org.Post{}}
 	for _, p := range people {
-		if p.Kind == KindProjector {
+		if p.Kind == KindProjector || p.IsOutsider() {
 			continue
 		}
 		shown := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
@@ -96,7 +97,7 @@ func mayBeSameName(a, b string) bool {
 func (s State) HasNamesake(name string) bool {
 	key := PersonKey(name)
 	for _, p := range s.People {
-		if p.Kind != KindProjector && mayBeSameName(key, PersonKey(p.Name)) {
+		if p.Kind != KindProjector && !p.IsOutsider() && mayBeSameName(key, PersonKey(p.Name)) {
 			return true
 		}
 	}

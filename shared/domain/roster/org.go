@@ -82,7 +82,7 @@ func (s State) mayActForUnit(a Actor, c Command) bool {
 	case LockPerson:
 		return s.MayManageAccount(a, c.Person)
 	case SetPerson:
-		if c.Person.HasAnyRole() || c.Person.Kind == KindProjector {
+		if c.Person.HasAnyRole() || c.Person.Kind == KindProjector || c.Person.IsOutsider() {
 			return false
 		}
 		if _, exists := s.People[c.Person.ID]; exists {

@@ -77,12 +77,12 @@ func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) 
 	switch {
 	case exists && (len(c.Positions) > 0 || p.Position == old.Position && p.Unit == old.Unit):
 		return nil, nil
-	case len(c.Positions) > 0:
+	case len(c.Positions) > 0 && !p.IsOutsider():
 		for _, x := range c.Positions {
 			x.Person = p.ID
 			change.Positions = append(change.Positions, x)
 		}
-	case c.FromOtherRoom, p.Kind == KindProjector: // no unit's administrator may manage these accounts
+	case c.FromOtherRoom, p.Kind != KindPerson: // no unit's administrator may manage these accounts
 		change = s.Org.AppointOutside(p.ID, p.Position, p.Unit, a.Today)
 	default:
 		if change, err = s.Org.Appoint(p.ID, p.Position, p.Unit, a.Today); err != nil {

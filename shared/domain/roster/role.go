@@ -89,7 +89,7 @@ func (p Person) normalizeRoles() (Person, error) {
 	if p.Roles != "" && p.Roles != RolesNone && (!p.HasAnyRole() || len(strings.Fields(string(p.Roles))) != len(p.HeldRoles())) {
 		return p, &Refusal{"invalid", "person.roles"}
 	}
-	if p.Kind == KindProjector {
+	if p.Kind != KindPerson {
 		return p.WithRoles(), nil
 	}
 	return p.WithRoles(p.HeldRoles()...), nil

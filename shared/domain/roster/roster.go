@@ -2,7 +2,7 @@
 // rules, holiday schedules, saved groups of participants, units and standing bodies, and halls.
 //
 // It is the state machine behind the "room" stream. It never holds secrets such as PINs or sessions: every signed-in
-// device can read it, and names and positions are shown before sign-in so that people can pick their own.
+// device except an outsider's can read it, and names and positions are shown before sign-in so that people can pick their own.
 //
 // The package is pure: it has no clock, randomness or I/O.
 package roster
@@ -37,6 +37,8 @@ type Kind string
 const (
 	KindPerson    Kind = "person"
 	KindProjector Kind = "projector" // a shared display in the room
+	// KindOutsider is a guest from outside the office. The account expires, has no role, and joins meetings only as a guest.
+	KindOutsider Kind = "outsider"
 )
 
 // Person is a person's public entry on the roster.
@@ -55,6 +57,8 @@ type Person struct {
 	Admin bool `json:"admin,omitempty"`
 	// Roles lists the roles of a person who holds some but not all. Read it with Has, and set it with WithRoles.
 	Roles RoleList `json:"roles,omitempty"`
+	// Until is the last day of an outsider's account. It is empty for the other kinds.
+	Until org.Date `json:"until,omitempty"`
 }
 
 // State is the roster after a certain number of events. It is immutable: Apply never modifies its argument.

@@ -91,12 +91,12 @@ func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 		}
 	}
 	for _, p := range people {
-		if p.Kind != roster.KindProjector {
+		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			add(p.Name, p.ID)
 		}
 	}
 	for _, p := range people {
-		if p.Kind != roster.KindProjector {
+		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			add(p.Unit, p.ID)
 		}
 	}

@@ -66,6 +66,9 @@ type PersonRow struct {
 	Unit      string
 	// IsProjector is true for the room's projector account.
 	IsProjector bool
+	// IsOutsider is true for a guest from outside the office. Until is the last day of that account, if the user may know it.
+	IsOutsider bool
+	Until      org.Date
 	// IsAdmin is true for an administrator, who manages accounts and the server.
 	IsAdmin bool
 	// Roles is roster.Person.Roles. Read it with Has.
@@ -83,6 +86,9 @@ func (p PersonRow) Person() roster.Person {
 		Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
 	if p.IsProjector {
 		out.Kind, out.Admin, out.Roles = roster.KindProjector, false, ""
+	}
+	if p.IsOutsider {
+		out.Kind, out.Until = roster.KindOutsider, p.Until
 	}
 	return out
 }
@@ -124,5 +130,6 @@ type SignInView struct {
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector,
+		IsOutsider: p.IsOutsider(), Until: p.Until, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
 }

@@ -74,6 +74,8 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 	if target.Phase == meeting.Draft {
 		target.Phase = meeting.Published // the participants get access then
 	}
+	excluded := v.Roster.ExcludedFromLibrary()
+	source.ExcludedFromLibrary, target.ExcludedFromLibrary = excluded, excluded
 	for _, p := range agenda.RosterPeople(v) {
 		mayRead := source.MaySeeItem(p.ID, from.Item)
 		if from.Document == "" {
@@ -97,7 +99,7 @@ type PeopleGroup struct {
 func (svc *Service) AudienceChoices() (people []device.PersonRow, groups []PeopleGroup) {
 	room := svc.device.SessionView().Roster
 	for _, p := range room.SortedPeople() {
-		if p.Kind != roster.KindProjector {
+		if p.ReadsLibrary() {
 			people = append(people, device.NewPersonRow(p))
 		}
 	}

@@ -42,7 +42,7 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), ChairsUserMayAssignFor: chairsUserMayAssignFor(v)}
 	options.CanAssign = options.CanAssignInOwnName || len(options.ChairsUserMayAssignFor) > 0
 	for _, p := range v.Roster.SortedPeople() {
-		if p.Kind != roster.KindProjector {
+		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			options.People = append(options.People, device.NewPersonRow(p))
 		}
 	}

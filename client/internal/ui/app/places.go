@@ -13,7 +13,7 @@ import (
 // Places implements shell.Router.
 func (a *App) Places() []shell.Place {
 	v := a.agenda.Meetings()
-	return append([]shell.Place{
+	places := []shell.Place{
 		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
 		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
 		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
@@ -22,7 +22,13 @@ func (a *App) Places() []shell.Place {
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
 		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Notes.OpenAll},
 		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search", Open: a.Home.OpenSearch},
-	}, a.placesOfRoles(v)...)
+	}
+	if v.Me.IsOutsider {
+		return slices.DeleteFunc(places, func(p shell.Place) bool {
+			return slices.Contains([]shell.PlaceID{shell.PlaceOpinions, shell.PlaceDocuments, shell.PlaceTasks, shell.PlaceLibrary}, p.ID)
+		})
+	}
+	return append(places, a.placesOfRoles(v)...)
 }
 
 // placesOfRoles returns the places that the user's roles add.

@@ -42,7 +42,7 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 		if err == nil {
 			err = json.Unmarshal([]byte(entryJSON), &p)
 		}
-		if err != nil || p.Kind == roster.KindProjector {
+		if err != nil || p.Kind != roster.KindPerson {
 			return err
 		}
 		ok = true
@@ -60,8 +60,8 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
 	type row struct{ entryJSON, room string }
 	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
-		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
-		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
+		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' = $3
+		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindPerson, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}

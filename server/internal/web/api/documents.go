@@ -28,16 +28,16 @@ import (
 
 // DocumentHandler serves uploaded documents: uploads, downloads, page images, annotated copies and search.
 type DocumentHandler struct {
-	Auth                 *httpx.Authenticator
-	Audit                *audittrail.Trail
-	Registry             *engine.Registry
-	Documents            *document.Service
-	Confidential         *confidential.Service
-	Notes                *privatenotes.Service
-	Annotator            Annotator
-	Admission *admission.Controller
-	Log                  *slog.Logger
-	Now                  func() time.Time
+	Auth         *httpx.Authenticator
+	Audit        *audittrail.Trail
+	Registry     *engine.Registry
+	Documents    *document.Service
+	Confidential *confidential.Service
+	Notes        *privatenotes.Service
+	Annotator    Annotator
+	Admission    *admission.Controller
+	Log          *slog.Logger
+	Now          func() time.Time
 
 	compressedTexts compressedTextCache
 }

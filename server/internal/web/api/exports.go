@@ -43,7 +43,7 @@ type ExportHandler struct {
 	ProgramVersion string
 	Approvals      *export.Approvals
 
-	mu           sync.Mutex             // guards jobsByPerson and each status
+	mu           sync.Mutex // guards jobsByPerson and each status
 	jobsByPerson map[string][]*exportJob
 }
 

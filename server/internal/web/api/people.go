@@ -30,7 +30,7 @@ type PeopleHandler struct {
 	Identity       *identity.Service
 	Directory      Directory // nil on a single server
 	Workbooks      document.JobRunner
-	Admission *admission.Controller
+	Admission      *admission.Controller
 	Hub            *ws.Hub
 	Devices        *ws.DeviceTracker
 	Translator     *httpx.Translator

@@ -33,8 +33,8 @@ import (
 // ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
 // and templates, takes them from draft to issued, and sends invitations by email.
 type ReportHandler struct {
-	Registry *engine.Registry
-	Admission *admission.Controller
+	Registry                *engine.Registry
+	Admission               *admission.Controller
 	KV                      kvstore.Store
 	Documents               *document.Service
 	Worker                  document.JobRunner
@@ -44,9 +44,9 @@ type ReportHandler struct {
 	Room, Fingerprint, Code string // for join links and handouts
 	Now                     func() time.Time
 
-	schedules       *scheduleAnnouncer
-	editMu          sync.Mutex // held while a generated document is edited
-	copiesMu        sync.Mutex // held while a copy of an invitation is recorded
+	schedules *scheduleAnnouncer
+	editMu    sync.Mutex // held while a generated document is edited
+	copiesMu  sync.Mutex // held while a copy of an invitation is recorded
 }
 
 // generators has the generated documents that a meeting has at most once, or once for each item.

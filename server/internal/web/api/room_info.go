@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -74,21 +75,22 @@ func acceptsGzip(r httpx.Request) bool {
 	return false
 }
 
-// peopleCache caches the encoded list of people for one roster state.
+// peopleCache caches the encoded list of people for one roster state and day.
 type peopleCache struct {
 	mu    sync.Mutex
 	state *roster.State
+	day   org.Date
 	precompressedResponseEnd
 	buildCount int // for tests
 }
 
-func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error) {
+func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedResponseEnd, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.state == state {
+	if p.state == state && p.day == day {
 		return p.precompressedResponseEnd, nil
 	}
-	people := state.SortedPeople()
+	people := slices.DeleteFunc(state.SortedPeople(), func(p roster.Person) bool { return p.HasExpired(day) })
 	for i, p := range people { // only these fields are public; roles are not
 		people[i] = roster.Person{ID: p.ID, Kind: p.Kind, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order}
 	}
@@ -99,7 +101,7 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 	if p.precompressedResponseEnd, err = precompressResponseEnd(append(list, '}')); err != nil {
 		return precompressedResponseEnd{}, err
 	}
-	p.state = state
+	p.state, p.day = state, day
 	p.buildCount++
 	return p.precompressedResponseEnd, nil
 }
@@ -116,7 +118,7 @@ func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 		r.WriteJSON(http.StatusOK, info)
 		return nil
 	}
-	suffix, err := h.peopleListCache.get(state)
+	suffix, err := h.peopleListCache.get(state, h.Auth.ExpiryDay())
 	if err != nil {
 		return err
 	}

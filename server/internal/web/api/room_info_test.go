@@ -55,7 +55,7 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 	}
 	var p peopleCache
 	for range 1000 {
-		got, err := p.get(session)
+		got, err := p.get(session, "")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -63,12 +63,12 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 			t.Fatalf("%d bytes of %d", len(got.deflated), len(got.uncompressed))
 		}
 	}
-	got, err := p.get(session)
+	got, err := p.get(session, "")
 	var list []roster.Person
 	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, session.SortedPeople()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
-	if _, other := p.get(two); p.buildCount != 2 || err != nil || other != nil {
+	if _, other := p.get(two, ""); p.buildCount != 2 || err != nil || other != nil {
 		t.Errorf("made %d times, %v, %v", p.buildCount, err, other)
 	}
 }

@@ -181,7 +181,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		if err != nil {
 			return err
 		}
-		entry := protocol.AccountEntry{ID: string(p.ID), Kind: string(p.Kind), Name: p.Name, Department: p.Unit, Locked: state.Locked[p.ID],
+		entry := protocol.AccountEntry{ID: string(p.ID), Kind: string(p.Kind), Name: p.Name, Department: p.Unit, Locked: state.Locked[p.ID] || h.Auth.HasAccountExpired(p.ID),
 			SecondFactor: d.HasTOTP, Created: d.CreatedAt, LastUsed: d.LastUsedAt, SecretChanged: d.SecretSetAt}
 		if p.Admin {
 			entry.Kind = protocol.AccountKindAdministrator

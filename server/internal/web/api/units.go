@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"net/http"
@@ -60,14 +61,20 @@ func (h *PeopleHandler) checkAccountProtection(r httpx.Request, person roster.Pe
 	return err
 }
 
-// checkPINReset checks that the caller may set another person's PIN.
+// checkPINReset checks that the caller may set another person's PIN. A unit's administrator may only issue the first one,
+// because with a later one they could read the person's notes and private shelf.
 func (h *PeopleHandler) checkPINReset(r httpx.Request, person roster.PersonID) error {
 	room, actor := h.Registry.Roster().State(), h.rosterActor(r.Caller)
 	switch {
 	case !room.MayManageAccount(actor, person):
 		return httpx.ErrNotAllowed
-	case h.Directory != nil && !room.ScopeOf(actor).Everything: // the account may have rights in the cluster's other rooms
+	case room.ScopeOf(actor).Everything:
+		return nil
+	case h.Directory != nil: // the account may have rights in the cluster's other rooms
 		return roster.ErrAccountProtected
+	}
+	if details, err := h.Accounts.Details(r.Context(), person); err != nil || !details.LastUsedAt.IsZero() {
+		return cmp.Or(err, error(roster.ErrAccountProtected))
 	}
 	return h.checkAccountProtection(r, person)
 }

@@ -120,7 +120,7 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if !ok {
 		return Caller{}, errPersonRemoved
 	}
-	if room.Locked[p.ID] {
+	if room.Locked[p.ID] || a.HasAccountExpired(p.ID) {
 		return Caller{}, errSessionOfLockedAccount
 	}
 	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) || !a.meetsPolicy(room.Profile.Policy(), p, session) {

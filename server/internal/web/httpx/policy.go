@@ -47,8 +47,8 @@ func (a *Authenticator) MaySeeNames(r *http.Request, deviceKey string) bool {
 	if !a.Registry.Roster().State().Profile.Policy().HideNames || a.Approvals.HasApprovedKey(account.DeviceKeyDigest(deviceKey)) {
 		return true
 	}
-	_, err := a.Authenticate(r)
-	return err == nil
+	caller, err := a.Authenticate(r)
+	return err == nil && !caller.Person.IsOutsider()
 }
 
 // signInUnderPolicy starts a session. If the request has a name instead of an ID, it tries each person of that name,
@@ -63,7 +63,7 @@ func (a *Authenticator) signInUnderPolicy(r *http.Request, req *protocol.SignInR
 			break
 		}
 	}
-	if err == nil && room.Profile.Policy().HideNames {
+	if err == nil && room.Profile.Policy().HideNames && !room.People[result.Session.Person].IsOutsider() {
 		if err = a.Approvals.Add(r.Context(), deviceOf(*req)); err != nil {
 			err = errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), result.Token))
 		}
@@ -112,7 +112,7 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 			switch {
 			case !exists:
 				return account.ErrInvalidCredentials
-			case room.Locked[p.ID]:
+			case room.Locked[p.ID] || a.HasAccountExpired(p.ID):
 				return errAccountLocked
 			case policy.OfficeAccountOnly && !req.External && !p.Admin && a.Identity.CanVerify(p.ID):
 				return &account.StepError{Code: protocol.CodeOfficeAccountRequired}

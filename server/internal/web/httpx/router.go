@@ -172,6 +172,9 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	if r.Caller, err = rt.Auth.Authenticate(r.Request); err != nil {
 		return err
 	}
+	if r.Caller.Person.IsOutsider() && !isOpenToOutsiders(r.Pattern) {
+		return ErrNotAllowed
+	}
 	if route.Role != "" && !r.Caller.Person.Has(route.Role) || route.Allow != nil && !route.Allow(r.Caller) {
 		return ErrNotAllowed
 	}

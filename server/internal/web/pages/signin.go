@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -108,14 +109,14 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 			data.TypedName = person // a seat card names its person by ID, which is accepted as a name
 		}
 	} else if data.Selected = room.People[roster.PersonID(person)]; data.Selected.ID == "" && data.TypedName == "" {
-		data.listPeople(room, r.URL.Query().Get("q"))
+		data.listPeople(room, h.Auth.ExpiryDay(), r.URL.Query().Get("q"))
 	}
 	h.renderPage(w, r, refusal.Status, signInPage, data)
 }
 
-func (d *signInPageData) listPeople(room roster.State, query string) {
+func (d *signInPageData) listPeople(room roster.State, day org.Date, query string) {
 	d.Query, _ = text.CleanLine(query, 0, roster.MaxName)
-	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool { return p.Kind == roster.KindProjector })
+	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool { return p.Kind == roster.KindProjector || p.HasExpired(day) })
 	people = text.FilterByName(people, d.Query, func(p roster.Person) string { return p.Name + " " + p.FullPosition() })
 	d.AsksPIN, d.People = false, people[:min(len(people), maxNamesListed)]
 	if more := len(people) - len(d.People); more > 0 {

@@ -128,7 +128,9 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		closeNow(ws, protocol.CloseSignInRequired)
 		return
 	}
-	c := newConn(ws, caller, func() bool { return h.Auth.Accounts.IsExpired(caller.Session) })
+	c := newConn(ws, caller, func() bool {
+		return h.Auth.Accounts.IsExpired(caller.Session) || h.Auth.HasAccountExpired(caller.Person.ID)
+	})
 	if code := h.Hub.addConn(c); code != 0 {
 		c.netConn.setCloseDeadline()
 		closeNow(ws, code)

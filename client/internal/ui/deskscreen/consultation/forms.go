@@ -24,7 +24,7 @@ import (
 )
 
 func (s *Screen) people() []device.PersonRow {
-	return slices.DeleteFunc(slices.Clone(s.People.People().People), func(p device.PersonRow) bool { return p.IsProjector })
+	return slices.DeleteFunc(slices.Clone(s.People.People().People), func(p device.PersonRow) bool { return p.IsProjector || p.IsOutsider })
 }
 
 // contentForm edits everything of a draft except its documents and members.

@@ -34,6 +34,9 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 			continue
 		}
 		p := preset.applyTo(meeting.Participant{Person: person.ID})
+		if person.IsOutsider {
+			p = p.WithDetailsOf(person.Person()) // a guest, whatever the preset
+		}
 		if person.IsProjector {
 			p = meeting.Participant{Person: person.ID, Roles: []meeting.Role{meeting.Projector}}
 		}

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -86,6 +87,9 @@ func (x *personFields) readValidValues(base profile) profile {
 	if x.sortOrder.ErrorText() != "" {
 		p.Order = base.person.Order
 	}
+	if x.lastDay.ErrorText() != "" {
+		p.Until = base.person.Until
+	}
 	out := profile{person: p, contact: base.contact}
 	if !x.contactSection.Hidden {
 		c, _ := roster.Contact{Phone: x.phone.ValueOr(base.contact.Phone)}.Normalize()
@@ -104,7 +108,10 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 	x.mail.ApplyRemoteChange(base.contact.Mail, current.contact.Mail)
 	x.phone.ApplyRemoteChange(base.contact.Phone, current.contact.Phone)
 	shown := mergePerson(edited, base.person, current.person, true)
-	x.accountKind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
+	x.accountKind.Set(max(slices.Index(x.kinds, shown.Kind), 0), true)
+	if shown.IsOutsider() {
+		x.lastDay.ApplyRemoteChange(datefmt.Day(base.person.Until), datefmt.Day(current.person.Until))
+	}
 	x.roles.show(shown)
 	x.honorific.Select(shown.Honorific)
 	if x.updateVisibility(contactsLoaded) {
@@ -136,6 +143,7 @@ func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Perso
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&current.Until, from.Until, to.Until, ifUnchanged)
 	return current.WithRoles(slices.DeleteFunc(roster.AllRoles(), func(r roster.Role) bool {
 		held := current.Has(r)
 		form.MergeField(&held, from.Has(r), to.Has(r), ifUnchanged)

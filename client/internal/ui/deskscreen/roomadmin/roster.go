@@ -1,7 +1,10 @@
 package roomadmin
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -14,7 +17,9 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -81,14 +86,17 @@ func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) fu
 
 // personFields holds the form fields of a person on the roster.
 type personFields struct {
-	form                          *form.Form
-	name, position, unit          *form.Input
-	sortOrder                     *form.Input
-	honorific                     *deskui.IDDropDown[roster.Honorific]
-	accountKind                   *form.OptionGroup
-	roles                         *roleField
-	mail, phone                   *form.Input
-	contactSection, rightsSection *fyne.Container
+	form                                         *form.Form
+	name, position, unit                         *form.Input
+	sortOrder                                    *form.Input
+	honorific                                    *deskui.IDDropDown[roster.Honorific]
+	accountKind                                  *form.OptionGroup
+	kinds                                        []roster.Kind // of the options of accountKind
+	lastDay                                      *form.Input
+	proposedLastDay                              org.Date // for an empty lastDay
+	roles                                        *roleField
+	mail, phone                                  *form.Input
+	contactSection, rightsSection, expirySection *fyne.Container
 }
 
 func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
@@ -114,7 +122,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	}
 	x.honorific = deskui.NewHonorificDropDown(p.Honorific)
 	x.honorific.OnChanged = f.ScheduleAutosave
-	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
+	x.addAccountKind(p.Person())
 	x.roles = newRoleField(p.Person(), func() {
 		f.Refresh()
 		f.ScheduleAutosave()
@@ -132,26 +140,81 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	return x
 }
 
-// updateVisibility hides the form fields that do not apply. A projector account has no permission or contact fields.
+// outsiderDays is the proposed lifetime of an outsider's account.
+const outsiderDays = 14
+
+var accountKindKeys = map[roster.Kind]string{
+	roster.KindPerson: "desk.kind_person", roster.KindOutsider: "desk.kind_outsider", roster.KindProjector: "role.projector",
+}
+
+// addAccountKind creates the choice of the kind, and the field of an outsider's last day. Only a new account can be made an outsider's.
+func (x *personFields) addAccountKind(p roster.Person) {
+	switch {
+	case p.ID == "":
+		x.kinds = []roster.Kind{roster.KindPerson, roster.KindOutsider, roster.KindProjector}
+	case p.IsOutsider():
+		x.kinds = []roster.Kind{roster.KindOutsider}
+	default:
+		x.kinds = []roster.Kind{roster.KindPerson, roster.KindProjector}
+	}
+	var labels []string
+	for _, kind := range x.kinds {
+		labels = append(labels, i18n.T(accountKindKeys[kind]))
+	}
+	x.accountKind = form.NewOptionGroup(false, labels, slices.Index(x.kinds, p.Kind))
+	x.proposedLastDay = cmp.Or(p.Until, org.DateOf(x.form.Now()).AddDays(outsiderDays))
+	x.lastDay = x.form.AddInput(i18n.T("desk.outsider_until"), datefmt.Day(x.proposedLastDay), datefmt.Day(x.proposedLastDay), false, 20)
+	x.form.ConfigureAsDateInput(x.lastDay)
+	x.lastDay.Validate = func(string) string {
+		switch day := x.readLastDay(); {
+		case x.kind() != roster.KindOutsider: // the field is hidden
+		case day == "":
+			return i18n.T("desk.date_bad")
+		case day > org.DateOf(x.form.Now()).AddDays(roster.MaxOutsiderDays):
+			return i18n.T("desk.outsider_until_far")
+		}
+		return ""
+	}
+	x.expirySection = widget.Column(theme.Gap, x.lastDay.Field, widget.NewText(i18n.T("desk.outsider_help"), widget.StyleSecondary))
+}
+
+func (x *personFields) kind() roster.Kind { return x.kinds[x.accountKind.SelectedIndex()] }
+
+// readLastDay returns an outsider's last day, or "" if the field has no date.
+func (x *personFields) readLastDay() org.Date {
+	if d, ok := form.ParseDate(x.lastDay.Value(), x.form.Now()); ok {
+		return org.Date(d.AtMinuteOfDay(12 * 60).Format(time.DateOnly))
+	}
+	return ""
+}
+
+// updateVisibility hides the form fields that do not apply. Only staff have roles, and a projector has no contact fields.
 // The contact fields are also hidden until the contact details are loaded. It reports whether any field's visibility
 // changed.
 func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
-	screen := x.accountKind.SelectedIndex() == 1
-	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !contactsLoaded)
-	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !contactsLoaded
+	for section, isShown := range map[*fyne.Container]bool{
+		x.rightsSection: x.kind() == roster.KindPerson, x.expirySection: x.kind() == roster.KindOutsider,
+		x.contactSection: x.kind() != roster.KindProjector && contactsLoaded,
+	} {
+		changed, section.Hidden = changed || section.Hidden == isShown, !isShown
+	}
 	return changed
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.honorific.Field, x.sortOrder.Field, x.contactSection, x.accountKind.Object(i18n.T("desk.account")), x.rightsSection}
+	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.honorific.Field, x.sortOrder.Field, x.contactSection,
+		x.accountKind.Object(i18n.T("desk.account")), x.rightsSection, x.expirySection}
 }
 
 func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.sortOrder.Value())
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Honorific: x.honorific.Selected(),
+	p := roster.Person{ID: id, Kind: x.kind(), Name: x.name.Value(), Honorific: x.honorific.Selected(),
 		Position: x.position.Value(), Unit: x.unit.Value(), Order: order}.WithRoles(x.roles.selected()...)
-	if x.accountKind.SelectedIndex() == 1 {
-		p.Kind, p.Admin, p.Roles = roster.KindProjector, false, ""
+	if p.Kind != roster.KindPerson {
+		p = p.WithRoles()
+	}
+	if p.IsOutsider() {
+		p.Until = cmp.Or(x.readLastDay(), x.proposedLastDay)
 	}
 	return p
 }

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -125,6 +126,9 @@ func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
 func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 	if p.Kind == roster.KindProjector {
 		return table.Cell{Text: i18n.T("role.projector"), Color: theme.SecondaryTextColor}
+	}
+	if p.IsOutsider() {
+		return table.Cell{Text: i18n.T("desk.outsider_cell", datefmt.Day(p.Until)), Color: theme.SecondaryTextColor}
 	}
 	cell := table.Cell{Text: describeRoles(p.HeldRoles())}
 	if canEdit {
