@@ -59,6 +59,7 @@ func (r *Room) RestoreBackup(file string) {
 	}
 	p := &r.deps
 	p.EventLog, p.Accounts, p.AuditStore, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), ballotStore, blobs, db.KVStore()
+	p.Mail = db.MailQueue()
 	r.dir, p.ImageCacheDir = dir, filepath.Join(dir, "pages")
 	r.Start()
 }

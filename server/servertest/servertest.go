@@ -256,6 +256,7 @@ func (r *Room) Start() {
 		Confidential:      r.services.Confidential,
 		Log:               r.deps.Logger,
 		Installers:        r.services.Installers,
+		Restore:           r.services.Restore,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },
@@ -296,7 +297,8 @@ func (r *Room) annotator() api.Annotator {
 
 func (r *Room) newMailQueue() *mailqueue.Service {
 	r.t.Helper()
-	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.services.Clock.Now, IsClockInDoubt: r.services.Clock.IsInDoubt, Log: r.deps.Logger})
+	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.services.Clock.Now, IsClockInDoubt: r.services.Clock.IsInDoubt,
+		Hold: r.services.Restore, Log: r.deps.Logger})
 	if !r.WithoutMail {
 		mailQueue.Fixed, mailQueue.From.Address = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}, "vanphong@hailam.gov.vn"
 	}

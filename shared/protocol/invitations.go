@@ -30,6 +30,8 @@ const (
 	MailGreetingRejected     = "greeting"      // the mail server rejected the name in EHLO
 	MailNotPermitted         = "not_permitted" // the mail server does not let this machine or account send to the address
 	MailNoEncryption         = "no_encryption" // the mail server offers no TLS, so the password was not sent
+	MailHeld                 = "held"          // the room was restored, and waits for ReleaseMail
+	MailDiscarded            = "discarded"     // by ReleaseMail
 )
 
 // Bodies of the routes for external invitations.

@@ -1,11 +1,25 @@
 package protocol
 
+import "time"
+
 // Endpoints for the mail settings, for administrators. See [H34b].
 const (
 	GetMailSettings  Endpoint[None, MailSettings]         = "GET /v1/mail"
 	SaveMailSettings Endpoint[MailSettings, MailSettings] = "PUT /v1/mail"
 	SendTestMail     Endpoint[MailTest, MailTestResult]   = "POST /v1/mail/test"
+	ReleaseMail      Endpoint[MailRelease, None]          = "POST /v1/mail/release"
 )
+
+// HeldMail describes the e-mails that wait for ReleaseMail after a restore (SPEC [E17]).
+type HeldMail struct {
+	Count    int       `json:"count"`
+	BackupAt time.Time `json:"backup_at"`
+}
+
+// MailRelease is the body of ReleaseMail. If Send is false, the waiting e-mails are discarded.
+type MailRelease struct {
+	Send bool `json:"send"`
+}
 
 // MaxMailPassword limits MailSettings.Password, in bytes.
 const MaxMailPassword = 256

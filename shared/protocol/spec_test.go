@@ -137,6 +137,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"IdentityProvider":     reflect.TypeFor[protocol.IdentityProvider](),
 	"IdentityLinks":        reflect.TypeFor[protocol.IdentityLinks](),
 	"MailSettings":         reflect.TypeFor[protocol.MailSettings](),
+	"MailRelease":          reflect.TypeFor[protocol.MailRelease](),
 	"MailTest":             reflect.TypeFor[protocol.MailTest](),
 	"MailTestResult":       reflect.TypeFor[protocol.MailTestResult](),
 	"SignatureTrust":       reflect.TypeFor[protocol.SignatureTrust](),

@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/installers"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
@@ -77,6 +78,7 @@ type Services struct {
 	// Confidential enforces the rules of confidential documents.
 	Confidential *confidential.Service
 	Installers   *installers.Store
+	Restore      *restorestate.State
 
 	directory Directory // nil on a single server
 }
@@ -104,6 +106,10 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, err
 	}
+	restored, err := restorestate.Open(ctx, deps.KV)
+	if err != nil {
+		return nil, err
+	}
 	docs, err := document.New(document.Config{
 		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
 		Recognizer: deps.Recognizer, Trust: trust.NewStore(deps.KV, deps.TrustDir),
@@ -123,7 +129,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
 	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Clock: clock, PrepareFrame: ws.PrepareMessage, Stats: stats,
-		IsIndependentLAN: lan.IsActive, Observer: changes.Recorder{Log: auditLog}})
+		IsIndependentLAN: lan.IsActive, LastSerial: restored.LastSerial, Observer: changes.Recorder{Log: auditLog}})
 	if err != nil {
 		box.Close()
 		lan.Close()
@@ -134,7 +140,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
 	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
 	s := &Services{Clock: clock, Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir), directory: deps.Directory}
+		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir), Restore: restored, directory: deps.Directory}
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())

@@ -150,6 +150,7 @@ func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID
 // NumberOfficial executes cmd with a number that no other version of that issuer, series and year has; a typed
 // duplicate is refused with meeting.IDAlreadyUsed. An empty date or serial keeps the version's own, or else becomes
 // today or the next free number. While the time is in doubt, a missing date is refused with meeting.ClockInDoubt.
+// After a restore, a new serial is refused with protocol.CodeLastSerialUnknown until Options.LastSerial is known.
 // Other errors are those of ExecuteTrusted.
 func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeting.PersonID, cmd meeting.NumberOfficial) error {
 	return reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
@@ -168,6 +169,9 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 		if _, err := meeting.Decide(actor.state, meeting.Actor{Person: person, IsServer: true, IsClockInDoubt: isInDoubt}, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
 		}
+		if _, isKnown := reg.options.LastSerial(current.Issuing.Issuer, cmd.Type, year); !isKnown && number.Serial != current.Number.Serial {
+			return &meeting.Refusal{Code: protocol.CodeLastSerialUnknown, What: "last_serial"}
+		}
 		if isDateUnconfirmed {
 			return &meeting.Refusal{Code: meeting.ClockInDoubt, What: "date"}
 		}
@@ -183,7 +187,7 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 
 // NextSerial returns the highest number in an issuer's series for a kind and year, plus one. It does not reserve that number.
 func (reg *Registry) NextSerial(issuer org.UnitID, kind official.Kind, year int) int {
-	highest := 0
+	highest, _ := reg.options.LastSerial(issuer, kind, year)
 	for _, e := range reg.NumberRegister(year) {
 		if e.Issuer == issuer && e.Kind.Series() == kind.Series() {
 			highest = max(highest, e.Serial)

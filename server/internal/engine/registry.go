@@ -14,6 +14,8 @@ import (
 
 	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -47,6 +49,8 @@ type Options struct {
 	PrepareFrame func([]byte) any
 	// IsIndependentLAN reports whether the server may hold state secrets now. It must not block. Nil means never.
 	IsIndependentLAN func() bool
+	// LastSerial is restorestate.State.LastSerial. It may be nil.
+	LastSerial func(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool)
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 	// Observer is told about committed changes. It may be nil.
@@ -122,6 +126,9 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.onSummary = reg.onSummary
 	options.roomName = func() string { return reg.rosterActor.State().Name }
 	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
+	if options.LastSerial == nil {
+		options.LastSerial = func(org.UnitID, official.Kind, int) (int, bool) { return 0, true }
+	}
 	options.accounts = func() accountLists { return *reg.rosterActor.accounts.Load() }
 	options.onAccountsChanged = reg.refreshAccounts
 	options.onOfficeChanged = reg.followOffice

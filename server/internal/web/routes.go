@@ -1,12 +1,14 @@
 package web
 
 import (
+	"context"
 	"net/http"
 	"time"
 
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/integration"
+	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/openapi"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/audittrail"
@@ -34,9 +36,14 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
 	}).Register(router)
 	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
-	c.Mail.OnQueued(trail.RecordMailing)
+	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
+		if trail.RecordMailing(ctx, m); c.Restore.HoldsMail() {
+			c.Registry.NotifyListChanged() // the administrators are asked
+		}
+	})
 	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
-	(&api.MeetingHandler{Approvals: approvals, AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
+	(&api.MeetingHandler{Approvals: approvals, AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts,
+		Mail: c.Mail, Restore: c.Restore}).Register(router)
 	documents := &api.DocumentHandler{
 		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, Admission: admit, Log: c.Log, Now: c.Now,
 	}
@@ -49,7 +56,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
-		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit,
+		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)

@@ -116,6 +116,7 @@ var routeCases = []routeCase{
 	route("GET /sign-in/office/callback", "G21", denyAsFeatureDisabled),
 	route(protocol.GetMailSettings, "H34b", allowAdminsOnly),
 	route(protocol.SaveMailSettings, "H34b", allowAdminsOnly).withBody("{}"),
+	route(protocol.ReleaseMail, "E17", allowAdminsOnly).withBody("{}"),
 	route(protocol.SendTestMail, "H34b", allowAdminsOnly).withBody("{}"),
 	route(protocol.ListIntegrations, "I2", allowAdminsOnly),
 	route(protocol.SaveServiceAccount, "I2", allowAdminsOnly).withBody("{}"),

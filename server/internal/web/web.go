@@ -27,6 +27,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
@@ -55,6 +56,7 @@ type Config struct {
 	APIKeys   *apikey.Service
 	Webhooks  *webhook.Service
 	Identity  *identity.Service
+	Restore   *restorestate.State
 
 	// Installers holds the native clients that the join page offers.
 	Installers *installers.Store

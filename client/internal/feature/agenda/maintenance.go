@@ -40,6 +40,14 @@ func (svc *Service) ClockAlert() (alert ClockAlert, mayAnswer bool) {
 	return clockAlert(v), v.Me.Admin
 }
 
+// HeldMail returns the e-mails that wait for an administrator after a restore. It is zero if there are none, or no connection.
+func (svc *Service) HeldMail() protocol.HeldMail {
+	if v := svc.device.SessionView(); v.Maintenance != nil && v.ConnState == session.ConnLive {
+		return v.Maintenance.HeldMail
+	}
+	return protocol.HeldMail{}
+}
+
 // clockAlert reports nothing without a connection, because this device's own report usually ends a doubt.
 func clockAlert(v session.View) ClockAlert {
 	if v.Maintenance == nil || v.Maintenance.Clock == "" || v.ConnState != session.ConnLive {

@@ -101,6 +101,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a.Agenda.AddCheckInPrompt(a.pendingCheckIn)
 	a.Attendance.AddGuestCallPrompt()
 	a.Home.AddClockPrompt()
+	a.Home.AddRestorePrompt()
 	var ballot shell.BallotOverlay
 	if !options.ShowProjectorView && options.Consoles.Ballot != nil {
 		ballot = options.Consoles.Ballot(window, a.openDocumentPageOfVote)

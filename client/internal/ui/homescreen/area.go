@@ -72,6 +72,7 @@ type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
 	ClockAlert() (alert agenda.ClockAlert, mayAnswer bool)
+	HeldMail() protocol.HeldMail
 	Updates() []agenda.ReadingListEntry
 	ReadingList() agenda.ReadingListView
 }

@@ -117,7 +117,7 @@ type OfficialService interface {
 	Return(t officialdocs.Target, reason string, marks ...ink.Stroke) error
 	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
 	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
-	SetNumber(t officialdocs.Target, n official.Number, done func(error))
+	SetNumber(t officialdocs.Target, n official.Number, lastSerial *int, done func(error))
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
 	Vacancies(meetingID string) []officialdocs.Vacancy

@@ -87,7 +87,7 @@ func approved(o *screentest.FakeOfficial, t officialdocs.Target) {
 }
 
 func numbered(o *screentest.FakeOfficial, t officialdocs.Target) {
-	o.SetNumber(t, official.Number{}, must)
+	o.SetNumber(t, official.Number{}, nil, must)
 }
 
 func scanned(o *screentest.FakeOfficial, t officialdocs.Target) {

@@ -207,19 +207,26 @@ func (v *document) openNumberForm() {
 	if needsDate {
 		f.help, now, serialHint, dateHint = i18n.T("issuing.number_help_in_doubt"), clock.Now(), "", ""
 	}
+	last := input.NewTextField(i18n.T("restored.last_serial"), "")
+	if m.NeedsLastSerial {
+		f.help, f.fields, serialHint = i18n.T("restored.number_help"), []*input.TextField{last}, m.Number
+	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
-	f.fields = []*input.TextField{serial, date}
+	f.fields = append(f.fields, serial, date)
 	if v.Agenda.Meetings().CanCreate {
 		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenRegister)
 		f.otherButtons = []fyne.CanvasObject{register}
 	}
 	f.send = func(done func(error)) bool {
 		var n official.Number
-		if digits, _, _ := strings.Cut(serial.Text(), "/"); strings.TrimSpace(serial.Text()) != "" { // the server adds the suffix
-			n.Serial, _ = strconv.Atoi(strings.TrimSpace(digits))
-			if !require(n.Serial >= 1 && n.Serial <= official.MaxSerial, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
+		var lastSerial *int
+		if m.NeedsLastSerial {
+			if lastSerial = new(0); !readSerial(last, 0, lastSerial) {
 				return false
 			}
+		}
+		if strings.TrimSpace(serial.Text()) != "" && !readSerial(serial, 1, &n.Serial) {
+			return false
 		}
 		if strings.TrimSpace(date.Text()) != "" || needsDate {
 			day, ok := form.ParseDate(date.Text(), now)
@@ -228,8 +235,17 @@ func (v *document) openNumberForm() {
 			}
 			n.Date = day.AtMinuteOfDay(12 * 60).Format(time.DateOnly)
 		}
-		v.Official.SetNumber(m.Target, n, done)
+		v.Official.SetNumber(m.Target, n, lastSerial, done)
 		return true
 	}
 	f.open(v.Shell)
+}
+
+// readSerial stores the number in a field, which may have a suffix such as "/BB-UBND". If it is not from lowest to
+// official.MaxSerial, it marks the field and returns false.
+func readSerial(field *input.TextField, lowest int, into *int) bool {
+	digits, _, _ := strings.Cut(field.Text(), "/")
+	n, err := strconv.Atoi(strings.TrimSpace(digits))
+	*into = n
+	return require(err == nil && n >= lowest && n <= official.MaxSerial, field, i18n.T("issuing.number_bad", official.MaxSerial))
 }

@@ -31,6 +31,7 @@ import (
 // Fake implements every service interface of the screens. A test sets its models, and it records the commands that it
 // receives.
 type Fake struct {
+	Held   protocol.HeldMail
 	IsIdle bool // CheckIdle locks the device
 	// DocumentByHash, if set, returns the document for a content hash. The fake then uses it instead of its single
 	// default document.
@@ -147,6 +148,9 @@ func (f *Fake) CheckConnection() { f.record("wake") }
 func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
+
+// HeldMail returns Held.
+func (f *Fake) HeldMail() protocol.HeldMail { return f.Held }
 
 // ClockAlert returns that of MeetingsView.
 func (f *Fake) ClockAlert() (agenda.ClockAlert, bool) {

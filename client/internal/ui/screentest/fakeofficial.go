@@ -134,7 +134,7 @@ func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
 		Concluded: f.State.Agenda}))
 }
 
-func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, done func(error)) {
+func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, _ *int, done func(error)) {
 	if n.Serial == 0 {
 		n.Serial = 6 + t.Version
 	}

@@ -66,6 +66,15 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 	return out
 }
 
+// WithMinSequence returns e, which follows previous, with at least the given Sequence if it is a new revision. After a restore,
+// calendars may hold revisions that the room has forgotten.
+func (e Revision) WithMinSequence(previous Revision, sequence int) Revision {
+	if e.Sequence > previous.Sequence {
+		e.Sequence = max(e.Sequence, sequence)
+	}
+	return e
+}
+
 // WithEdits returns the revision with the digest of the edited passages, which are keyed by passage ID.
 func (e Revision) WithEdits(edits map[string]string) Revision {
 	var parts []string

@@ -55,6 +55,7 @@ type Config struct {
 	Now      func() time.Time
 	// IsClockInDoubt keeps e-mails from expiring. It may be nil.
 	IsClockInDoubt func() bool
+	Hold           Hold // may be nil
 	Log            *slog.Logger
 }
 
@@ -70,7 +71,7 @@ type Service struct {
 	isCurrent    func(context.Context, Email) (bool, error)
 	onQueued     func(context.Context, Mailing)
 
-	saveMu sync.Mutex // orders calls of SaveSettings
+	saveMu sync.Mutex // orders calls of SaveSettings and Release
 
 	mu                 sync.Mutex
 	saved              protocol.MailSettings
@@ -150,6 +151,9 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 
 // lastFailure returns the last failure that affects an e-mail. The caller must hold s.mu.
 func (s *Service) lastFailure(k emailKey) *SendFailure {
+	if s.isHeld() {
+		return &SendFailure{Code: protocol.MailHeld}
+	}
 	if s.serverFailure != nil {
 		return s.serverFailure
 	}
@@ -197,7 +201,7 @@ type dueEmail struct {
 
 // sendDueEmails sends the e-mails that are due and returns the delay until the next round.
 func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
-	if !s.Enabled() {
+	if !s.Enabled() || s.isHeld() {
 		return idlePollInterval
 	}
 	all, err := s.Store.ListPending(ctx)

@@ -19,6 +19,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"phonghop/server/internal/auth/apikey"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/shared/atomicfile"
@@ -73,7 +74,7 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 }
 
 // Restore copies the backup into a data folder that has no database yet, signs all users out and revokes all API keys,
-// because the backup does not know what was revoked after it. Later backups use the same recovery key.
+// because the backup does not know what was revoked after it; see also package restorestate. Later backups use the same recovery key.
 // After an error, the folder still has no database.
 func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := CheckDataDirEmpty(dataDir); err != nil {
@@ -96,7 +97,8 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(db.RevokeAllSessions(ctx), apikey.RevokeAll(ctx, db.KVStore(), time.Now), db.Close(), b.saveKey(temp)); err != nil {
+	if err := errors.Join(db.RevokeAllSessions(ctx), apikey.RevokeAll(ctx, db.KVStore(), time.Now),
+		restorestate.Begin(ctx, db.KVStore(), b.Created, time.Now()), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
 	if err := chownToDataDirOwner(dataDir, temp); err != nil {

@@ -22,6 +22,13 @@ func (h *RoomHandler) registerMail(r *httpx.Router) {
 	httpx.Handle(r, protocol.SaveMailSettings, h.saveMailSettings,
 		httpx.Route{Summary: "Replace the mail settings", Role: roster.Administrator})
 	httpx.Handle(r, protocol.SendTestMail, h.sendTestMail, httpx.Route{Summary: "Send a test e-mail", Role: roster.Administrator})
+	httpx.Handle(r, protocol.ReleaseMail, h.releaseMail,
+		httpx.Route{Summary: "Send or discard the e-mails that wait after a restore", Role: roster.Administrator})
+}
+
+func (h *RoomHandler) releaseMail(r httpx.Request, body protocol.MailRelease) error {
+	defer h.Registry.NotifyListChanged()
+	return h.Mail.Release(r.Context(), body.Send)
 }
 
 // serveMailSettings returns the mail settings, without the password.

@@ -10,6 +10,8 @@ import (
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -20,6 +22,8 @@ import (
 
 // MeetingHandler serves meetings, their commands and their votes.
 type MeetingHandler struct {
+	Mail         *mailqueue.Service
+	Restore      *restorestate.State
 	Registry     *engine.Registry
 	AuditLog     *audit.Log
 	Accounts     *account.Service
@@ -78,6 +82,10 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	if r.Caller.Person.Admin {
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
+		}
+		if count, _ := h.Mail.HeldCount(r.Context()); count > 0 { // the list matters more than this count
+			alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
+			alerts.HeldMail, out.Maintenance = protocol.HeldMail{Count: count, BackupAt: h.Restore.BackupAt()}, &alerts
 		}
 	}
 	if r.Caller.Person.Admin || r.Caller.Person.IsAuditor() {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -12,6 +13,7 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -87,7 +89,10 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 		return out, err
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
-		out.NextSerial = h.Registry.NextSerial(h.issuingOf(o.state, o.ref).Issuer, o.ref.Type, now.In(workday.VietnamTimeZone).Year())
+		issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
+		_, isKnown := h.Restore.LastSerial(issuer, o.ref.Type, year)
+		_, wasKnown := h.Restore.LastSerial(issuer, o.ref.Type, cmp.Or(latest.Approved.At, now).In(workday.VietnamTimeZone).Year())
+		out.NextSerial, out.NeedsLastSerial = h.Registry.NextSerial(issuer, o.ref.Type, year), !isKnown || !wasKnown
 	}
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
 		current, err := h.buildOfficialText(r, o)
@@ -175,6 +180,15 @@ func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body
 }
 
 func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
+	if version, _ := o.document.Version(body.Version); body.LastSerial != nil && o.viewer.IsSecretary && version.State == official.Approved {
+		year := official.Number{Date: cmp.Or(body.Date, version.Number.Date, string(org.DateOf(h.Now())))}.Day().Year()
+		if *body.LastSerial < 0 || *body.LastSerial > official.MaxSerial || year < 2000 {
+			return httpx.NewBadRequestError("last_serial, date")
+		}
+		if err := h.Restore.SetLastSerial(r.Context(), version.Issuing.Issuer, o.ref.Type, year, *body.LastSerial); err != nil {
+			return err
+		}
+	}
 	return h.Registry.NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
 		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
 }

@@ -17,6 +17,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
@@ -34,6 +35,7 @@ import (
 // and templates, takes them from draft to issued, and sends invitations by email.
 type ReportHandler struct {
 	Registry                *engine.Registry
+	Restore                 *restorestate.State
 	Admission               *admission.Controller
 	KV                      kvstore.Store
 	Documents               *document.Service

@@ -104,7 +104,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 // isMailServerError reports whether code indicates a problem with the office's own mail server.
 func isMailServerError(code string) bool {
 	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted,
-		protocol.MailNoEncryption, protocol.MailGreetingRejected, protocol.MailNotPermitted}, code)
+		protocol.MailNoEncryption, protocol.MailGreetingRejected, protocol.MailNotPermitted, protocol.MailHeld}, code)
 }
 
 // editContact fetches a person's current contact details and then opens the form that edits them. It does not use the

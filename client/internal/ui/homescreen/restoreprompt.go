@@ -1,0 +1,34 @@
+package homescreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/protocol"
+)
+
+// AddRestorePrompt registers a prompt that asks administrators what to do with the e-mails that wait after a restore.
+func (a *Area) AddRestorePrompt() {
+	shell.AddPrompt(a.Shell, a.Agenda.HeldMail, func(held protocol.HeldMail, postpone func()) fyne.CanvasObject {
+		answer := func(send bool) func() {
+			return func() {
+				a.Shell.Host.Send(protocol.ReleaseMail.With(protocol.MailRelease{Send: send}).Call, a.Shell.ShowCommandResult)
+			}
+		}
+		title := i18n.T("restored.mail_title", held.Count)
+		return widget.NewPanel(widget.Column(10,
+			widget.NewText(title, widget.StyleStrong),
+			widget.NewText(i18n.T("restored.mail_help", datefmt.TimeAndDate(held.BackupAt.In(time.Local))), widget.StyleSecondary),
+			widget.NewWrappingRow(theme.Gap,
+				widget.NewButton(i18n.T("restored.mail_send"), widget.ButtonTinted, answer(true)),
+				widget.NewButton(i18n.T("restored.mail_discard"), widget.ButtonTinted, answer(false)),
+				widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone)),
+		)).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
+	})
+}

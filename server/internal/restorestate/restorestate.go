@@ -1,0 +1,131 @@
+// Package restorestate records that a room was restored from a backup. The room then cannot know what left it after that backup,
+// such as document numbers and e-mails, so it asks before it could repeat them (SPEC [E17]). The answers are kept here too.
+package restorestate
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/workday"
+)
+
+const storageKey = "restored"
+
+// record is the stored form. It is zero if the room was never restored.
+type record struct {
+	BackupAt   time.Time `json:"backup_at"`
+	RestoredAt time.Time `json:"restored_at"`
+	HoldsMail  bool      `json:"holds_mail,omitempty"`
+	// LastSerials has the answers about document numbers, by seriesKey.
+	LastSerials map[string]int `json:"last_serials,omitempty"`
+}
+
+func (r record) save(ctx context.Context, kv kvstore.Store) error {
+	data, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	return kv.Put(ctx, kvstore.File{Name: storageKey, At: r.RestoredAt, Data: data})
+}
+
+// Begin records in a restored database that its backup was made at backupAt. It forgets the answers after earlier restores.
+func Begin(ctx context.Context, kv kvstore.Store, backupAt, now time.Time) error {
+	if now.Before(backupAt) { // a new machine's clock may not be set yet
+		now = backupAt
+	}
+	return record{BackupAt: backupAt.UTC(), RestoredAt: now.UTC(), HoldsMail: true}.save(ctx, kv)
+}
+
+// State holds the open questions after a room's latest restore. It is safe for concurrent use.
+type State struct {
+	kv     kvstore.Store
+	mu     sync.Mutex
+	record record
+}
+
+// Open loads a room's State. A room that was never restored has no questions.
+func Open(ctx context.Context, kv kvstore.Store) (*State, error) {
+	s := &State{kv: kv}
+	f, ok, err := kv.Open(ctx, storageKey)
+	if ok {
+		err = json.Unmarshal(f.Data, &s.record)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the record of the last restore: %w", err)
+	}
+	return s, nil
+}
+
+func (s *State) get() record {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.record
+}
+
+// update stores a changed copy of the record, unless change returns false.
+func (s *State) update(ctx context.Context, change func(*record) bool) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	next := s.record
+	if !change(&next) {
+		return nil
+	}
+	if err := next.save(ctx, s.kv); err != nil {
+		return err
+	}
+	s.record = next
+	return nil
+}
+
+// BackupAt returns when the restored backup was made, or the zero time.
+func (s *State) BackupAt() time.Time { return s.get().BackupAt }
+
+// HoldsMail reports whether e-mails must wait, because they may have been sent after the backup.
+func (s *State) HoldsMail() bool { return s.get().HoldsMail }
+
+// ReleaseMail ends HoldsMail.
+func (s *State) ReleaseMail(ctx context.Context) error {
+	return s.update(ctx, func(r *record) (changed bool) {
+		changed, r.HoldsMail = r.HoldsMail, false
+		return changed
+	})
+}
+
+// MinCalendarSequence returns an iCalendar SEQUENCE that is higher than any from before the restore: the restore's time in
+// minutes since 2026. That fits a 32-bit integer. It is 0 if the room was never restored.
+func (s *State) MinCalendarSequence() int {
+	return int(max(s.get().RestoredAt.Sub(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).Minutes(), 0))
+}
+
+func seriesKey(issuer org.UnitID, kind official.Kind, year int) string {
+	return fmt.Sprintf("%s/%s/%d", issuer, kind.Series(), year)
+}
+
+func (r record) lastSerial(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool) {
+	serial, isKnown = r.LastSerials[seriesKey(issuer, kind, year)]
+	return serial, isKnown || year > r.RestoredAt.In(workday.VietnamTimeZone).Year()
+}
+
+// LastSerial returns the highest number that a series may have had before the restore. isKnown is false until a secretary has
+// stated it. For a room that was never restored, and for later years, it returns 0 and true.
+func (s *State) LastSerial(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool) {
+	return s.get().lastSerial(issuer, kind, year)
+}
+
+// SetLastSerial stores a secretary's answer, unless LastSerial is known.
+func (s *State) SetLastSerial(ctx context.Context, issuer org.UnitID, kind official.Kind, year, serial int) error {
+	return s.update(ctx, func(r *record) bool {
+		_, isKnown := r.lastSerial(issuer, kind, year)
+		serials := map[string]int{seriesKey(issuer, kind, year): serial}
+		maps.Copy(serials, r.LastSerials)
+		r.LastSerials = serials
+		return !isKnown
+	})
+}

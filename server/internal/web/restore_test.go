@@ -1,0 +1,76 @@
+package web_test
+
+import (
+	"io"
+	"net/http"
+	"regexp"
+	"strconv"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
+	r := servertest.New(t)
+	f := newOfficialFixture(t, r)
+	second := f.withAnotherMeeting("m2")
+	f.approve(minutesRef, 1)
+	second.approve(minutesRef, 1)
+	backup := r.Backup()
+	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
+
+	r.RestoreBackup(backup)
+	f.secretary.token, f.chair.token = r.SignIn(servertest.Secretary), r.SignIn(servertest.Chair)
+	if !f.status(f.secretary, minutesRef).NeedsLastSerial {
+		t.Error("the status does not ask for the last number")
+	}
+	f.chair.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, LastSerial: new(0)}, 403, protocol.CodeNotAllowed)
+	for _, serial := range []int{0, 1} {
+		f.secretary.expectError("POST", second.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: serial}, 422, protocol.CodeLastSerialUnknown)
+	}
+	if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: new(3)}); v.Number.Serial != 1 {
+		t.Errorf("the lost number, typed again: %+v", v.Number)
+	}
+	r.Stop()
+	r.Start()
+	if v := second.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1}); v.Number.Serial != 4 {
+		t.Errorf("the next number: %+v", v.Number)
+	}
+}
+
+func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
+	for _, send := range []bool{true, false} {
+		r := servertest.New(t)
+		secretary := setUpInvitations(t, r)
+		secretary.runCommand(testMeetingID, meeting.Publish{})
+		backup := r.Backup()
+		sequence := func() int {
+			resp := secretary.do("GET", protocol.GetMeetingCalendar.At(testMeetingID).Path, nil, nil)
+			defer func() { _ = resp.Body.Close() }()
+			calendar, _ := io.ReadAll(resp.Body)
+			n, _ := strconv.Atoi(regexp.MustCompile(`SEQUENCE:(\d+)`).FindStringSubmatch(string(calendar))[1])
+			return n
+		}
+		sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "lost"})
+		lost := sequence()
+
+		r.RestoreBackup(backup)
+		secretary.token = r.SignIn(servertest.Secretary)
+		var list protocol.Meetings
+		var status protocol.Invitations
+		secretary.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "again"}, &status)
+		if secretary.callJSON("GET", "/v1/meetings", nil, &list); list.Maintenance == nil || list.Maintenance.HeldMail.Count != 2 || status.People[0].Code != protocol.MailHeld {
+			t.Fatalf("alerts %+v, invitations %+v", list.Maintenance, status.People)
+		}
+		secretary.expectStatus("POST", "/v1/mail/release", protocol.MailRelease{Send: send}, http.StatusNoContent)
+		first := sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "again"}).People[0]
+		if (first.State == protocol.EmailSent) != send || (first.Code == protocol.MailDiscarded) == send {
+			t.Errorf("send=%t: %+v", send, first)
+		}
+		if got := sequence(); got <= lost {
+			t.Errorf("SEQUENCE %d follows %d", got, lost)
+		}
+	}
+}
