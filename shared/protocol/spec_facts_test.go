@@ -185,7 +185,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxTitle": meeting.MaxTitle, "MaxName": roster.MaxName, "MaxPosition": roster.MaxPosition, "MaxUnit": roster.MaxUnit, "MaxMail": roster.MaxMail, "MaxPhone": roster.MaxPhone,
 		"MaxOrder": roster.MaxOrder, "MaxPeople": roster.MaxPeople, "MaxKind": meeting.MaxKind, "MaxPlace": meeting.MaxPlace,
 		"MaxRules": roster.MaxRules, "MaxRuleName": roster.MaxRuleName, "MaxRuleSource": roster.MaxRuleSource, "MaxYears": roster.MaxYears, "MaxDaysOff": roster.MaxDaysOff,
-		"MaxUnits": org.MaxUnits, "MaxUnitDepth": org.MaxUnitDepth, "MaxUnitAdmins": org.MaxUnitAdmins, "MaxPositions": org.MaxPositions, "MaxBodies": org.MaxBodies, "MaxMemberships": org.MaxMemberships, "MaxHalls": roster.MaxHalls,
+		"MaxUnits": org.MaxUnits, "MaxUnitDepth": org.MaxUnitDepth, "MaxUnitAdmins": org.MaxUnitAdmins, "MaxPositions": org.MaxPositions, "MaxPositionsPerPerson": org.MaxPositionsPerPerson, "MaxBodies": org.MaxBodies, "MaxMemberships": org.MaxMemberships, "MaxHalls": roster.MaxHalls,
 		"MaxLetterheadLines": org.MaxLetterheadLines, "MaxCapacityLines": org.MaxCapacityLines, "MaxRecipients": org.MaxRecipients,
 		"MaxInvitedUnits": meeting.MaxInvitedUnits, "MaxUnitAttendees": meeting.MaxUnitAttendees, "MaxImportBytes": protocol.MaxImportBytes, "MaxImportRows": protocol.MaxImportRows,
 		"MaxGroups": roster.MaxGroups, "MaxGroupMembers": roster.MaxGroupMembers,

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/transform"
 	"golang.org/x/text/unicode/norm"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
@@ -42,7 +43,7 @@ func (s *Services) HasRoom() bool {
 // CreateRoom sets the room's name and adds its first secretary. If a call is interrupted, it is safe to call CreateRoom
 // again.
 func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Person, error) {
-	owner := roster.Actor{IsOwner: true}
+	owner := roster.Actor{IsOwner: true, Today: org.DateOf(s.Clock.Now())}
 	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
@@ -60,7 +61,7 @@ func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Pers
 // AddPerson adds a person without a permission check. It stores the PIN before the person, so that an interruption
 // cannot leave a person without a PIN.
 func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) error {
-	owner := roster.Actor{IsOwner: true}
+	owner := roster.Actor{IsOwner: true, Today: org.DateOf(s.Clock.Now())}
 	if _, err := roster.Decide(s.Registry.Roster().State(), owner, roster.SetPerson{Person: p}); err != nil {
 		return err
 	}

@@ -182,23 +182,26 @@ func TestSocketTicketsOfOnePersonDisplaceOnlyTheirOwn(t *testing.T) { // [M2]
 func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	r := servertest.New(t)
 	actor, count := r.Services().Registry.Roster(), 0
-	addPositions := func(by roster.PersonID) error {
-		var c org.Change
-		for range 1000 {
-			count++
-			c.Positions = append(c.Positions, org.Position{Person: servertest.Guest, Unit: "u", Title: fmt.Sprint(count, strings.Repeat("<", 190))})
+	addPerson := func(by roster.PersonID, positions int) error {
+		count++
+		c := roster.SetPerson{Person: roster.Person{ID: roster.PersonID(fmt.Sprint("p", count)), Name: "Lê Văn Sáu"}}
+		for i := range positions {
+			c.Positions = append(c.Positions, org.Position{Unit: "u", Title: fmt.Sprint(i, strings.Repeat("<", 190))})
 		}
-		return actor.Do(t.Context(), roster.Actor{Person: by}, roster.ChangeOrg{Change: c})
+		return actor.Do(t.Context(), roster.Actor{Person: by}, c)
 	}
 	first := org.Change{Units: []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{servertest.Guest}}},
 		Positions: []org.Position{{Person: servertest.Guest, Unit: "u", Title: "Chánh Văn phòng"}}}
 	if err := actor.Do(t.Context(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: first}); err != nil {
 		t.Fatal(err)
 	}
+	if addPerson(servertest.Guest, org.MaxPositionsPerPerson+1) == nil {
+		t.Error("one person's positions have no limit")
+	}
 	for _, by := range []roster.PersonID{servertest.Guest, servertest.Secretary} {
 		accepted, err := -1, error(nil)
 		for ; err == nil; accepted++ {
-			err = addPositions(by)
+			err = addPerson(by, org.MaxPositionsPerPerson)
 		}
 		snapshot, _ := actor.State().Snapshot()
 		if err.Error() != "too_many: bytes" || accepted == 0 || len(snapshot) > protocol.MaxServerMessage {

@@ -240,6 +240,8 @@ func (s State) checkPositions(c Change) error {
 			return &Refusal{"not_found", "position.unit"}
 		case !p.IsValid():
 			return &Refusal{"invalid", "period"}
+		case len(s.PositionsOf(p.Person)) > MaxPositionsPerPerson: // deriving a person's title reads them all, on every device
+			return &Refusal{"too_many", "positions"}
 		case len(filter(s.PositionsOf(p.Person), p.ConflictsWith)) > 1:
 			return &Refusal{"id_already_used", "position"}
 		}

@@ -27,13 +27,14 @@ type (
 
 // Limits of one room.
 const (
-	MaxUnits       = 2000
-	MaxUnitDepth   = 10 // levels of the tree
-	MaxUnitAdmins  = 10 // administrators of one unit
-	MaxPositions   = 15_000
-	MaxBodies      = 50
-	MaxMemberships = 500 // past, present and future memberships of one body
-	MaxText        = 200 // runes of a name or title
+	MaxUnits              = 2000
+	MaxUnitDepth          = 10 // levels of the tree
+	MaxUnitAdmins         = 10 // administrators of one unit
+	MaxPositions          = 15_000
+	MaxPositionsPerPerson = 50 // past, present and future
+	MaxBodies             = 50
+	MaxMemberships        = 500 // past, present and future memberships of one body
+	MaxText               = 200 // runes of a name or title
 )
 
 // Date is a day in Vietnam, in the form 2006-01-02. Dates compare as strings.

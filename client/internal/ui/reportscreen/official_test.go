@@ -415,6 +415,18 @@ func TestTypedNumber(t *testing.T) {
 	expectText(s, i18n.T("issuing.number_and_date", "45/BB-UBND", "23/11/2026"))
 }
 
+func TestNumberNeedsTheLastOneAfterARestore(t *testing.T) { // [E17]
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
+	s.Fake.Official.NeedsLastSerial = true
+	s.Update()
+	press(s, "issuing.sign_on_paper")
+	press(s, "issuing.number")
+	expectText(s, i18n.T("restored.last_serial_bad"))
+	screentest.FindAll[*input.TextField](s)[0].SetText("11")
+	press(s, "issuing.number")
+	expectText(s, "12/BB-UBND")
+}
+
 func TestNumberNeedsADateWhileTheTimeIsInDoubt(t *testing.T) { // [O6]
 	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
 	s.Fake.MeetingsView.Maintenance.Clock.Problem = protocol.ClockUnverified

@@ -221,12 +221,14 @@ func (v *document) openNumberForm() {
 		var n official.Number
 		var lastSerial *int
 		if m.NeedsLastSerial {
-			if lastSerial = new(0); !readSerial(last, 0, lastSerial) {
+			if lastSerial = new(parseSerial(last.Text())); !require(*lastSerial >= 0, last, i18n.T("restored.last_serial_bad")) {
 				return false
 			}
 		}
-		if strings.TrimSpace(serial.Text()) != "" && !readSerial(serial, 1, &n.Serial) {
-			return false
+		if strings.TrimSpace(serial.Text()) != "" {
+			if n.Serial = parseSerial(serial.Text()); !require(n.Serial >= 1, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
+				return false
+			}
 		}
 		if strings.TrimSpace(date.Text()) != "" || needsDate {
 			day, ok := form.ParseDate(date.Text(), now)
@@ -241,11 +243,11 @@ func (v *document) openNumberForm() {
 	f.open(v.Shell)
 }
 
-// readSerial stores the number in a field, which may have a suffix such as "/BB-UBND". If it is not from lowest to
-// official.MaxSerial, it marks the field and returns false.
-func readSerial(field *input.TextField, lowest int, into *int) bool {
-	digits, _, _ := strings.Cut(field.Text(), "/")
-	n, err := strconv.Atoi(strings.TrimSpace(digits))
-	*into = n
-	return require(err == nil && n >= lowest && n <= official.MaxSerial, field, i18n.T("issuing.number_bad", official.MaxSerial))
+// parseSerial returns the number in a text such as "45/BB-UBND", or -1 if it has none from 0 to official.MaxSerial.
+func parseSerial(text string) int {
+	digits, _, _ := strings.Cut(text, "/")
+	if n, err := strconv.Atoi(strings.TrimSpace(digits)); err == nil && n >= 0 && n <= official.MaxSerial {
+		return n
+	}
+	return -1
 }

@@ -26,10 +26,11 @@ import (
 // FakeOfficial replaces officialdocs.Service and the server. It runs the real state machine and builds the real views,
 // so a test can take a document through all steps. The zero value has no documents.
 type FakeOfficial struct {
-	State   meeting.State
-	User    meeting.PersonID
-	Roster  roster.State
-	Entries []officialdocs.InboxEntry
+	NeedsLastSerial bool
+	State           meeting.State
+	User            meeting.PersonID
+	Roster          roster.State
+	Entries         []officialdocs.InboxEntry
 	// Text stands for the document's current text. Changing it makes a submitted version outdated.
 	Text             string
 	Signers          official.Signers // of the next submission
@@ -90,7 +91,7 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
 		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
 		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate,
-		Addressees: f.Addressees})
+		Addressees: f.Addressees, NeedsLastSerial: f.NeedsLastSerial})
 }
 
 func (f *FakeOfficial) Office() roster.State { return f.Roster }
@@ -134,7 +135,10 @@ func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
 		Concluded: f.State.Agenda}))
 }
 
-func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, _ *int, done func(error)) {
+func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, lastSerial *int, done func(error)) {
+	if n.Serial == 0 && lastSerial != nil {
+		n.Serial = *lastSerial + 1
+	}
 	if n.Serial == 0 {
 		n.Serial = 6 + t.Version
 	}

@@ -46,7 +46,7 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 		r.record("position %s %s from %s", p.Unit, p.Title, p.From)
 	}
 	p, contact := request.Person, request.Contact
-	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(request.PIN), contact.Mail+contact.Phone)
+	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, p.Until, len(request.PIN), contact.Mail+contact.Phone)
 	return "new"
 }
 

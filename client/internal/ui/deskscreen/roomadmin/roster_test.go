@@ -188,6 +188,29 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 	})
 }
 
+func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		showNewOutsider(b)
+		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
+			t.Error("an outsider is offered roles")
+		}
+		b.TextFieldAt(6).SetText("1/1/2040")
+		if b.PressButton(i18n.T("common.add")); !b.ShowsText(i18n.T("desk.outsider_until_far")) {
+			t.Error("a distant last day is not refused")
+		}
+		b.TextFieldAt(6).SetText("30/11/2026")
+		b.PressButton(i18n.T("common.add"))
+		b.AssertCalls("add person Hà Minh Quân|||0|false|outsider2026-11-30 PIN 6 digits")
+	})
+}
+
+func showNewOutsider(b harness) {
+	showRoster(b)
+	b.PressButton(i18n.T("desk.add_person"))
+	b.TextFieldAt(0).SetText("Hà Minh Quân")
+	uitest.TapText(b.Canvas, i18n.T("desk.kind_outsider"))
+}
+
 func TestProjectorCannotBeRoomAdmin(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showRoster(b)

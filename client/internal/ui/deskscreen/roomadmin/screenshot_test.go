@@ -19,6 +19,7 @@ func TestScreenshots(t *testing.T) {
 		typeNewPersonName(b, "Nguyễn")
 	})
 	suite.TakeScreenshot(t, "roster", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showRoster)
+	suite.TakeScreenshot(t, "outsider-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showNewOutsider)
 	suite.TakeScreenshot(t, "roster-selection", fakeWithManyPeople, laptopWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 		showRoster(b)
 		uitest.TapRowCheckbox(b.Canvas, "Lê Thu Hà")
