@@ -171,6 +171,7 @@ const (
 	AuditRecoveryKeyStored = "recovery_key_stored"
 	AuditBackupRequested   = "backup_requested"
 	AuditClockConfirmed    = "clock_confirmed"
+	AuditLastSerialStated  = "last_serial_stated"
 	AuditClockSet          = "clock_set"
 	AuditLogRead           = "log_read"
 	AuditLogExported       = "log_exported"

@@ -59,8 +59,8 @@ type OfficialStatus struct {
 	// Both are reported only to secretaries.
 	NextSerial int  `json:"next_serial,omitempty"`
 	Mail       bool `json:"mail,omitempty"`
-	// NeedsLastSerial is true after a restore, until a secretary has sent NumberOfficial.LastSerial for this series.
-	NeedsLastSerial bool `json:"needs_last_serial,omitempty"`
+	// UnknownSerialYear is a year for which the room needs NumberOfficial.LastSerial of this series, or 0.
+	UnknownSerialYear int `json:"unknown_serial_year,omitempty"`
 	// Blanks has the words around each dotted blank of an own or adopted text, in the order of official.Settings.Fills.
 	// HasTemplate is true if the office has a template for the kind. Both are reported only to secretaries, until approval.
 	Blanks      []string `json:"blanks,omitempty"`
@@ -129,10 +129,14 @@ type NumberOfficial struct {
 	Serial int `json:"serial,omitempty"`
 	// Date is the document's date, as 2006-01-02. If it is empty, the version keeps its date or gets today's.
 	// While the room's time is in doubt, today's date must be stated.
-	Date string `json:"date,omitempty"`
-	// LastSerial is the highest number that this series and year had when the room was restored, or 0 if it had none. It is ignored
-	// unless the room has asked for it (SPEC [E17]).
-	LastSerial *int `json:"last_serial,omitempty"`
+	Date       string     `json:"date,omitempty"`
+	LastSerial LastSerial `json:"last_serial,omitzero"`
+}
+
+// LastSerial is the highest number that a series had in a year when the room was restored, or 0 if it had none (SPEC [E17]).
+type LastSerial struct {
+	Year   int `json:"year"`
+	Serial int `json:"serial"`
 }
 
 // CodeLastSerialUnknown refuses a new number until the room has NumberOfficial.LastSerial.

@@ -53,7 +53,7 @@ const CodeAccountLocked = "account_locked"
 // CodeAccountProtected is the code of roster.ErrAccountProtected.
 const CodeAccountProtected = "account_protected"
 
-// CodeNameReserved refuses a unit's administrator the name of somebody whom they do not manage.
+// CodeNameReserved refuses a unit's administrator a name that could be taken for another person's.
 const CodeNameReserved = "name_reserved"
 
 // CodeAmbiguousUnit refuses a name that several units have.

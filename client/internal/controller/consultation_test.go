@@ -134,7 +134,7 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 	chair.mustSucceed(awaitError(func(done func(error)) { chair.Official.Approve(await(chair, official.StepApprove).Target, done) }))
 	sign(chair, official.StepSign, "Đỗ Khắc Tường")
 	secretary.mustSucceed(awaitError(func(done func(error)) {
-		secretary.Official.SetNumber(await(secretary, official.StepNumber).Target, official.Number{}, nil, done)
+		secretary.Official.SetNumber(await(secretary, official.StepNumber).Target, official.Number{}, protocol.LastSerial{}, done)
 	}))
 	sign(secretary, official.StepSeal, "Ủy ban nhân dân xã Tân Minh")
 	secretary.mustSucceed(awaitError(func(done func(error)) {

@@ -183,7 +183,7 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 	chair.mustSucceed(awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }))
 	v = secretary.openFromInbox(meetingID, official.StepSign)
 	setNumber := func(n official.Number) error {
-		return awaitError(func(done func(error)) { secretary.Official.SetNumber(v.Target, n, nil, done) })
+		return awaitError(func(done func(error)) { secretary.Official.SetNumber(v.Target, n, protocol.LastSerial{}, done) })
 	}
 	if serial != 0 {
 		expectErrorCode(t, setNumber(official.Number{Serial: 1}), "official_number_taken")
@@ -233,7 +233,9 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 	v = secretary.waitForMinutes(m.id, "the chair's signature", func(v officialdocs.View) bool { return len(v.Signatures) == 1 })
 	sign(v.Submitted.Name)
 	v = secretary.openFromInbox(m.id, official.StepNumber)
-	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.SetNumber(v.Target, official.Number{}, nil, done) }))
+	secretary.mustSucceed(awaitError(func(done func(error)) {
+		secretary.Official.SetNumber(v.Target, official.Number{}, protocol.LastSerial{}, done)
+	}))
 	v = secretary.openFromInbox(m.id, official.StepSeal)
 	sign("Ủy ban nhân dân xã Tân Minh")
 	v = secretary.openFromInbox(m.id, official.StepIssue)

@@ -7,7 +7,6 @@ package admission
 import (
 	"context"
 	"errors"
-	"io"
 	"slices"
 	"sync"
 )
@@ -29,18 +28,21 @@ const (
 
 // limits are the limits of one kind of work.
 type limits struct {
-	slots          int // in the room
-	slotsPerPerson int
+	slots            int // in the room
+	slotsPerPerson   int
+	ticketsPerPerson int
 }
 
 var limitsByKind = [kindCount]limits{
-	Upload: {8, 2}, Generate: {1, 1}, Invitation: {1, 1}, Rewrite: {1, 1}, PDFExport: {1, 1}, ZIPExport: {2, 1}, Workbook: {1, 1},
+	Upload: {8, 2, MaxTickets}, Generate: {1, 1, MaxTickets}, Invitation: {1, 1, MaxTickets}, Workbook: {1, 1, MaxTickets},
+	PDFExport: {1, 1, MaxTickets}, ZIPExport: {2, 1, MaxTickets},
+	Rewrite: {1, 1, 3}, // each copy stays on the disk while it is sent
 }
 
-// MaxTickets is how many requests of one kind a person may have at a time.
+// MaxTickets is how many requests a person may have at a time, for each kind but Rewrite.
 const MaxTickets = 16
 
-// ErrBusy reports that the person has MaxTickets requests of the kind. They may try again when one has ended.
+// ErrBusy reports that the person has too many requests of the kind. They may try again when one has ended.
 var ErrBusy = errors.New("too many requests of one person at a time")
 
 // Controller admits the work of one room. The zero value is ready to use, and it is safe for concurrent use.
@@ -86,7 +88,7 @@ func (c *Controller) Open(kind Kind, person string) (*Ticket, error) {
 		q.shares[person] = &share{}
 	}
 	s := q.shares[person]
-	if s.tickets >= MaxTickets {
+	if s.tickets >= limitsByKind[kind].ticketsPerPerson {
 		return nil, ErrBusy
 	}
 	s.tickets++
@@ -140,22 +142,6 @@ func (t *Ticket) Release() {
 	q.usedSlots--
 	q.grantFreeSlots(limitsByKind[t.kind])
 }
-
-// ClientWriter returns a writer to a client's connection w. It releases the slot for each write, and then waits for it again.
-func (t *Ticket) ClientWriter(ctx context.Context, w io.Writer) io.Writer {
-	return writerFunc(func(p []byte) (int, error) {
-		t.Release()
-		n, err := w.Write(p)
-		if err != nil {
-			return n, err
-		}
-		return n, t.Acquire(ctx)
-	})
-}
-
-type writerFunc func([]byte) (int, error)
-
-func (f writerFunc) Write(p []byte) (int, error) { return f(p) }
 
 // Close releases the slot and ends the ticket. Further calls do nothing.
 func (t *Ticket) Close() {

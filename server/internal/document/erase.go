@@ -67,6 +67,15 @@ func (s *Service) MkdirTemp() (string, error) {
 	return os.MkdirTemp(s.tempDir, "")
 }
 
+// CheckTempSpace returns a *Refusal with CodeNoSpace unless a directory from MkdirTemp has space for sizeBytes. It may share a disk
+// with the event log, which must keep its reserve.
+func CheckTempSpace(dir string, sizeBytes int64) error {
+	if free, _, known := blob.DiskSpace(dir); !blob.HasFreeSpace(dir) || known && free < uint64(sizeBytes) { //nolint:gosec // a size is not negative
+		return Refuse(CodeNoSpace, "%s", dir)
+	}
+	return nil
+}
+
 // Scrub removes the remaining data of deleted rows from the database's files; see Store.Scrub.
 func (s *Service) Scrub(ctx context.Context) error { return s.config.Store.Scrub(ctx) }
 

@@ -183,11 +183,7 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 		}
 		change.append(LogEntry{At: now.UTC().Truncate(time.Millisecond), By: string(by.Person), Body: body})
 	}
-	limit := maxRosterBytesForUnits
-	if by.IsOwner || before.People[by.Person].IsAdmin() || before.People[by.Person].IsSecretary() {
-		limit = maxSnapshotBytes
-	}
-	size, ok := ra.size.grow(change.entries, limit, before.Snapshot, change.after.Snapshot)
+	size, ok := ra.size.grow(change.entries, maxRosterBytes(before.ScopeOf(by), c), before.Snapshot, change.after.Snapshot)
 	if !ok {
 		return &roster.Refusal{Code: protocol.CodeTooMany, What: "bytes"}
 	}

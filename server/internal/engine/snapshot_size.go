@@ -2,6 +2,8 @@ package engine
 
 import (
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -11,9 +13,19 @@ const (
 	maxSnapshotBytes = protocol.MaxServerMessage - 4<<10 // the rest is for the message's other fields
 	// maxSnapshotBytesForMembers leaves room for the commands of those who run a meeting.
 	maxSnapshotBytesForMembers = maxSnapshotBytes - 512<<10
-	// maxRosterBytesForUnits leaves room for the commands of the room's administrators and secretaries.
-	maxRosterBytesForUnits = maxSnapshotBytes / 2
 )
+
+// maxRosterBytes returns the size up to which a command may enlarge the roster. The people and units that units' administrators
+// add leave half of it for everything else.
+func maxRosterBytes(by org.Scope, c roster.Command) int {
+	switch c.(type) {
+	case roster.SetPerson, roster.ChangeOrg:
+		if !by.Everything {
+			return maxSnapshotBytes / 2
+		}
+	}
+	return maxSnapshotBytes
+}
 
 // snapshotSize is an upper estimate of the size of a stream's snapshot, in bytes, or 0 if unknown. It saves encoding the
 // snapshot for every command.

@@ -14,7 +14,6 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pdfjoin"
-	"phonghop/server/internal/store/blob"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -186,9 +185,8 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 		return section, nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	// The temporary folder may share a disk with the event log, which must keep its reserve.
-	if free, _, known := blob.DiskSpace(p.folder); !blob.HasFreeSpace(p.folder) || known && free/temporaryCopies < uint64(f.SizeBytes) { //nolint:gosec // a size is not negative
-		return section, nil, document.Refuse(document.CodeNoSpace, "%s", p.folder)
+	if err := document.CheckTempSpace(p.folder, temporaryCopies*f.SizeBytes); err != nil {
+		return section, nil, err
 	}
 	file := f.Name()
 	if rules.IsConfidential() {

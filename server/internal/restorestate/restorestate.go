@@ -108,24 +108,25 @@ func seriesKey(issuer org.UnitID, kind official.Kind, year int) string {
 	return fmt.Sprintf("%s/%s/%d", issuer, kind.Series(), year)
 }
 
-func (r record) lastSerial(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool) {
-	serial, isKnown = r.LastSerials[seriesKey(issuer, kind, year)]
-	return serial, isKnown || year > r.RestoredAt.In(workday.VietnamTimeZone).Year()
+// precedes reports whether a year began after the restore.
+func (r record) precedes(year int) bool {
+	return r.RestoredAt.In(workday.VietnamTimeZone).Year() < year
 }
 
 // LastSerial returns the highest number that a series may have had before the restore. isKnown is false until a secretary has
 // stated it. For a room that was never restored, and for later years, it returns 0 and true.
 func (s *State) LastSerial(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool) {
-	return s.get().lastSerial(issuer, kind, year)
+	r := s.get()
+	serial, isKnown = r.LastSerials[seriesKey(issuer, kind, year)]
+	return serial, isKnown || r.precedes(year)
 }
 
-// SetLastSerial stores a secretary's answer, unless LastSerial is known.
+// SetLastSerial stores or corrects a secretary's answer. It does nothing for a year that needs none.
 func (s *State) SetLastSerial(ctx context.Context, issuer org.UnitID, kind official.Kind, year, serial int) error {
 	return s.update(ctx, func(r *record) bool {
-		_, isKnown := r.lastSerial(issuer, kind, year)
-		serials := map[string]int{seriesKey(issuer, kind, year): serial}
+		serials := map[string]int{}
 		maps.Copy(serials, r.LastSerials)
-		r.LastSerials = serials
-		return !isKnown
+		r.LastSerials, serials[seriesKey(issuer, kind, year)] = serials, serial
+		return !r.precedes(year)
 	})
 }

@@ -23,14 +23,15 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 
 	r.RestoreBackup(backup)
 	f.secretary.token, f.chair.token = r.SignIn(servertest.Secretary), r.SignIn(servertest.Chair)
-	if !f.status(f.secretary, minutesRef).NeedsLastSerial {
+	year := f.status(f.secretary, minutesRef).UnknownSerialYear
+	if year == 0 {
 		t.Error("the status does not ask for the last number")
 	}
-	f.chair.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, LastSerial: new(0)}, 403, protocol.CodeNotAllowed)
+	f.chair.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year}}, 403, protocol.CodeNotAllowed)
 	for _, serial := range []int{0, 1} {
 		f.secretary.expectError("POST", second.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: serial}, 422, protocol.CodeLastSerialUnknown)
 	}
-	if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: new(3)}); v.Number.Serial != 1 {
+	if v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 3}}); v.Number.Serial != 1 {
 		t.Errorf("the lost number, typed again: %+v", v.Number)
 	}
 	r.Stop()
@@ -45,7 +46,9 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 		r := servertest.New(t)
 		secretary := setUpInvitations(t, r)
 		secretary.runCommand(testMeetingID, meeting.Publish{})
+		sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "first"})
 		backup := r.Backup()
+		secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(9)})
 		sequence := func() int {
 			resp := secretary.do("GET", protocol.GetMeetingCalendar.At(testMeetingID).Path, nil, nil)
 			defer func() { _ = resp.Body.Close() }()
@@ -58,14 +61,15 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 
 		r.RestoreBackup(backup)
 		secretary.token = r.SignIn(servertest.Secretary)
+		again := protocol.SendInvitations{ID: "again", People: []meeting.PersonID{servertest.Chair, servertest.Delegate}}
 		var list protocol.Meetings
 		var status protocol.Invitations
-		secretary.callJSON("POST", invitationsPath, protocol.SendInvitations{ID: "again"}, &status)
+		secretary.callJSON("POST", invitationsPath, again, &status)
 		if secretary.callJSON("GET", "/v1/meetings", nil, &list); list.Maintenance == nil || list.Maintenance.HeldMail.Count != 2 || status.People[0].Code != protocol.MailHeld {
 			t.Fatalf("alerts %+v, invitations %+v", list.Maintenance, status.People)
 		}
 		secretary.expectStatus("POST", "/v1/mail/release", protocol.MailRelease{Send: send}, http.StatusNoContent)
-		first := sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "again"}).People[0]
+		first := sendInvitationsAndWait(t, secretary, again).People[0]
 		if (first.State == protocol.EmailSent) != send || (first.Code == protocol.MailDiscarded) == send {
 			t.Errorf("send=%t: %+v", send, first)
 		}

@@ -56,7 +56,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
 	}).Register(router)
 	reports := &api.ReportHandler{
-		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore,
+		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore, AuditLog: c.AuditLog,
 		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
 	}
 	reports.Register(router)
@@ -64,13 +64,18 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	(&api.SigningHandler{Reports: reports, Auth: auth, Worker: c.Annotator}).Register(router)
 	(&api.ExportHandler{Auth: auth, Documents: documents, Reports: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
 		Approvals: approvals}).Register(router)
-	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
+	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Restore: c.Restore, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Identity: c.Identity, Confidential: c.Confidential,
 		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
 		Installers: c.Installers, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
 	}).Register(router)
+	s.registerOwnRoutes(c)
+}
 
+// registerOwnRoutes registers the routes that have no handler type: OpenAPI, the WebSocket, metrics and the fallback.
+func (s *Server) registerOwnRoutes(c Config) {
+	router, responder := s.router, s.router.Responder
 	openapi.Register(router)
 	httpx.Handle(router, protocol.IssueSocketTicket, s.sockets.IssueTicket,
 		httpx.Route{Summary: "Get a ticket for the WebSocket", Routine: true, Status: http.StatusCreated})

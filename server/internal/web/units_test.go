@@ -61,18 +61,34 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 }
 
 func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
-	admin, head := newUnits(t, servertest.New(t))
+	r := servertest.New(t)
+	r.AddOffice()
+	admin, head := newUnits(t, r)
 	request := func(id roster.PersonID, name string) protocol.CreatePersonRequest {
 		return protocol.CreatePersonRequest{Person: roster.Person{ID: id, Name: name}, PIN: servertest.PIN, Positions: []org.Position{{Unit: "audit", Title: "Chủ tịch"}}}
 	}
-	for _, name := range []string{"Đỗ Khắc Tường", "ĐỖ KHẮC TƯỜNG.", "Do Khac Tuong", "Ông Đỗ Khắc Tường (Chủ tịch)", "Đỗ Khắc-Tường 2", "Ðỗ Khắc Tường", "Đỗ \u041ahắc Tường"} {
+	for _, name := range []string{"Đỗ Khắc Tường", "ĐỖ KHẮC TƯỜNG.", "Do Khac Tuong", "Ông Đỗ Khắc Tường (Chủ tịch)", "Đỗ Khắc-Tường 2",
+		"Đỗ Khắc Tường Chủ tịch", "Đỗ Khắc Tườn\u0261", "Ðỗ Khắc Tường", "Đỗ \u041ahắc Tường"} {
 		if head.callJSON("POST", "/v1/people", request("double", name), nil) < 400 || head.callJSON("PUT", "/v1/people/auditor", roster.Person{Name: name}, nil) < 400 {
 			t.Fatalf("%q was accepted", name)
 		}
 	}
 	head.expectError("POST", "/v1/people", request("double", "Đỗ Khắc Tường"), http.StatusUnprocessableEntity, protocol.CodeNameReserved)
-	head.expectStatus("POST", "/v1/people", request("in-the-unit", "Vũ Thị Chi"), http.StatusCreated)
+	head.expectStatus("POST", "/v1/people", request("in-the-unit", "Vũ Thị Chi"), http.StatusUnprocessableEntity)
+	head.expectStatus("POST", "/v1/people", request("longer", "Vũ Thị Chi Mai"), http.StatusCreated)
 	admin.expectStatus("POST", "/v1/people", request("namesake", "Đỗ Khắc Tường"), http.StatusCreated)
+}
+
+func TestUnitAdministratorCannotRedirectMail(t *testing.T) { // [U3]
+	r := servertest.New(t)
+	admin, head := newUnits(t, r)
+	own := roster.Contact{Mail: "chi@example.org"}
+	admin.expectStatus("PUT", "/v1/people/auditor/contact", own, http.StatusOK)
+	person := r.Services().Registry.Roster().State().People["auditor"]
+	head.callJSON("POST", "/v1/people", protocol.CreatePersonRequest{Person: person, Contact: roster.Contact{Mail: "head@example.org"}}, nil)
+	if contacts, err := r.Services().Mail.Contacts(t.Context()); contacts["auditor"] != own {
+		t.Errorf("contact %+v, %v", contacts["auditor"], err)
+	}
 }
 
 func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]

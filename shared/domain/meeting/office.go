@@ -21,7 +21,7 @@ func (FollowOffice) Kind() string { return "office.follow" }
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
 	p.Person, p.Name, p.Order = r.ID, r.Name, r.Order
 	if r.IsOutsider() {
-		p.Member, p.Chairman, p.StandInFor, p.Roles = false, false, "", []Role{Guest}
+		p.Member, p.Chairman, p.Roles = false, false, []Role{Guest}
 		if p.WholeMeetingGuest {
 			p.Roles = nil
 		}

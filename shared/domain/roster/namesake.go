@@ -5,29 +5,40 @@ import (
 	"strings"
 	"unicode"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
 )
 
-// checkNamesake refuses a unit's administrator a name that could be taken for that of a person whom they do not manage. A
-// double of the Chairman in the sign-in list would collect his PIN attempts, tasks and invitations. An administrator of the room
-// adds real namesakes.
+// checkNamesake refuses a unit's administrator a name that could be taken for another person's. A double in the sign-in list
+// would collect that person's tasks and invitations. An administrator of the room adds real namesakes.
 func (s State) checkNamesake(a Actor, p Person) error {
 	if s.ScopeOf(a).Everything || p.Name == s.People[p.ID].Name {
 		return nil
 	}
-	if strings.ContainsFunc(p.Name, func(r rune) bool { return unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) }) {
-		return &Refusal{"invalid", "person.name"} // other scripts have letters that look the same
-	}
-	parts := append(strings.FieldsFunc(p.Name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSymbol(r) }), p.Name)
+	letters := nameLetters(p.Name)
+	isTaken := strings.ContainsFunc(letters, func(r rune) bool { return r > unicode.MaxASCII }) // it may look like another letter
+	parts := strings.FieldsFunc(p.Name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSymbol(r) })
 	for i, part := range parts {
 		parts[i] = nameLetters(part)
 	}
 	for id, other := range s.People {
-		if id != p.ID && slices.Contains(parts, nameLetters(other.Name)) && !s.MayManageAccount(a, id) {
-			return &Refusal{"name_reserved", "person.name"}
-		}
+		taken := nameLetters(other.Name)
+		isTaken = isTaken || id != p.ID && taken != "" &&
+			(taken == letters || slices.Contains(parts, taken) || strings.Contains(letters, taken) && s.isInAnyBody(id))
+	}
+	if isTaken {
+		return &Refusal{"name_reserved", "person.name"}
 	}
 	return nil
+}
+
+func (s State) isInAnyBody(person PersonID) bool {
+	for _, b := range s.Org.Bodies {
+		if slices.ContainsFunc(b.Members, func(m org.Membership) bool { return m.Person == person }) {
+			return true
+		}
+	}
+	return false
 }
 
 // nameLetters returns the letters of a name, without a form of address, case and accents.

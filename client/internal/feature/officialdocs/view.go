@@ -105,7 +105,7 @@ type View struct {
 	// ChangedSinceApproval takes the place of Outdated once the version is approved.
 	ChangedSinceApproval bool
 	NextSerial           int
-	NeedsLastSerial      bool
+	UnknownSerialYear    int
 	Blanks               []string
 	HasTemplate          bool
 	Addressees           []protocol.Addressee
@@ -218,7 +218,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.Outdated = isOutdated && v.State == official.Submitted
 	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
 	out.ChangedSinceApproval = isOutdated && canStillAct
-	out.NeedsLastSerial = status.NeedsLastSerial
+	out.UnknownSerialYear = status.UnknownSerialYear
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
 	out.Addressees = status.Addressees
 	_, adopted, _ := c.State.AdoptedText(ref)

@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // Area opens the screens of this package and holds their dependencies. Each screen embeds the Area.
@@ -117,7 +118,7 @@ type OfficialService interface {
 	Return(t officialdocs.Target, reason string, marks ...ink.Stroke) error
 	AttachSignedFile(t officialdocs.Target, role official.SignerRole, file session.UploadFile, done func(error))
 	AttachScan(t officialdocs.Target, file session.UploadFile, done func(error))
-	SetNumber(t officialdocs.Target, n official.Number, lastSerial *int, done func(error))
+	SetNumber(t officialdocs.Target, n official.Number, last protocol.LastSerial, done func(error))
 	Issue(t officialdocs.Target, mail, acceptOutdated bool, done func(error))
 	StartCorrection(t officialdocs.Target, reason string) error
 	Vacancies(meetingID string) []officialdocs.Vacancy

@@ -87,7 +87,7 @@ func approved(o *screentest.FakeOfficial, t officialdocs.Target) {
 }
 
 func numbered(o *screentest.FakeOfficial, t officialdocs.Target) {
-	o.SetNumber(t, official.Number{}, nil, must)
+	o.SetNumber(t, official.Number{}, protocol.LastSerial{}, must)
 }
 
 func scanned(o *screentest.FakeOfficial, t officialdocs.Target) {
@@ -417,7 +417,7 @@ func TestTypedNumber(t *testing.T) {
 
 func TestNumberNeedsTheLastOneAfterARestore(t *testing.T) { // [E17]
 	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
-	s.Fake.Official.NeedsLastSerial = true
+	s.Fake.Official.UnknownSerialYear = 2026
 	s.Update()
 	press(s, "issuing.sign_on_paper")
 	press(s, "issuing.number")

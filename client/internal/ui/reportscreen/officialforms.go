@@ -21,6 +21,7 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // stepForm is a screen that asks for the input of one step, such as a reason or a number.
@@ -207,8 +208,8 @@ func (v *document) openNumberForm() {
 	if needsDate {
 		f.help, now, serialHint, dateHint = i18n.T("issuing.number_help_in_doubt"), clock.Now(), "", ""
 	}
-	last := input.NewTextField(i18n.T("restored.last_serial"), "")
-	if m.NeedsLastSerial {
+	last := input.NewTextField(i18n.T("restored.last_serial", strconv.Itoa(m.UnknownSerialYear)), "")
+	if m.UnknownSerialYear != 0 {
 		f.help, f.fields, serialHint = i18n.T("restored.number_help"), []*input.TextField{last}, m.Number
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
@@ -219,9 +220,9 @@ func (v *document) openNumberForm() {
 	}
 	f.send = func(done func(error)) bool {
 		var n official.Number
-		var lastSerial *int
-		if m.NeedsLastSerial {
-			if lastSerial = new(parseSerial(last.Text())); !require(*lastSerial >= 0, last, i18n.T("restored.last_serial_bad")) {
+		lastSerial := protocol.LastSerial{Year: m.UnknownSerialYear}
+		if lastSerial.Year != 0 {
+			if lastSerial.Serial = parseSerial(last.Text()); !require(lastSerial.Serial >= 0, last, i18n.T("restored.last_serial_bad")) {
 				return false
 			}
 		}

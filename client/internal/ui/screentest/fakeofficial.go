@@ -26,11 +26,11 @@ import (
 // FakeOfficial replaces officialdocs.Service and the server. It runs the real state machine and builds the real views,
 // so a test can take a document through all steps. The zero value has no documents.
 type FakeOfficial struct {
-	NeedsLastSerial bool
-	State           meeting.State
-	User            meeting.PersonID
-	Roster          roster.State
-	Entries         []officialdocs.InboxEntry
+	UnknownSerialYear int
+	State             meeting.State
+	User              meeting.PersonID
+	Roster            roster.State
+	Entries           []officialdocs.InboxEntry
 	// Text stands for the document's current text. Changing it makes a submitted version outdated.
 	Text             string
 	Signers          official.Signers // of the next submission
@@ -91,7 +91,7 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
 		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
 		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate,
-		Addressees: f.Addressees, NeedsLastSerial: f.NeedsLastSerial})
+		Addressees: f.Addressees, UnknownSerialYear: f.UnknownSerialYear})
 }
 
 func (f *FakeOfficial) Office() roster.State { return f.Roster }
@@ -135,9 +135,9 @@ func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
 		Concluded: f.State.Agenda}))
 }
 
-func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, lastSerial *int, done func(error)) {
-	if n.Serial == 0 && lastSerial != nil {
-		n.Serial = *lastSerial + 1
+func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, last protocol.LastSerial, done func(error)) {
+	if n.Serial == 0 && last.Year == SampleMeetingTime.Year() {
+		n.Serial = last.Serial + 1
 	}
 	if n.Serial == 0 {
 		n.Serial = 6 + t.Version

@@ -25,6 +25,8 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -200,13 +202,17 @@ func (s Service) emails(ctx context.Context, meetingID string, state meeting.Sta
 	}
 	room := s.Registry.Roster().State()
 	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
-		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" {
+		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
 				Subject: state.OfficialTitle(v) + ": " + s.title(state), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.Units[v.Issuing.Issuer].Name, room.Name)})
 		}
 	}
 	return out, nil
+}
+
+func (s Service) hasExpired(p roster.Person) bool {
+	return p.HasExpired(org.DateOf(s.Registry.Clock().Earliest()))
 }
 
 // announcement states what was issued, what it replaces and where to find it.

@@ -131,7 +131,7 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 	}
 	room := s.Registry.Roster().State()
 	for _, who := range r.people {
-		if p, address := room.People[who], contacts[who].Mail; address != "" && p.ID != "" && !room.Locked[who] {
+		if p, address := room.People[who], contacts[who].Mail; address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address}, Metadata: metadata,
 				Subject: r.subject, Text: greeting + "\n\n" + r.text + "\n\n" + room.Name})

@@ -66,12 +66,10 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 	return out
 }
 
-// WithMinSequence returns e, which follows previous, with at least the given Sequence if it is a new revision. After a restore,
-// calendars may hold revisions that the room has forgotten.
-func (e Revision) WithMinSequence(previous Revision, sequence int) Revision {
-	if e.Sequence > previous.Sequence {
-		e.Sequence = max(e.Sequence, sequence)
-	}
+// WithMinSequence returns e with at least the given Sequence. After a restore, calendars may hold revisions that the room has
+// forgotten, and would ignore a lower one.
+func (e Revision) WithMinSequence(sequence int) Revision {
+	e.Sequence = max(e.Sequence, sequence)
 	return e
 }
 

@@ -111,7 +111,8 @@ func (s Status) NeedsEmail(revision Revision) bool {
 	case s.Address == "":
 		return false
 	}
-	return s.LastDelivery.State == "" || len(revision.ChangesSince(s.LastRevision)) > 0 || s.LastDelivery.Address != s.Address
+	return s.LastDelivery.State == "" || len(revision.ChangesSince(s.LastRevision)) > 0 || s.LastDelivery.Address != s.Address ||
+		s.LastDelivery.Code == protocol.MailDiscarded
 }
 
 // DescribeInvitee returns a person's last e-mail and how the version that the person holds is out of date. That version

@@ -13,9 +13,9 @@ import (
 )
 
 // DeadlineCalendar returns an iCalendar file with the due dates of a person's open tasks. A task's UID never changes,
-// and its SEQUENCE increases with every step in the task's history. The file omits the content of the tasks, because
+// and its SEQUENCE increases from minSequence with every step in the task's history. The file omits the content of the tasks, because
 // external calendar programs read it.
-func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]byte, error) {
+func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task, minSequence int) ([]byte, error) {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
@@ -28,7 +28,7 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 		}
 		event := calendar.AddEvent(string(t.ID) + "@phonghop")
 		event.SetDtStampTime(t.UpdatedAt)
-		event.SetSequence(t.Revision)
+		event.SetSequence(minSequence + t.Revision)
 		event.SetAllDayStartAt(day)
 		event.SetAllDayEndAt(day.AddDate(0, 0, 1))
 		event.SetTimeTransparency(ics.TransparencyTransparent) // does not block the day

@@ -18,7 +18,7 @@ func TestDeadlineCalendar(t *testing.T) {
 	others[0].Assignee.Person, others[1].Due, others[2].State, others[3].State = "chi", "", task.Submitted, task.Withdrawn
 	feedFor := func(sample task.Task) string {
 		t.Helper()
-		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, sample))
+		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, sample), 0)
 		if err != nil {
 			t.Fatal(err)
 		}

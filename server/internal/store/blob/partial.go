@@ -237,7 +237,7 @@ func (s *Store) removeStalePartialUploads(keep string) {
 		remaining = append(remaining, part{file, sender, info.ModTime()})
 		countBySender[sender]++
 	}
-	for len(remaining)+len(busy) > maxPartialUploads && len(remaining) > 0 {
+	for len(remaining) >= maxPartialUploads { // active uploads do not count, or stalled ones would displace all others
 		next := slices.MinFunc(remaining, func(a, b part) int {
 			return cmp.Or(countBySender[b.sender]-countBySender[a.sender], a.modTime.Compare(b.modTime))
 		})

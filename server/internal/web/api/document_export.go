@@ -69,7 +69,10 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	if err != nil {
 		return fmt.Errorf("create export directory: %w", err)
 	}
-	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
+	defer func() { _ = os.RemoveAll(folder) }()                               // the next start removes leftovers
+	if err := document.CheckTempSpace(folder, 2*file.SizeBytes); err != nil { // a watermarked and an annotated copy
+		return err
+	}
 	out := filepath.Join(folder, "written.pdf")
 	if err := write(ctx, file.Name(), out); err != nil {
 		return err

@@ -202,18 +202,22 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 	return &problem
 }
 
-// writeExport waits for a free slot, and writes the file to out.
+// writeExport writes the file to out. It takes a slot to prepare each document, and holds it until it has bytes to send.
 func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error {
 	job, kind := h.newJob(r.Caller, out.job.request), admission.ZIPExport
 	if out.contentType = "application/zip"; job.IsPDF() {
 		out.contentType, kind = "application/pdf", admission.PDFExport
 	}
-	ticket, err := h.Documents.Admission.Enter(r.Context(), kind, r.Caller.ID())
-	if err != nil {
+	var err error
+	if out.ticket, err = h.Documents.Admission.Open(kind, r.Caller.ID()); err != nil {
 		return err
 	}
-	defer ticket.Close()
+	defer out.ticket.Close()
 	job.Progress = func(share float64) error {
+		out.ticket.Release() // so that others get a turn
+		if err := out.ticket.Acquire(r.Context()); err != nil {
+			return err
+		}
 		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
 		_, err := h.Auth.Authenticate(r.Request) // the device may have been reported lost meanwhile
 		return err
@@ -227,7 +231,7 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 	}
 	h.recordExport(r.Context(), job, out.name)
 	const bufferBytes = 64 << 10
-	buffered := bufio.NewWriterSize(ticket.ClientWriter(r.Context(), out), bufferBytes)
+	buffered := bufio.NewWriterSize(out, bufferBytes)
 	if err := job.Progress(0); err != nil {
 		return err
 	}
@@ -255,6 +259,7 @@ func (h *ExportHandler) recordExport(ctx context.Context, job *export.Job, fileN
 type exportResponse struct {
 	handler     *ExportHandler
 	job         *exportJob
+	ticket      *admission.Ticket
 	name        string // of the file
 	response    http.ResponseWriter
 	controller  *http.ResponseController
@@ -265,6 +270,7 @@ type exportResponse struct {
 
 func (e *exportResponse) Write(p []byte) (total int, err error) {
 	const chunkBytes = 256 << 10
+	e.ticket.Release()
 	for chunk := range slices.Chunk(p, chunkBytes) {
 		e.handler.update(e.job, func(s *protocol.ExportStatus) {
 			if s.Bytes += int64(len(chunk)); !e.started {

@@ -84,7 +84,7 @@ func (h *ReportHandler) loadInvitationHistory(ctx context.Context, id string, st
 		err = json.Unmarshal(stored.Data, &inv.copies)
 	}
 	inv.Previous = inv.copies.Latest(inv.Previous)
-	inv.Revision = inv.Previous.Next(state, false).WithMinSequence(inv.Previous, h.Restore.MinCalendarSequence())
+	inv.Revision = inv.Previous.Next(state, false).WithMinSequence(h.Restore.MinCalendarSequence())
 	return inv, err
 }
 
@@ -189,7 +189,7 @@ func (h *ReportHandler) sendInvitations(r httpx.Request, body protocol.SendInvit
 	// An issued invitation with the old schedule must not arrive after this mailing.
 	h.distribution().QueueIssued(r.Context())
 	if body.Withdraw {
-		inv.Revision = inv.Previous.Next(inv.State, true).WithMinSequence(inv.Previous, h.Restore.MinCalendarSequence())
+		inv.Revision = inv.Previous.Next(inv.State, true).WithMinSequence(h.Restore.MinCalendarSequence())
 	}
 	if err := h.queueInvitations(r, inv, body.ID, body.People); err != nil {
 		return out, err

@@ -13,7 +13,6 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -90,9 +89,8 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
 		issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
-		_, isKnown := h.Restore.LastSerial(issuer, o.ref.Type, year)
-		_, wasKnown := h.Restore.LastSerial(issuer, o.ref.Type, cmp.Or(latest.Approved.At, now).In(workday.VietnamTimeZone).Year())
-		out.NextSerial, out.NeedsLastSerial = h.Registry.NextSerial(issuer, o.ref.Type, year), !isKnown || !wasKnown
+		out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
+		out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(latest.Approved.At, now))
 	}
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
 		current, err := h.buildOfficialText(r, o)
@@ -180,12 +178,8 @@ func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body
 }
 
 func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
-	if version, _ := o.document.Version(body.Version); body.LastSerial != nil && o.viewer.IsSecretary && version.State == official.Approved {
-		year := official.Number{Date: cmp.Or(body.Date, version.Number.Date, string(org.DateOf(h.Now())))}.Day().Year()
-		if *body.LastSerial < 0 || *body.LastSerial > official.MaxSerial || year < 2000 {
-			return httpx.NewBadRequestError("last_serial, date")
-		}
-		if err := h.Restore.SetLastSerial(r.Context(), version.Issuing.Issuer, o.ref.Type, year, *body.LastSerial); err != nil {
+	if version, _ := o.document.Version(body.Version); body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
+		if err := h.saveLastSerial(r, version.Issuing.Issuer, o.ref.Type, body.LastSerial); err != nil {
 			return err
 		}
 	}

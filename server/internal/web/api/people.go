@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"time"
@@ -74,7 +75,7 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	}
 	if existing, ok := state.People[body.Person.ID]; ok {
 		if len(events) == 0 {
-			return existing, h.saveNewContact(r, body) // a retry of the same request
+			return existing, h.completeRetriedAddition(r, body)
 		}
 		return out, httpx.NewError(http.StatusConflict, "id_already_used", "person.id")
 	}
@@ -89,6 +90,19 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 		err = h.saveNewContact(r, body)
 	}
 	return added, err
+}
+
+// completeRetriedAddition stores the contact details that an interrupted addPerson may have missed. A unit's administrator must
+// not redirect the e-mails of an account in use this way.
+func (h *PeopleHandler) completeRetriedAddition(r httpx.Request, body protocol.CreatePersonRequest) error {
+	if !r.Caller.Person.IsAdmin() {
+		contacts, err := h.Mail.Store.Contacts(r.Context())
+		details, detailsErr := h.Accounts.Details(r.Context(), body.Person.ID)
+		if err = errors.Join(err, detailsErr); err != nil || contacts[body.Person.ID] != (roster.Contact{}) || !details.LastUsedAt.IsZero() {
+			return err
+		}
+	}
+	return h.saveNewContact(r, body)
 }
 
 // saveNewContact stores a new person's contact details, if given.

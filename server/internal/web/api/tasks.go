@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
@@ -20,6 +21,7 @@ import (
 
 // TaskHandler serves task statistics and the calendar feed of task deadlines.
 type TaskHandler struct {
+	Restore  *restorestate.State
 	Registry *engine.Registry
 	Accounts *account.Service
 	KV       kvstore.Store
@@ -136,7 +138,7 @@ func (h *TaskHandler) serveCalendarFeed(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	data, err := invite.DeadlineCalendar(state.Name, person, tasks)
+	data, err := invite.DeadlineCalendar(state.Name, person, tasks, h.Restore.MinCalendarSequence())
 	if err != nil {
 		return err
 	}

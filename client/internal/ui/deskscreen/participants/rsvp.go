@@ -205,6 +205,9 @@ func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
+		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
+			p.Kind, p.Until = roster.KindOutsider, absentee.Until
+		}
 		p.Name, p.Honorific = roster.ParseName(name.Value(), "")
 		p.Honorific = cmp.Or(honorific.Selected(), p.Honorific)
 		pp.addStandIn(f, name.Field, row.ID, p)
