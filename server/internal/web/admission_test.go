@@ -184,7 +184,7 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	actor, count := r.Services().Registry.Roster(), 0
 	addPerson := func(by roster.PersonID, positions int) error {
 		count++
-		c := roster.SetPerson{Person: roster.Person{ID: roster.PersonID(fmt.Sprint("p", count)), Name: "Lê Văn Sáu"}}
+		c := roster.SetPerson{Person: roster.Person{ID: roster.PersonID(fmt.Sprint("p", count)), Name: fmt.Sprintf("Lê Văn %c%c", 'A'+count/26, 'a'+count%26)}}
 		for i := range positions {
 			c.Positions = append(c.Positions, org.Position{Unit: "u", Title: fmt.Sprint(i, strings.Repeat("<", 190))})
 		}

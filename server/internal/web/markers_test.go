@@ -152,9 +152,12 @@ func (s *markerSweep) textOf(data []byte) string {
 
 // exceptedMarkers returns the markers that a route may give to a role beyond readersByMarker.
 func exceptedMarkers(route, role string) []string {
-	switch route {
-	case protocol.GetRoom.Pattern(), "GET /read/sign-in": // the default profile lists the names before sign-in [G1]
+	getsSignInPage := strings.HasSuffix(route, "/read/sign-in") || !strings.Contains(route, "/v1/") && (role == anonymousRole || role == removedPerson)
+	switch {
+	case route == protocol.GetRoom.Pattern(), getsSignInPage: // the default profile lists the names before sign-in [G1]
 		return []string{"colleague"}
+	case route == protocol.ReadAuditLog.Pattern() && slices.Contains([]string{servertest.Secretary, nonParticipantAdmin, pureAuditor}, role):
+		return []string{"open", "other", "restricted", "draft", "shelf"} // auditors see the names of downloaded files [H71]
 	}
 	return nil
 }

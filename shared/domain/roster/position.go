@@ -52,8 +52,12 @@ func (s State) withOrgChange(c org.Change) State {
 		return s.withDerivedPositions()
 	}
 	s.People = maps.Clone(s.People)
+	named := map[PersonID]bool{}
 	for _, x := range slices.Concat(c.Positions, c.RemovedPositions) {
-		if p := s.PersonOn(x.Person, s.Day); p.ID != "" {
+		named[x.Person] = true
+	}
+	for id := range named {
+		if p := s.PersonOn(id, s.Day); p.ID != "" {
 			s.People[p.ID] = p
 		}
 	}
