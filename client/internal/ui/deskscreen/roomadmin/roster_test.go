@@ -206,7 +206,7 @@ func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
 
 func showNewOutsider(b harness) {
 	showRoster(b)
-	b.PressButton(i18n.T("desk.add_person"))
+	b.UI.addToRoster()
 	b.TextFieldAt(0).SetText("Hà Minh Quân")
 	uitest.TapText(b.Canvas, i18n.T("desk.kind_outsider"))
 }
