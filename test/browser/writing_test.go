@@ -36,6 +36,7 @@ func TestReadingWithAPen(t *testing.T) {
 	u.checkWritingPausesFollowing()
 	u.checkChairsCallWaitsForTheStroke()
 	u.checkUndoReturnsToItsPage()
+	u.checkFingerTapsBesideAHandThatGrew()
 	u.checkScrollingNeverTurns()
 	u.checkStrokeOnTheOtherVisiblePageIsKept()
 	u.assertNoConsoleErrors()
@@ -104,6 +105,26 @@ func (u penUser) checkChairsCallWaitsForTheStroke() {
 func (u penUser) checkUndoReturnsToItsPage() {
 	u.tapAndExpect(button("ink.undo"), pageRegion(3), button("ink.redo"))
 	u.waitFor("the stroke is erased", func() bool { return len(u.server.privateStrokes(u.token)) == 3 })
+}
+
+// The hand touches the page with a small part first. The finger must not be taken for the second one of a pinch.
+func (u penUser) checkFingerTapsBesideAHandThatGrew() {
+	redo := u.waitForControl(button("ink.redo"))
+	time.Sleep(500 * time.Millisecond) // a touch just after the pen is a palm at once
+	hand := &input.TouchPoint{X: 200, Y: 620, ID: new(0.0), RadiusX: new(10.0), RadiusY: new(10.0)}
+	finger := &input.TouchPoint{X: redo.x + redo.w/2, Y: redo.y + redo.h/2, ID: new(1.0), RadiusX: new(10.0), RadiusY: new(10.0)}
+	touch := func(kind input.DispatchTouchEventType, points ...*input.TouchPoint) {
+		callCDP(u.browserTab, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
+		u.waitFrames()
+	}
+	touch(input.DispatchTouchEventTypeTouchStart, hand)
+	hand.X, hand.RadiusX, hand.RadiusY = hand.X+2, new(46.0), new(46.0)
+	touch(input.DispatchTouchEventTypeTouchMove, hand)
+	touch(input.DispatchTouchEventTypeTouchStart, hand, finger)
+	touch(input.DispatchTouchEventTypeTouchEnd, finger)
+	u.waitFor("the finger restores the stroke", func() bool { return len(u.server.privateStrokes(u.token)) == 4 })
+	touch(input.DispatchTouchEventTypeTouchEnd, hand)
+	u.tapAndWait(button("ink.undo"), func() bool { return len(u.server.privateStrokes(u.token)) == 3 })
 }
 
 func (u penUser) checkScrollingNeverTurns() {
