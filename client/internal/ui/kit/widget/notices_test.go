@@ -131,9 +131,9 @@ func TestGalleryPage(t *testing.T) {
 func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	rows, read := widget.Column(0), 0
 	var summary *widget.NoticeSummary
-	var page *fyne.Container
+	var page, notices *fyne.Container
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(768, 640), func(c fyne.Canvas) fyne.CanvasObject {
-		notices := widget.Column(4, widget.NewBanner(widget.BannerOffline, "Mất mạng", "", nil),
+		notices = widget.Column(4, widget.NewBanner(widget.BannerOffline, "Mất mạng", "", nil),
 			widget.NewBanner(widget.BannerNotice, "Mời chụp ảnh", "Đã xem", func() { read++ }))
 		list := widget.NewScroll(rows)
 		list.Move(fyne.NewPos(800, 0)) // where an earlier layout left it
@@ -163,6 +163,12 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	expect("collapsed", true, false)
 	if test.TapCanvas(c, at.AddXY(summary.Size().Width-40, 0)); read != 1 {
 		t.Error("the summary lacks the button of the urgent notice")
+	}
+	undone := false
+	notices.Add(widget.NewBanner(widget.BannerSuccess, "Đã xóa nội dung", "Hoàn tác", func() { undone = true }))
+	expect("after an edit", true, false)
+	if test.TapCanvas(c, summary.Position().AddXY(summary.Size().Width-50, 10)); !undone {
+		t.Error("a standing notice hides the undo button")
 	}
 	rows.RemoveAll()
 	expect("emptied list", false, true)

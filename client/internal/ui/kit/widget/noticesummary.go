@@ -149,6 +149,10 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 	for _, kind := range noticeOrder {
 		sorted = append(sorted, slices.DeleteFunc(slices.Clone(banners), func(b *Banner) bool { return b.kind != kind })...)
 	}
+	// A warning may stand for hours, and must not hide the few seconds in which an edit can be undone.
+	if i := slices.IndexFunc(sorted, func(b *Banner) bool { return b.kind == BannerSuccess && b.action != nil }); i > 0 && sorted[0].kind == BannerNotice {
+		sorted = slices.Concat(sorted[i:i+1], sorted[:i], sorted[i+1:])
+	}
 	return covering, sorted
 }
 
