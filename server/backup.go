@@ -161,3 +161,12 @@ func prompt(out io.Writer, question string) (string, error) {
 	line, err := bufio.NewReader(os.Stdin).ReadString('\n')
 	return strings.TrimSpace(line), err
 }
+
+type recordBackupCommand struct {
+	DatabaseURL string `name:"database" help:"The PostgreSQL database of the room or the cluster." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
+}
+
+// Run records the time of a backup that PostgreSQL's tools have made.
+func (c recordBackupCommand) Run(ctx context.Context) error {
+	return postgres.RecordBackup(ctx, c.DatabaseURL)
+}

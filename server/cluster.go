@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/app"
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/store/postgres"
@@ -80,7 +81,11 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 	if err != nil {
 		return err
 	}
-	registry, err := openRegistryWithRetry(ctx, c.DatabaseURL, options.Log)
+	secretKey, err := secretkey.Parse(c.SecretKey)
+	if err != nil {
+		return err
+	}
+	registry, err := openRegistryWithRetry(ctx, c.DatabaseURL, secretKey, options.Log)
 	if err != nil {
 		return err
 	}
@@ -107,7 +112,8 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys, DocumentTools: tools, Registry: registry}, options)
+	node := newNode(config, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys,
+		SecretKey: secretKey, DocumentTools: tools, Registry: registry}, options)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
@@ -143,11 +149,24 @@ func runInBackground(ctx context.Context, f func(context.Context)) (stop func())
 	return func() { cancel(); <-ended }
 }
 
+// openRegistry opens the cluster's list of rooms, and checks that key is the cluster's.
+func openRegistry(ctx context.Context, url string, key secretkey.Key) (*postgres.Registry, error) {
+	r, err := postgres.OpenRegistry(ctx, url)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.CheckSecretKey(ctx, key.ID()); err != nil {
+		r.Close()
+		return nil, err
+	}
+	return r, nil
+}
+
 // openRegistryWithRetry opens the cluster's list of rooms. It tries up to 60 times, because after a power cut the
 // nodes may start before the database.
-func openRegistryWithRetry(ctx context.Context, url string, log *slog.Logger) (*postgres.Registry, error) {
+func openRegistryWithRetry(ctx context.Context, url string, key secretkey.Key, log *slog.Logger) (*postgres.Registry, error) {
 	for tries := 1; ; tries++ {
-		r, err := postgres.OpenRegistry(ctx, url)
+		r, err := openRegistry(ctx, url, key)
 		if !errors.Is(err, postgres.ErrUnavailable) || tries == 60 {
 			return r, err
 		}
@@ -168,6 +187,7 @@ type addRoomCommand struct {
 	Port             uint16   `help:"A dedicated port on every node, instead of --host or in addition to it." placeholder:"PORT"`
 	ListenAddr       string   `name:"listen" help:"The --listen of the nodes. Its port is used in the printed join link of a room with --host." default:":8443" placeholder:"ADDR" env:"PHONGHOP_LISTEN"`
 	DatabaseURL      string   `name:"database" help:"The PostgreSQL database of the rooms." required:"" placeholder:"URL" env:"PHONGHOP_DATABASE"`
+	SecretKey        string   `name:"secret-key" help:"The --secret-key of the nodes." placeholder:"KEY" env:"PHONGHOP_SECRET_KEY"`
 	DocumentStoreURL string   `name:"files" help:"Where documents are stored, as for serve. The default is the database." placeholder:"URL" env:"PHONGHOP_FILES"`
 	HostNames        []string `name:"name" help:"The --name of the nodes. The first is used in the printed join link of a room without --host." placeholder:"HOST" env:"PHONGHOP_NAME"`
 
@@ -184,7 +204,11 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	room := cluster.Room{Name: c.ShortName, Port: int(c.Port), Host: normalizeHost(c.Host)}
-	registry, err := postgres.OpenRegistry(ctx, c.DatabaseURL)
+	secretKey, err := secretkey.Parse(c.SecretKey)
+	if err != nil {
+		return err
+	}
+	registry, err := openRegistry(ctx, c.DatabaseURL, secretKey)
 	if err != nil {
 		return err
 	}
@@ -197,7 +221,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry}.ForRoom(c.ShortName, nil)
+	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry, SecretKey: secretKey}.ForRoom(c.ShortName, nil)
 	if err != nil {
 		return err
 	}
@@ -226,6 +250,11 @@ func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app
 		return address, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+	if c.ImportDir != "" {
+		if err := f.ReencryptSecrets(ctx, c.ImportDir); err != nil {
+			return address, err
+		}
+	}
 	if !f.HasAdmin() {
 		first, err := promptFirstStart(app.RoomSetup{RoomName: cmp.Or(f.Registry.Roster().State().Name, c.RoomName), SecretaryName: c.SecretaryName, PIN: c.PIN}, os.Stdout)
 		if err != nil {

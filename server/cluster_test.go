@@ -49,6 +49,7 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")
 	}
+	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 	port, inner := freePortOnBothIPs(t), freePortOnBothIPs(t)
 	made, err := serverCommand(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()

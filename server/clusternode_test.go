@@ -35,6 +35,7 @@ func newTestCluster(t *testing.T) *testCluster {
 		t.Skip("each node needs its own loopback address")
 	}
 	c := &testCluster{t: t, db: pgtest.Start(t), sharedPort: freePortOnBothIPs(t), peerPort: freePortOnBothIPs(t)}
+	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", c.db.Database(t))
 	t.Setenv("PHONGHOP_LISTEN", ":"+c.sharedPort)
 	t.Setenv("PHONGHOP_CLUSTER_LEASE", "6s") // the machine may be busy
@@ -213,9 +214,13 @@ func TestRoomsShareOnePort(t *testing.T) {
 		t.Errorf("the QR code would show %q, and the fallback is %q", welcome.Address, welcome.StandbyAddress)
 	}
 
-	if status, err := b.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: firstSecretaryID}}, nil); status != http.StatusCreated {
-		t.Fatal("add a person of the other room:", status, err)
+	if status, err := b.call("PUT", "/v1/directory/"+firstSecretaryID+"/request", roster.Person{}, nil); status != http.StatusNoContent {
+		t.Fatal("ask a person of the other room:", status, err)
 	}
+	if status, err := a.call("PUT", "/v1/room-requests/b", nil, nil); status != http.StatusNoContent {
+		t.Fatal("agree:", status, err)
+	}
+	waitUntil(t, "the person is added", func() bool { _, body := b.fetch(t, "/v1/room"); return strings.Contains(body, firstSecretaryID) })
 	mustSubmitCommand(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
 	mustSubmitCommand(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	mustSubmitCommand(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}}})
@@ -267,6 +272,7 @@ func checkUnknownHost(t *testing.T, address string) {
 }
 
 func TestClusterFlagsAreValidated(t *testing.T) {
+	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", "postgres://unused")
 	for want, args := range map[string][]string{
 		"--cluster-lease": {"serve", "--data", t.TempDir(), "--cluster", "127.0.0.1:1", "--cluster-lease", "1s"},
@@ -276,5 +282,26 @@ func TestClusterFlagsAreValidated(t *testing.T) {
 		if out, err := serverCommand(t, args...).CombinedOutput(); err == nil || !strings.Contains(string(out), want) {
 			t.Errorf("%v: %v\n%s", args, err, out)
 		}
+	}
+}
+
+func TestImportedRoomKeepsItsSecrets(t *testing.T) {
+	dir, totpSecret, _ := newRoomWithSecrets(t)
+	c := newTestCluster(t)
+	c.runCommand("add-room", "a", "--host", "a.test", "--from", dir)
+	for key, want := range map[string]string{"short": "openssl rand", testSecretKey + "2": "another secret key"} {
+		out, _ := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", "127.0.0.2:"+c.peerPort, "--secret-key", key).CombinedOutput()
+		checkTextContains(t, string(out), want)
+	}
+	c.startNode("127.0.0.1")
+	admin := newClientDialingIP("127.0.0.1", "https://a.test:"+c.sharedPort, nativeClientTLSConfig())
+	waitUntil(t, "the room", func() bool { status, _ := admin.fetch(t, "/v1/room"); return status == http.StatusOK })
+	admin.checkSecretsWork(t, totpSecret)
+
+	var before, after protocol.Backups
+	_, _ = admin.call("GET", "/v1/backups", nil, &before)
+	c.runCommand("record-backup")
+	if _, err := admin.call("GET", "/v1/backups", nil, &after); !before.Postgres || !before.Last.IsZero() || time.Since(after.Last) > time.Hour {
+		t.Errorf("backups before and after record-backup: %+v, %+v, %v", before, after, err)
 	}
 }

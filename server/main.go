@@ -42,6 +42,7 @@ type cli struct {
 	AddRoom         addRoomCommand         `cmd:"" name:"add-room" help:"Add a room to a cluster's PostgreSQL database."`
 	SetHost         setHostCommand         `cmd:"" name:"set-host" help:"Set or remove the host name by which clients reach a room of a cluster."`
 	Backup          backupCommand          `cmd:"" help:"Write an encrypted backup into one file, also while the server runs."`
+	RecordBackup    recordBackupCommand    `cmd:"" name:"record-backup" help:"Record that a PostgreSQL database has just been backed up, so that administrators see it."`
 	Restore         restoreCommand         `cmd:"" help:"Restore a backup into an empty data folder, or check it."`
 	BackupKey       backupKeyCommand       `cmd:"" name:"backup-key" help:"Show, confirm or replace the recovery key that decrypts the backups."`
 	VerifyVote      verifyVoteCommand      `cmd:"" name:"verify-vote" help:"Recount a secret vote from its ballot list, and verify every signature."`

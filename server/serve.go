@@ -15,6 +15,7 @@ import (
 
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/cluster"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/ops/backup"
@@ -32,6 +33,8 @@ type serveCommand struct {
 	BackupDir        string `name:"backups" help:"Where to write the encrypted backups; use another disk or a share. The default is the folder backups in the data folder; - turns them off." type:"path" placeholder:"DIR" env:"PHONGHOP_BACKUPS"`
 
 	ClusterAddr string `name:"cluster" help:"Run as a cluster node that serves all rooms of --database. Other nodes connect to this HOST:PORT; block it for everyone else. Create rooms with add-room." placeholder:"ADDR" env:"PHONGHOP_CLUSTER"`
+
+	SecretKey string `name:"secret-key" help:"With --cluster: at least 32 random characters, the same on all nodes, that encrypt the passwords in the database. Prefer the environment variable." placeholder:"KEY" env:"PHONGHOP_SECRET_KEY"`
 
 	clusterTimeouts `embed:""`
 
@@ -284,6 +287,8 @@ var errorHints = []struct {
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
 	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
 	{cluster.ErrNodeReplaced, "each server needs an address of its own for --cluster"},
+	{secretkey.ErrTooShort, "create one with openssl rand -hex 32, set it as PHONGHOP_SECRET_KEY on every node, and keep a copy with your backups"},
+	{postgres.ErrOtherSecretKey, "set PHONGHOP_SECRET_KEY as on the other nodes; if the key is lost, see docs/admin/secret-key.md"},
 	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
 	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
 	{postgres.ErrOwnershipLost, "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"},

@@ -42,6 +42,7 @@ s/@DCS@/${DCS:-}/g
 s/@ADMIN_PASSWORD@/$ADMIN_PASSWORD/g
 s/@REPLICA_PASSWORD@/$REPLICA_PASSWORD/g
 s/@APP_PASSWORD@/$APP_PASSWORD/g
+s/@SECRET_KEY@/$SECRET_KEY/g
 END
 }
 
@@ -66,7 +67,7 @@ configure_server() {
     mkdir -p /etc/phonghop
     touch "$file"
     chmod 600 "$file"
-    sed -i -E '/^PHONGHOP_(DATABASE|CLUSTER)=/d' "$file"
+    sed -i -E '/^PHONGHOP_(DATABASE|CLUSTER|SECRET_KEY)=/d' "$file"
     [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
     render server.env >>"$file"
 }

@@ -28,6 +28,7 @@ HOSTS='$*'
 ADMIN_PASSWORD=$(openssl rand -hex 24)
 REPLICA_PASSWORD=$(openssl rand -hex 24)
 APP_PASSWORD=$(openssl rand -hex 24)
+SECRET_KEY=$(openssl rand -hex 32)
 END
 mv "$new" "$dir"
 echo "Created $dir. Copy it to each other host: scp -rp $dir root@ADDRESS:/etc/"

@@ -45,6 +45,7 @@ var timedRequests = []struct {
 	{"list of 5,000 people", "/v1/room", `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = 'room'`, true},
 	{"counts of 2,000 tasks", "/v1/task-stats", `SELECT body FROM task`, true},
 	{"search in all meetings", "/v1/search?q=ke+hoach", fmt.Sprintf(summariesSQL, ""), true},
+	{"erasable files", "/v1/erasable-files", `SELECT body FROM entry WHERE instr(body, X'2268617368223A22') > 0`, true},
 	{"statistics of a year", "/v1/statistics?" + lastYear, countEventsSQL, true},
 	{"statistics of a year for one body", "/v1/statistics?body=b0&" + lastYear, countEventsSQL, true},
 	{"statistics of a year as XLSX", "/v1/statistics/report?format=xlsx&" + lastYear, countEventsSQL, false},

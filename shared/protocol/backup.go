@@ -13,9 +13,11 @@ const (
 // MaxRecoveryCode is the greatest length of RecoveryConfirmation.Code, in bytes.
 const MaxRecoveryCode = 100
 
-// Backups is the state of the scheduled backups. It is the zero value if the server makes none.
+// Backups is the state of the scheduled backups. Folder is "" if the server makes none.
 type Backups struct {
 	Folder string `json:"folder,omitempty"` // on the server
+	// Postgres is true if the room is in PostgreSQL. Last is then when the backup job last ran record-backup.
+	Postgres bool `json:"postgres,omitempty"`
 	// SameDisk is true if Folder is on the disk that holds the data.
 	SameDisk bool `json:"same_disk,omitempty"`
 	// WithinData is the path of Folder relative to the data folder, with the server's separator, or empty if it is outside.

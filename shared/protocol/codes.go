@@ -11,6 +11,7 @@ const (
 	CodeUnavailable       = "unavailable"      // the server could not save it; retry later
 	CodeStorageFull       = "storage_full"     // the server's disk is full
 	CodeSignInRequired    = "sign_in_required" // no session, or it has ended
+	CodeSessionLocked     = "session_locked"   // the app was idle, and needs the PIN
 	CodeWrongPIN          = "wrong_pin"
 	CodeWeakPIN           = "weak_pin"
 	CodeTooManyAttempts   = "too_many_attempts" // too many attempts; see Retry-After
@@ -36,6 +37,7 @@ const (
 	// After codes 4100-4199, clients reconnect later, with backoff.
 	CloseServerBusy              = 4100 // too many connections
 	CloseReplacedByNewConnection = 4101 // the same client opened a new connection
+	CloseSessionLocked           = 4102 // the app was idle, and needs the PIN
 
 	// After codes 4200-4299, clients do not reconnect automatically.
 	CloseSignInRequired  = 4200 // no session, or it has ended

@@ -8,6 +8,7 @@ const (
 	ListErasures      Endpoint[None, Erasures]             = "GET /v1/erasures"
 	RequestErasure    Endpoint[EraseFileRequest, Erasures] = "PUT /v1/erasures/{hash}"
 	ApproveErasure    Endpoint[None, Erasures]             = "POST /v1/erasures/{hash}/approval"
+	AllowErasedUpload Endpoint[None, Erasures]             = "POST /v1/erasures/{hash}/upload-permission"
 	WithdrawErasure   Endpoint[None, Erasures]             = "DELETE /v1/erasures/{hash}"
 )
 
@@ -21,7 +22,7 @@ const (
 
 // Error codes of erasures.
 const (
-	CodeOfficialRecord = "official_record" // the file is an adopted text, or part of an official document or of a member's answer
+	CodeOfficialRecord = "official_record" // the file was voted on, counted, confirmed or graded, or is part of an official document
 	CodeUsedElsewhere  = "used_elsewhere"  // the file is used in more places than the request confirms
 	CodeSecondPerson   = "second_person"   // an erasure or an export of the office needs another person's approval
 )
@@ -57,9 +58,10 @@ type ErasureState string
 
 // The states of an erasure, in order.
 const (
-	ErasureWaiting ErasureState = "waiting" // for a second person; the file can still be read
-	ErasureErasing ErasureState = "erasing" // the file cannot be read, but the server's disk may still hold parts of it
-	ErasureErased  ErasureState = "erased"
+	ErasureWaiting  ErasureState = "waiting" // for a second person; the file can still be read
+	ErasureErasing  ErasureState = "erasing" // the file cannot be read, but the server's disk may still hold parts of it
+	ErasureErased   ErasureState = "erased"
+	ErasureRestored ErasureState = "restored" // the file was uploaded again, with permission
 )
 
 // Erasures is the response of the routes under /v1/erasures.
@@ -81,6 +83,9 @@ type Erasure struct {
 	RequestedAt time.Time    `json:"requested_at"`
 	ApprovedBy  string       `json:"approved_by,omitempty"`
 	FinishedAt  time.Time    `json:"finished_at,omitzero"`
+	// UploadAllowed is true while the erased bytes may be uploaded again. MayAllowUpload is true if the caller can permit that.
+	UploadAllowed  bool `json:"upload_allowed,omitempty"`
+	MayAllowUpload bool `json:"may_allow_upload,omitempty"`
 	// Backups are the server's scheduled backups that still hold the file or its text, newest first.
 	Backups []Backup `json:"backups,omitempty"`
 }

@@ -85,8 +85,10 @@ type (
 		ClientSecret string `json:"client_secret,omitempty"`
 		RoomURL      string `json:"room_url"` // https://HOST[:PORT] at which browsers reach this room
 		// TrustEmail accepts e-mail addresses that the provider does not mark as verified.
-		TrustEmail  bool   `json:"trust_email,omitempty"`
-		Certificate string `json:"certificate,omitempty"` // as in LDAPSettings
+		TrustEmail bool `json:"trust_email,omitempty"`
+		// OfflineAccess asks for the scope offline_access, with which providers issue long-lived refresh tokens ([G26]).
+		OfflineAccess bool   `json:"offline_access,omitempty"`
+		Certificate   string `json:"certificate,omitempty"` // as in LDAPSettings
 	}
 
 	// IdentityProvider is the response of the routes under /v1/identity-provider.

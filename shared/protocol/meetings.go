@@ -34,6 +34,8 @@ type (
 		UnitInvitations int `json:"unit_invitations,omitempty"`
 		// ExportRequests counts the requests to export the office that wait for the caller's approval.
 		ExportRequests int `json:"export_requests,omitempty"`
+		// RoomRequests lists the other rooms that wait for the caller's consent to add them, oldest first.
+		RoomRequests []RoomRequest `json:"room_requests,omitempty"`
 		// Bookings is sent only to people who prepare meetings.
 		Bookings []Booking `json:"bookings,omitempty"`
 		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has

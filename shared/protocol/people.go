@@ -9,19 +9,23 @@ import (
 
 // Endpoints for people, their PINs and their devices.
 const (
-	SearchDirectory   Endpoint[None, Directory]                    = "GET /v1/directory{?q}"
-	AddPerson         Endpoint[CreatePersonRequest, roster.Person] = "POST /v1/people"
-	SavePerson        Endpoint[roster.Person, roster.Person]       = "PUT /v1/people/{person}"
-	RemovePerson      Endpoint[None, None]                         = "DELETE /v1/people/{person}"
-	SetPIN            Endpoint[ChangePINRequest, None]             = "PUT /v1/people/{person}/pin"
-	ListContacts      Endpoint[None, Contacts]                     = "GET /v1/contacts"
-	SaveContact       Endpoint[roster.Contact, roster.Contact]     = "PUT /v1/people/{person}/contact"
-	PrintPINHandouts  Endpoint[PINHandoutRequest, File]            = "POST /v1/pin-handouts"
-	ListPersonDevices Endpoint[None, Devices]                      = "GET /v1/people/{person}/devices"
-	ReportDeviceLost  Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}"
-	SignOutDevice     Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}/sign-in"
-	ListDevices       Endpoint[None, AllDevices]                   = "GET /v1/devices"
-	SendDeviceReport  Endpoint[DeviceReport, None]                 = "PUT /v1/devices/current"
+	SearchDirectory       Endpoint[None, Directory]                    = "GET /v1/directory{?q}"
+	RequestPerson         Endpoint[roster.Person, None]                = "PUT /v1/directory/{person}/request"
+	WithdrawPersonRequest Endpoint[None, None]                         = "DELETE /v1/directory/{person}/request"
+	AcceptRoomRequest     Endpoint[None, None]                         = "PUT /v1/room-requests/{room}"
+	DeclineRoomRequest    Endpoint[None, None]                         = "DELETE /v1/room-requests/{room}"
+	AddPerson             Endpoint[CreatePersonRequest, roster.Person] = "POST /v1/people"
+	SavePerson            Endpoint[roster.Person, roster.Person]       = "PUT /v1/people/{person}"
+	RemovePerson          Endpoint[None, None]                         = "DELETE /v1/people/{person}"
+	SetPIN                Endpoint[ChangePINRequest, None]             = "PUT /v1/people/{person}/pin"
+	ListContacts          Endpoint[None, Contacts]                     = "GET /v1/contacts"
+	SaveContact           Endpoint[roster.Contact, roster.Contact]     = "PUT /v1/people/{person}/contact"
+	PrintPINHandouts      Endpoint[PINHandoutRequest, File]            = "POST /v1/pin-handouts"
+	ListPersonDevices     Endpoint[None, Devices]                      = "GET /v1/people/{person}/devices"
+	ReportDeviceLost      Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}"
+	SignOutDevice         Endpoint[None, None]                         = "DELETE /v1/people/{person}/devices/{device}/sign-in"
+	ListDevices           Endpoint[None, AllDevices]                   = "GET /v1/devices"
+	SendDeviceReport      Endpoint[DeviceReport, None]                 = "PUT /v1/devices/current"
 )
 
 type (
@@ -65,6 +69,14 @@ type (
 	DirectoryPerson struct {
 		Person roster.Person `json:"person"`
 		Room   string        `json:"room"`
+		// Requested is true while this room waits for the person's consent.
+		Requested bool `json:"requested,omitempty"`
+	}
+
+	// RoomRequest is another room's request to add the caller ([H40a]).
+	RoomRequest struct {
+		Room string `json:"room"` // its short name, for the answer
+		Name string `json:"name"`
 	}
 
 	// Devices is the response of GET /v1/people/{person}/devices, most recent sign-in first.

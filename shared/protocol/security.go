@@ -10,6 +10,7 @@ import (
 // Endpoints for the security profile, approved devices, the idle lock and the account list. See [G30] to [G36].
 const (
 	Unlock               Endpoint[UnlockRequest, None]         = "POST /v1/sessions/current/unlock"
+	PostponeIdleLock     Endpoint[IdleLockRequest, None]       = "PUT /v1/sessions/current/idle-lock"
 	GetSecurity          Endpoint[None, Security]              = "GET /v1/security"
 	SetSecurityProfile   Endpoint[roster.SetProfile, Security] = "PUT /v1/security"
 	ReplaceRecoveryCodes Endpoint[None, Security]              = "POST /v1/security/recovery-codes"
@@ -86,6 +87,14 @@ type (
 	UnlockRequest struct {
 		PIN      string `json:"pin"`
 		External bool   `json:"external,omitempty"` // as in SignInRequest
+	}
+
+	// IdleLockRequest is the body of PUT /v1/sessions/current/idle-lock.
+	IdleLockRequest struct {
+		// Seconds is the time until the app locks if there is no further input: at least 1. The server applies its own limit.
+		Seconds int `json:"seconds"`
+		// Key is a secret of at most MaxPINBytes that the app knows only while it is unlocked. It may be "".
+		Key string `json:"key,omitempty"`
 	}
 
 	// AccountList is the response of GET /v1/accounts.

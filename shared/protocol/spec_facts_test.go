@@ -248,7 +248,7 @@ func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
 	for _, b := range privateEvents {
 		types["Event "+b.Kind()] = reflect.TypeOf(b)
 	}
-	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.FileErased{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.DayBegun{}, roster.CertificateSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
+	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.FileErased{}, roster.FileRestored{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.DayBegun{}, roster.CertificateSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
 		types["Event "+e.Kind()] = reflect.TypeOf(e)
 	}
 	var seen, all []string

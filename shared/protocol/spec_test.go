@@ -80,6 +80,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Name":                 reflect.TypeFor[roster.SetRoomName](),
 	"Profile":              reflect.TypeFor[roster.SetProfile](),
 	"Security":             reflect.TypeFor[protocol.Security](),
+	"IdleLock":             reflect.TypeFor[protocol.IdleLockRequest](),
 	"Unlock":               reflect.TypeFor[protocol.UnlockRequest](),
 	"Accounts":             reflect.TypeFor[protocol.AccountList](),
 	"Emblem":               reflect.TypeFor[roster.SetEmblem](),

@@ -98,7 +98,7 @@ type ImportRow struct {
 	Replaces org.Position `json:"replaces,omitzero"`
 	// Succeeds is the stored position that ends on the day before Position begins.
 	Succeeds org.Position `json:"succeeds,omitzero"`
-	// Error is why the row is skipped: name, title, unit, order, contact, dates, overlap, id, ambiguous_person,
+	// Error is why the row is skipped: name, title, unit, order, contact, dates, overlap, id, ambiguous_person, name_reserved,
 	// ambiguous_unit, not_allowed or too_many.
 	Error string `json:"error,omitempty"`
 }

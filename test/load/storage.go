@@ -47,6 +47,7 @@ func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterSto
 		return e, fmt.Errorf("PostgreSQL: %w", err)
 	}
 	e.env = append(os.Environ(), "PHONGHOP_DATABASE=postgres:///city?user=phonghop&host="+e.postgresDataDir, "PHONGHOP_FILES="+files,
+		"PHONGHOP_SECRET_KEY=the secret key of a cluster under test",
 		"AWS_ACCESS_KEY_ID="+s3AccessKey, "AWS_SECRET_ACCESS_KEY="+testPIN)
 	return e, nil
 }

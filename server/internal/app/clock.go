@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/auth/audit"
@@ -22,14 +23,21 @@ func openClock(ctx context.Context, deps Dependencies) (*roomclock.Clock, error)
 	case deps.ClockSource.System == nil:
 		deps.ClockSource = roomclock.Host()
 	}
-	return roomclock.Open(ctx, deps.ClockSource, clockStore{deps.KV}, deps.Logger)
+	return roomclock.Open(ctx, deps.ClockSource, withoutBackup{Store: deps.KV}, deps.Logger)
 }
 
-// clockStore saves the clock's record without causing a backup. An idle server saves it every few minutes.
-type clockStore struct{ kvstore.Store }
+// withoutBackup saves the files whose names start with prefix without causing a backup. It is for those that an idle server
+// saves every few minutes.
+type withoutBackup struct {
+	kvstore.Store
+	prefix string
+}
 
-func (s clockStore) Put(ctx context.Context, f kvstore.File) error {
-	return s.Store.Put(sqlite.WithoutCommitCount(ctx), f)
+func (s withoutBackup) Put(ctx context.Context, f kvstore.File) error {
+	if strings.HasPrefix(f.Name, s.prefix) {
+		ctx = sqlite.WithoutCommitCount(ctx)
+	}
+	return s.Store.Put(ctx, f)
 }
 
 // followClock brings the sessions and the meetings up to date with a change of the clock, and tells the devices.

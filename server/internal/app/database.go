@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/postgres"
@@ -33,6 +34,8 @@ type RoomStorageLocation struct {
 	// VoteKeys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the
 	// database, otherwise in the data directory.
 	VoteKeys *keyring.Ring
+	// SecretKey is the key of all nodes. If it is zero, the key is the one in Dir.
+	SecretKey secretkey.Key
 	// DocumentTools are shared by all rooms of the process. If this field is nil, the room starts a separate set of
 	// tools.
 	DocumentTools *DocumentTools

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/document/convert/office"
 	"phonghop/server/internal/document/ocr"
 	"phonghop/server/internal/document/pdf"
@@ -18,6 +19,7 @@ import (
 //
 //	phonghop.db   events, people, sessions, texts
 //	ballots.db    secret ballots, separate from everything else
+//	secret.key    encrypts the passwords and TOTP secrets in the database
 //	documents/    files by hash
 //	tls/          the room's CA and certificate
 //	cache/        page images and compiled code; can be rebuilt
@@ -100,6 +102,11 @@ func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (
 func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
+	}
+	if deps.SecretKey = location.SecretKey; deps.SecretKey == (secretkey.Key{}) {
+		if deps.SecretKey, err = secretkey.Load(f.Path); err != nil {
+			return err
+		}
 	}
 	blobs, err := f.openDocuments(ctx, location, log)
 	if err != nil {

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,12 @@ type Directory interface {
 	// Guests returns the people who were added to this room from another room. Their details come from that other room,
 	// called their home room.
 	Guests(ctx context.Context) ([]roster.Person, error)
-	// Refresh reloads the meetings of other rooms and reports whether they changed.
+	// AcceptedRequests returns this room's requests that people had accepted at the last Refresh.
+	AcceptedRequests() []postgres.RoomRequest
+	// AdmitGuest registers such a person as a guest here and returns their details from the home room. It returns false if
+	// the person is gone.
+	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
+	// Refresh reloads the meetings and requests of other rooms and reports whether they changed.
 	Refresh(ctx context.Context) (changed bool, err error)
 	// PublishRoom stores this room's ID, title and key fingerprint in the cluster, so that devices can find the room.
 	PublishRoom(ctx context.Context, id, title, fingerprint string) error
@@ -42,6 +48,7 @@ type directory struct {
 	*postgres.SharedDirectory
 	conflictingPersonIDs sync.Map // set of person IDs
 	remoteMeetings       atomic.Pointer[[]postgres.RemoteMeeting]
+	requests             atomic.Pointer[[]postgres.RoomRequest]
 }
 
 // Refresh implements Directory.
@@ -51,7 +58,36 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 		return false, err // keep the last known list
 	}
 	before := d.remoteMeetings.Swap(&now)
-	return before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now), nil
+	changed = before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now)
+	requests, err := d.RoomRequests(ctx)
+	if err != nil {
+		return changed, err
+	}
+	changed = changed || !slices.Equal(d.knownRequests(), requests)
+	d.requests.Store(&requests)
+	return changed, nil
+}
+
+func (d *directory) knownRequests() []postgres.RoomRequest {
+	if all := d.requests.Load(); all != nil {
+		return *all
+	}
+	return nil
+}
+
+// AcceptedRequests implements Directory.
+func (d *directory) AcceptedRequests() []postgres.RoomRequest {
+	return slices.DeleteFunc(slices.Clone(d.knownRequests()), func(r postgres.RoomRequest) bool { return !r.Accepted })
+}
+
+// RequestsFor implements api.Directory.
+func (d *directory) RequestsFor(person roster.PersonID) (out []protocol.RoomRequest) {
+	for _, r := range d.knownRequests() {
+		if r.Person.ID == person && !r.Accepted {
+			out = append(out, protocol.RoomRequest{Room: r.Room, Name: r.RoomTitle})
+		}
+	}
+	return out
 }
 
 // RemoteMeetings implements api.Directory.
@@ -168,6 +204,9 @@ func (s *Server) pollCluster(ctx context.Context) {
 		if changed {
 			s.dataDir.Registry.NotifyListChanged()
 		}
+		if refreshErr == nil {
+			refreshErr = s.dataDir.addConsentingGuests(poll, s.options.Log)
+		}
 		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.dataDir.syncGuests(poll))
 		cancel()
 		if unavailable != (err != nil) && ctx.Err() == nil {
@@ -180,6 +219,34 @@ func (s *Server) pollCluster(ctx context.Context) {
 		case <-ticker.C:
 		}
 	}
+}
+
+// addConsentingGuests adds the people who have accepted this room's request, on behalf of the administrator who asked. It
+// drops a request that the roster refuses, for example because that administrator has lost the role.
+func (f *DataDir) addConsentingGuests(ctx context.Context, log *slog.Logger) error {
+	for _, r := range f.directory.AcceptedRequests() {
+		room, actor := f.Registry.Roster().State(), roster.Actor{Person: r.By, Today: org.DateOf(f.Registry.Now())}
+		add := roster.SetPerson{Person: r.Person, Returning: true, FromOtherRoom: true}
+		if _, refusal := roster.Decide(room, actor, add); refusal != nil || !room.People[r.By].Admin {
+			log.Warn("a person has agreed to join, but cannot be added; ask again", "person", r.Person.ID, "err", refusal)
+		} else if _, isMember := room.People[r.Person.ID]; !isMember {
+			p, ok, err := f.directory.AdmitGuest(ctx, r.Person.ID)
+			if ok && err == nil {
+				p.Order, p.Admin, p.Roles = cmp.Or(r.Person.Order, p.Order), r.Person.Admin, r.Person.Roles
+				add.Person = p
+				err = f.Registry.Roster().Do(ctx, actor, add)
+			}
+			if _, isRefusal := errors.AsType[*roster.Refusal](err); isRefusal {
+				log.Warn("a person has agreed to join, but the roster refuses them", "person", r.Person.ID, "err", err)
+			} else if err != nil {
+				return err
+			}
+		}
+		if err := f.directory.WithdrawRequest(ctx, r.Person.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // syncGuests updates the details of each guest (a person from another room) from the guest's home room.

@@ -175,6 +175,57 @@ func (h *testRoom) signIn(person string) string {
 	return s.Token
 }
 
+// addGuest has this room, whose short name is name, ask a person of the room home, who agrees.
+func (h *testRoom) addGuest(home *testRoom, name, person string) {
+	h.t.Helper()
+	token := home.signIn(person)
+	for range 2 { // a retry after a lost response
+		h.expectResponse(http.StatusNoContent, "", h.adminToken, "PUT", "/v1/directory/"+person+"/request", roster.Person{}, nil)
+	}
+	home.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/"+name, nil, nil)
+	h.waitUntil("the person is added", func() bool { status, _ := h.request(token, "GET", "/v1/me", nil, nil); return status == http.StatusOK })
+}
+
+func (h *testRoom) waitUntil(what string, isDone func() bool) {
+	h.t.Helper()
+	for deadline := time.Now().Add(time.Minute); !isDone(); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			h.t.Fatalf("timeout waiting until %s", what)
+		}
+	}
+}
+
+func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
+	all := openTestRooms(t, "a", "b")
+	a, b := all[0], all[1]
+	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+	token := a.signIn("p-lam")
+	waitForRequests := func(count int) (list protocol.Meetings) {
+		a.waitUntil(fmt.Sprint("there are ", count, " requests"), func() bool {
+			list = protocol.Meetings{}
+			a.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &list)
+			return len(list.RoomRequests) == count
+		})
+		return list
+	}
+	b.expectResponse(http.StatusConflict, "id_already_used", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	a.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/b", nil, nil) // consent in advance does not count
+	b.expectResponse(http.StatusNoContent, "", b.adminToken, "PUT", "/v1/directory/p-lam/request", roster.Person{}, nil)
+	for room, admin := range map[*testRoom]string{a: a.adminToken, b: b.adminToken} { // nobody else can agree
+		room.expectResponse(http.StatusNoContent, "", admin, "PUT", "/v1/room-requests/b", nil, nil)
+	}
+	var found protocol.Directory
+	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=lam", nil, &found)
+	if got := waitForRequests(1).RoomRequests[0]; got != (protocol.RoomRequest{Room: "b", Name: "Phòng b"}) || !found.People[0].Requested {
+		t.Errorf("the person sees %+v, and the room %+v", got, found)
+	}
+	a.expectResponse(http.StatusNoContent, "", token, "DELETE", "/v1/room-requests/b", nil, nil)
+	waitForRequests(0)
+	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
+	b.addGuest(a, "b", "p-lam")
+}
+
 // A person who is added to a second room can use their existing session there. The person still belongs to the room
 // that created them (their home room).
 func TestPersonInTwoRooms(t *testing.T) {
@@ -194,9 +245,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
 		t.Fatalf("directory search: got %+v", found.People)
 	}
-	for range 2 { // a retry after a lost response
-		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
-	}
+	b.addGuest(a, "b", "p-lam")
 	var me roster.Person
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
 	if me != lam {
@@ -235,7 +284,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
 	for range 2 { // the same person may be added again
-		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+		b.addGuest(a, "b", "p-lam")
 		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
@@ -252,7 +301,7 @@ func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
 		h.t.Errorf("directory search: got %+v, want nobody", found.People)
 	}
-	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
+	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "PUT", "/v1/directory/"+string(id)+"/request", roster.Person{}, nil)
 }
 
 // A person in an imported room has a person ID that another room already uses. Of these two people, the one who got the
@@ -311,7 +360,7 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
-	b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	b.addGuest(a, "b", "p-lam")
 	token := a.signIn("p-lam")
 	for i, command := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,

@@ -39,6 +39,9 @@ func (s *Server) doctorConfig() doctor.Config {
 	if i := s.certificateStore(); i != nil {
 		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }
 	}
+	if db, ok := s.dataDir.db.(*postgresDB); ok {
+		inner.LastPostgresBackup = db.LastBackup
+	}
 	if k := s.options.Backups; k != nil {
 		c.BackupDir, inner.BackupStatus = k.BackupDir, k.Status
 	}

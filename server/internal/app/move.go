@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/postgres"
@@ -104,6 +105,21 @@ func copyFilesAndFinishImport(ctx context.Context, folder, id string, db *postgr
 		return err
 	}
 	return db.FinishImport(ctx)
+}
+
+// ReencryptSecrets makes the secrets of a room that was moved from the data folder oldDir readable with the room's
+// present key. It is safe to repeat.
+func (s *Services) ReencryptSecrets(ctx context.Context, oldDir string) error {
+	old, err := secretkey.Load(oldDir)
+	if err != nil {
+		return err
+	}
+	for person := range s.Registry.Roster().State().People {
+		if err := s.Accounts.ReencryptTOTP(ctx, person, old); err != nil {
+			return err
+		}
+	}
+	return s.secrets.Reencrypt(ctx, old)
 }
 
 // copyBallotsToPostgres copies the ballots of closed secret votes.

@@ -66,6 +66,9 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
+	if err := f.ReencryptSecrets(t.Context(), folder); err != nil {
+		t.Fatal(err)
+	}
 	checkIntegrations(f)
 	now := takeRoomSnapshot(t, f, who.ID)
 	if now.roomID != was.roomID || now.key != was.key || now.searchHitCount == 0 || now.searchHitCount != was.searchHitCount || !reflect.DeepEqual(now.meetings, was.meetings) {

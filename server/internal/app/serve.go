@@ -152,6 +152,8 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	}
 	if options.Backups != nil {
 		handler.Backups = options.Backups
+	} else if db, ok := dataDir.db.(*postgresDB); ok {
+		handler.LastPostgresBackup = db.LastBackup
 	}
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/changes"
 	"phonghop/server/internal/auth/deviceapproval"
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/confidential"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
@@ -55,6 +56,7 @@ type Dependencies struct {
 	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
 	HashParams    account.HashParams // for hashing PINs; zero means the defaults
+	SecretKey     secretkey.Key      // encrypts the secrets in Accounts and KV
 	Logger        *slog.Logger
 	// ClockSource is the host's if it is zero. If Now is set, the room has a simulated clock that trusts it instead.
 	ClockSource roomclock.Source
@@ -80,7 +82,8 @@ type Services struct {
 	Installers   *installers.Store
 	Restore      *restorestate.State
 
-	directory Directory // nil on a single server
+	directory Directory       // nil on a single server
+	secrets   secretkey.Store // is KV
 }
 
 // NewServices opens a room's services.
@@ -90,12 +93,14 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	if err != nil {
 		return nil, err
 	}
-	deps.Now = clock.Now
+	secrets := secretkey.Store{Store: deps.KV, Key: deps.SecretKey, Log: deps.Logger}
+	deps.Now, deps.KV = clock.Now, secrets
 	s, err := newServices(ctx, deps, clock)
 	if err != nil {
 		clock.Close()
 		return nil, err
 	}
+	s.secrets = secrets
 	clock.OnChange(s.followClock)
 	clock.Check()
 	return s, nil
@@ -117,7 +122,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
 	}
-	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, EarliestFor: clock.EarliestFor, Params: deps.HashParams})
+	accounts, err := account.New(account.Config{Store: deps.Accounts, Now: deps.Now, EarliestFor: clock.EarliestFor, Params: deps.HashParams, SecretKey: deps.SecretKey})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}

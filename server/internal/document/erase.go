@@ -20,6 +20,19 @@ func (s *Service) MarkErased(hashes ...string) {
 	}
 }
 
+// UnmarkErased undoes MarkErased for a file that has been purged.
+func (s *Service) UnmarkErased(hash string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.erasedHashes, hash)
+}
+
+// OnErasedUpload sets the function that is called when the bytes of an erased file have been uploaded. The upload
+// succeeds if f calls UnmarkErased. Set it before the first upload.
+func (s *Service) OnErasedUpload(f func(ctx context.Context, hash string) error) {
+	s.onErasedUpload = f
+}
+
 // CheckNotErased returns a *Refusal with CodeErased if MarkErased was called for a file.
 func (s *Service) CheckNotErased(hash string) error {
 	if s.isErased(hash) {

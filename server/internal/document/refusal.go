@@ -21,7 +21,7 @@ const (
 	CodeNoSpace                 Code = "upload_no_space"           // the server's disk is full
 	CodeNotFound                Code = "document_not_found"        // no document with this hash
 	CodeDamaged                 Code = "document_damaged"          // corrupt or missing on the server's disk: upload the same file again
-	CodeErased                  Code = "document_erased"           // erased for good; the same bytes cannot be uploaded again
+	CodeErased                  Code = "document_erased"           // erased; uploading the same bytes again needs permission
 	CodeLibreOfficeMissing      Code = "libreoffice_missing"       // LibreOffice is not installed: convert the file to PDF
 	CodeHEICDecoderMissing      Code = "heic_decoder_missing"      // iPhone photo, and libheif is not installed: upload it as JPG
 	CodeCannotExportAnnotations Code = "cannot_export_annotations" // cannot be exported with annotations

@@ -91,7 +91,8 @@ type Service struct {
 	fileDeletionDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
 	damagedHashes          map[string]struct{}      // hashes of corrupt or missing files
 
-	erasedHashes, usedHashes, unusedHashesBeingDeleted map[string]bool // guarded by mu; see erase.go
+	onErasedUpload                                     func(ctx context.Context, hash string) error // may be nil
+	erasedHashes, usedHashes, unusedHashesBeingDeleted map[string]bool                              // guarded by mu; see erase.go
 }
 
 // New creates a Service and resumes unfinished background work.
@@ -177,6 +178,11 @@ func (s *Service) inspectAndDeleteIfInvalid(ctx context.Context, info blob.HashA
 }
 
 func (s *Service) inspectOnce(ctx context.Context, info blob.HashAndSize, warnings ConversionWarnings) (Record, error) {
+	if s.isErased(info.Hash) && s.onErasedUpload != nil {
+		if err := s.onErasedUpload(ctx, info.Hash); err != nil {
+			return Record{}, err
+		}
+	}
 	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, warnings) })
 }
 

@@ -4,12 +4,14 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -20,13 +22,18 @@ type FileUse struct {
 	By         string
 	At         time.Time
 	IsTask     bool
-	// IsRecord is true for a file of an official document or of a member's answer, and for any unknown kind of use.
+	Task       task.ID // "" unless the event names its task
+	// IsRecord is true for a file of an official document, for the form of a member's answer, and for any unknown kind of use.
 	IsRecord bool
+	// IsDocument is true if the file became a document of a meeting or a shelf, and false for a submission or an answer.
+	IsDocument bool
+	// IsRepeat is true if the event only removes the file, or shows an earlier use to another person. By is then not who added the file.
+	IsRepeat bool
 }
 
-// FileUses returns the uses of all files, oldest first. It reads the whole log, so it is for rare requests only.
+// FileUses returns the uses of all files, oldest first.
 func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
-	entries, err := reg.options.Log.EntriesContaining(ctx, `"hash":"`)
+	entries, err := reg.options.Log.EntriesWithFiles(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -35,22 +42,33 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			continue // it names only erased files
 		}
 		var body struct {
-			Kind string `json:"kind"`
-			Data any    `json:"data"`
+			Kind string         `json:"kind"`
+			Data map[string]any `json:"data"`
 		}
 		if err := json.Unmarshal(e.Body, &body); err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Stream, err)
 		}
 		topic, _, _ := strings.Cut(body.Kind, ".")
-		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsRecord: topic != "task" && topic != "document" && topic != "submission"}
-		use.IsRecord = use.IsRecord && body.Kind != official.Configured{}.Kind() // until it is submitted
+		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsDocument: topic == "document", Task: task.ID(textAt(body.Data, "task"))}
+		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && body.Kind != official.Configured{}.Kind() // until it is submitted
+		use.IsRepeat = body.Kind == task.Shown{}.Kind() || body.Kind == meeting.DocumentRemoved{}.Kind()
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
-			use.Hash, use.Name = hash, name
+			use.Hash, use.Name, use.IsRecord = hash, name, isRecord && hash != textAt(body.Data, "answer", "file", "hash")
 			uses = append(uses, use)
 		})
 	}
 	return uses, nil
+}
+
+// textAt returns the string at a path in decoded JSON, or "".
+func textAt(value any, path ...string) string {
+	for _, key := range path {
+		object, _ := value.(map[string]any)
+		value = object[key]
+	}
+	text, _ := value.(string)
+	return text
 }
 
 // forEachFile visits every object with a field "hash" in decoded JSON. It does not depend on the kinds of event, so it
@@ -78,7 +96,7 @@ func (reg *Registry) IsMentioned(ctx context.Context, text string) (bool, error)
 	return len(entries) > 0, err
 }
 
-// ManagesFileUse reports whether a person is a secretary of the meeting or shelf of a use and sees its item, or is
+// ManagesFileUse reports whether a person is a secretary of the meeting of a use, or edits its shelf, and sees its item, or is
 // involved in its task. Of a removed item, only the person who added the file counts. title is that of the meeting.
 func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
 	id := use.Stream.Meeting
@@ -91,18 +109,28 @@ func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, u
 	s, err := reg.committedStateOf(ctx, id)
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
-	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary()
+	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary() ||
+		id == meeting.PrivateShelfID(person.ID)
 	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err
 }
 
-// IsAdoptedText reports whether a meeting among the uses of a file has adopted it, or is voting on its adoption.
-func (reg *Registry) IsAdoptedText(ctx context.Context, uses []FileUse) (bool, error) {
+// IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an official
+// document or to the submitted result of a task, or see meeting.State.IsDecidedOn. It loads their meetings.
+func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, error) {
 	for _, use := range uses {
-		if use.IsTask || use.Stream.Meeting == "" {
-			continue
-		}
-		if s, err := reg.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.AdoptsFile(use.Hash) {
-			return err == nil, err
+		switch {
+		case use.IsRecord || slices.ContainsFunc(reg.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
+			return true, nil
+		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
+			t, err := reg.Tasks().loadTask(ctx, protocol.TasksStream(string(use.Stream.Person)), use.Task)
+			if err != nil || (t.State == task.Submitted || t.State == task.Confirmed) &&
+				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash }) {
+				return err == nil, err
+			}
+		case !use.IsTask && use.Stream.Meeting != "":
+			if s, err := reg.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.IsDecidedOn(use.Hash) {
+				return err == nil, err
+			}
 		}
 	}
 	return false, nil

@@ -45,6 +45,9 @@ type Log interface {
 	// the digests of database records. It reads the whole log.
 	EntriesContaining(ctx context.Context, text string) ([]LogEntry, error)
 
+	// EntriesWithFiles is like EntriesContaining for the text `"hash":"`, but uses an index.
+	EntriesWithFiles(ctx context.Context) ([]LogEntry, error)
+
 	// SaveSnapshots replaces the snapshots of the given streams. The other snapshots in the stream group (owner) are
 	// not changed. Snapshots are only a cache.
 	SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []Snapshot) error

@@ -132,16 +132,22 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 
 // IsInSitting reports whether the person takes part in a meeting that is open or paused.
 func (reg *Registry) IsInSitting(person string) bool {
+	_, ok := reg.SittingStart(person)
+	return ok
+}
+
+// SittingStart returns when the earliest of the person's open or paused sittings began. ok is false if there is none.
+func (reg *Registry) SittingStart(person string) (start time.Time, ok bool) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
 		if s.body.isMeeting() && (s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused)) {
-			if _, ok := s.body.RolesByPerson[person]; ok {
-				return true
+			if _, takesPart := s.body.RolesByPerson[person]; takesPart && (!ok || s.body.Since.Before(start)) {
+				start, ok = s.body.Since, true
 			}
 		}
 	}
-	return false
+	return start, ok
 }
 
 // List is like Meetings, but lists the entries that have one of the given purposes.

@@ -1,4 +1,4 @@
-// Package erasure removes data from a room for good: files that a room secretary asks to erase, uploads that nothing
+// Package erasure removes data from a room for good: files that a room secretary or their uploader asks to erase, uploads that nothing
 // refers to, and the personal data of former staff. Service is the main type.
 //
 // An erasure takes effect with one event in the roster's stream, which also reaches every device. All later steps are
@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"maps"
 	"slices"
@@ -53,12 +54,14 @@ type Service struct {
 
 	workMu       sync.Mutex      // held by Finish and Collect
 	purgedHashes map[string]bool // since the start
+	lastScrubAt  time.Time
 }
 
 // New creates a Service. From then on, the document service refuses the files that were erased earlier.
 func New(config Config) *Service {
 	s := &Service{config: config, wake: make(chan chan struct{}), purgedHashes: map[string]bool{}}
 	config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
+	config.Documents.OnErasedUpload(s.admitUpload)
 	return s
 }
 
@@ -66,11 +69,12 @@ func (s *Service) room() roster.State { return s.config.Registry.Roster().State(
 
 // These are the actions that this package writes to the audit log.
 const (
-	actionRequested    = "erasure_requested"
-	actionWithdrawn    = "erasure_withdrawn"
-	actionErased       = "erased"
-	actionCollected    = "upload_deleted"
-	actionPersonalData = "personal_data_deleted"
+	actionRequested     = "erasure_requested"
+	actionWithdrawn     = "erasure_withdrawn"
+	actionErased        = "erased"
+	actionUploadAllowed = "erased_upload_allowed"
+	actionCollected     = "upload_deleted"
+	actionPersonalData  = "personal_data_deleted"
 )
 
 const requestKeyPrefix = "erasure/"
@@ -78,31 +82,43 @@ const requestKeyPrefix = "erasure/"
 // maxWaitingRequests limits the requests that wait for a second person.
 const maxWaitingRequests = 200
 
+// maxOwnErasures limits the erasures that a person who is no room secretary has asked for within a day, or that still wait.
+const maxOwnErasures = 10
+
 // request is the stored form of an erasure. Its State and Backups are not stored.
 type request struct {
 	protocol.Erasure
 	Original    string    `json:"original,omitempty"`
 	FirstUsedAt time.Time `json:"first_used_at"`
 	ErasedAt    time.Time `json:"erased_at,omitzero"`
-	// Viewers are the room secretaries who may see the file's name.
+	// IsOwnFile is true if the requester is no room secretary, and erases their own upload.
+	IsOwnFile       bool      `json:"is_own_file,omitempty"`
+	UploadAllowedAt time.Time `json:"upload_allowed_at,omitzero"`
+	// Viewers are the room secretaries who may see the file's name. The requester sees it too.
 	Viewers []roster.PersonID `json:"viewers"`
 }
 
 func refuse(code, what string) error { return &roster.Refusal{Code: code, What: what} }
 
 // Request asks to erase a file. It takes effect at once, unless the security profile requires a second person. The
-// caller must be a room secretary who manages a use of the file. Refusals are of type *roster.Refusal.
+// caller must be a room secretary who manages a use of the file, or its only user. Refusals are of type *roster.Refusal.
 func (s *Service) Request(ctx context.Context, by roster.Person, hash string, body protocol.EraseFileRequest) error {
 	reason, ok := text.CleanLine(body.Reason, 1, protocol.ErasureReasonLength)
-	switch {
-	case !by.IsSecretary():
-		return refuse(protocol.CodeNotAllowed, "")
-	case !ok:
+	if !ok {
 		return refuse(protocol.CodeInvalid, "reason")
+	}
+	if _, err := s.requestOf(ctx, by, hash); err == nil && s.room().ErasedFiles[hash] {
+		return nil // repeated; the server no longer knows the file's uploaders
+	}
+	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || !isUploader && !by.IsSecretary() {
+		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
 	}
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
 	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
+	if err == nil {
+		err = s.checkLimits(ctx, r)
+	}
 	if err != nil || s.room().ErasedFiles[hash] {
 		return err
 	}
@@ -110,17 +126,32 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if !s.room().Profile.Policy().SecondPersonForErasing {
 		return s.erase(ctx, by, r)
 	}
-	all, err := s.loadRequests(ctx)
-	if err != nil {
-		return err
-	}
-	if waiting := slices.DeleteFunc(all, func(o request) bool { return o.State != protocol.ErasureWaiting || o.Hash == hash }); len(waiting) >= maxWaitingRequests {
-		return refuse(protocol.CodeTooMany, "erasures")
-	}
 	if err := s.save(ctx, r); err != nil {
 		return err
 	}
 	return s.record(ctx, actionRequested, by, r)
+}
+
+// checkLimits bounds the waiting requests, and keeps uploaders from using up the room's list of erased files.
+func (s *Service) checkLimits(ctx context.Context, r request) error {
+	all, err := s.loadRequests(ctx)
+	waiting, own := 0, 0
+	for _, o := range all {
+		waits := o.State == protocol.ErasureWaiting && o.Hash != r.Hash
+		if waits {
+			waiting++
+		}
+		if o.RequestedBy == r.RequestedBy && (waits || r.RequestedAt.Sub(o.ErasedAt) < 24*time.Hour) {
+			if own++; o.Hash == r.Hash { // its record would be replaced, and so never count twice
+				own = maxOwnErasures
+			}
+		}
+	}
+	isFullForUploaders := own >= maxOwnErasures || waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
+	if r.IsOwnFile && isFullForUploaders || waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing {
+		return refuse(protocol.CodeTooMany, "erasures")
+	}
+	return err
 }
 
 // newRequest checks that a person may erase a file that is used in at most the confirmed number of places.
@@ -130,22 +161,18 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 		return r, err
 	}
 	uses := usesByHash[hash]
-	isAdopted, err := s.config.Registry.IsAdoptedText(ctx, uses)
-	if err != nil {
+	file, ok, err := s.describe(ctx, by, uses)
+	if err != nil || !ok {
+		return r, cmp.Or(err, refuse(protocol.CodeNotFound, "hash"))
+	}
+	if err := s.checkNotProtected(ctx, uses); err != nil {
 		return r, err
 	}
-	file, ok, err := s.describe(ctx, by, uses)
-	switch {
-	case err != nil:
-		return r, err
-	case !ok || !by.IsSecretary():
-		return r, refuse(protocol.CodeNotFound, "hash")
-	case isAdopted || isRecord(uses):
-		return r, refuse(protocol.CodeOfficialRecord, "hash")
-	case file.Places > confirmedPlaces:
+	if file.Places > confirmedPlaces {
 		return r, refuse(protocol.CodeUsedElsewhere, "places")
 	}
 	r = request{Erasure: protocol.Erasure{Hash: hash, Name: file.Name, Places: file.Places, RequestedBy: string(by.ID), RequestedAt: s.config.Now().UTC()}, FirstUsedAt: uses[0].At}
+	r.IsOwnFile = !by.IsSecretary()
 	for _, p := range s.room().People {
 		if !p.IsSecretary() {
 			continue
@@ -160,6 +187,14 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	return r, err
 }
 
+func (s *Service) checkNotProtected(ctx context.Context, uses []engine.FileUse) error {
+	isProtected, err := s.config.Registry.IsProtected(ctx, uses)
+	if isProtected {
+		return refuse(protocol.CodeOfficialRecord, "hash")
+	}
+	return err
+}
+
 func mayReview(p roster.Person) bool { return p.IsSecretary() || p.IsAdmin() }
 
 // Approve carries out another person's request, if that person could still make it. The caller must be a room secretary
@@ -167,8 +202,10 @@ func mayReview(p roster.Person) bool { return p.IsSecretary() || p.IsAdmin() }
 func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
-	r, err := s.requestToReview(ctx, by, hash)
+	r, err := s.requestOf(ctx, by, hash)
 	switch {
+	case !mayReview(by):
+		return refuse(protocol.CodeNotAllowed, "")
 	case err != nil || r.State != protocol.ErasureWaiting:
 		return err
 	case r.RequestedBy == string(by.ID):
@@ -181,11 +218,11 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 	return s.erase(ctx, by, r)
 }
 
-// Withdraw deletes a request that waits for approval. The caller must be a room secretary or an administrator.
+// Withdraw deletes a request that waits for approval. The caller must be its requester, a room secretary or an administrator.
 func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
-	r, err := s.requestToReview(ctx, by, hash)
+	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case err != nil:
 		return err
@@ -198,12 +235,14 @@ func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) e
 	return s.record(ctx, actionWithdrawn, by, r)
 }
 
-func (s *Service) requestToReview(ctx context.Context, by roster.Person, hash string) (request, error) {
-	if !mayReview(by) {
-		return request{}, refuse(protocol.CodeNotAllowed, "")
-	}
+func (r request) isVisibleTo(p roster.Person) bool {
+	return mayReview(p) || r.RequestedBy == string(p.ID)
+}
+
+// requestOf returns the request for a file, if the person may see it.
+func (s *Service) requestOf(ctx context.Context, by roster.Person, hash string) (request, error) {
 	r, ok, err := s.load(ctx, requestKeyPrefix+hash)
-	if err == nil && !ok {
+	if err == nil && (!ok || !r.isVisibleTo(by)) {
 		err = refuse(protocol.CodeNotFound, "hash")
 	}
 	return r, err
@@ -215,43 +254,63 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 	if err := s.save(ctx, r); err != nil {
 		return err
 	}
-	command := roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
-	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, command); err != nil {
+	if err := s.commit(ctx, by, r); err != nil {
 		return err
 	}
-	s.config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
 	err := s.record(ctx, actionErased, by, r)
 	s.waitBrieflyForRun(ctx)
 	return err
+}
+
+// commit sends the erasure's event. A vote may have opened since the file was checked, so it checks again before anything can be
+// deleted, and takes the erasure back if necessary. After the event, meetings refuse the file.
+func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	room, actor := s.config.Registry.Roster(), roster.Actor{Person: by.ID, IsOwner: true}
+	if err := room.Do(ctx, actor, roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}); err != nil {
+		return err
+	}
+	usesByHash, err := s.usesByHash(ctx)
+	if err = cmp.Or(err, s.checkNotProtected(ctx, usesByHash[r.Hash])); err != nil {
+		return errors.Join(err, room.Do(ctx, actor, roster.RestoreFile{Hash: r.Hash}), room.Do(ctx, actor, roster.RestoreFile{Hash: r.Original}),
+			s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash))
+	}
+	s.config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
+	return nil
 }
 
 func (s *Service) record(ctx context.Context, action string, by roster.Person, r request) error {
 	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditDocuments, Account: string(by.ID), Object: r.Hash, Title: r.Name, Detail: r.Reason})
 }
 
-var rankByState = map[protocol.ErasureState]int{protocol.ErasureErased: 1}
+var rankByState = map[protocol.ErasureState]int{protocol.ErasureErased: 1, protocol.ErasureRestored: 1}
 
-// List returns the erasures as a room secretary or an administrator may see them.
+// List returns all erasures to a room secretary or an administrator, and to anybody else their own, without the backups.
 func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.Erasures, err error) {
-	if !mayReview(viewer) {
-		return out, refuse(protocol.CodeNotAllowed, "")
-	}
 	all, err := s.loadRequests(ctx)
 	if err != nil {
 		return out, err
 	}
+	all = slices.DeleteFunc(all, func(r request) bool { return !r.isVisibleTo(viewer) })
 	slices.SortFunc(all, func(a, b request) int {
 		return cmp.Or(rankByState[a.State]-rankByState[b.State], b.RequestedAt.Compare(a.RequestedAt))
 	})
-	if firstDone := slices.IndexFunc(all, func(r request) bool { return r.State == protocol.ErasureErased }); firstDone >= 0 {
+	if firstDone := slices.IndexFunc(all, func(r request) bool { return rankByState[r.State] > 0 }); firstDone >= 0 {
 		all = all[:min(len(all), firstDone+protocol.ErasureListLength)]
 	}
 	var backups []backup.Contents
-	backups, out.BackupsListed = s.backupsOf(all)
+	if mayReview(viewer) {
+		backups, out.BackupsListed = s.backupsOf(all)
+	}
 	out.Erasures = []protocol.Erasure{}
 	for _, r := range all {
-		if !slices.Contains(r.Viewers, viewer.ID) {
+		if !slices.Contains(r.Viewers, viewer.ID) && r.RequestedBy != string(viewer.ID) {
 			r.Name = ""
+		}
+		if s.isErased(r) {
+			r.UploadAllowed = r.isUploadAllowed(s.config.Now())
+			r.MayAllowUpload = !r.UploadAllowed && r.mayAllowUpload(viewer)
 		}
 		for _, b := range backups {
 			if r.isIn(b) {
@@ -300,8 +359,10 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 	if err := json.Unmarshal(f.Data, &r); err != nil {
 		return r, false, err
 	}
-	switch {
-	case !s.room().ErasedFiles[r.Hash]:
+	switch erased := s.room().ErasedFiles; {
+	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || r.Original != "" && !erased[r.Original]):
+		r.State = protocol.ErasureRestored
+	case !erased[r.Hash]:
 		r.State = protocol.ErasureWaiting
 	case r.FinishedAt.IsZero():
 		r.State = protocol.ErasureErasing

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -23,43 +24,68 @@ func (s *Service) usesByHash(ctx context.Context) (map[string][]engine.FileUse, 
 	return byHash, err
 }
 
-func isRecord(uses []engine.FileUse) bool {
-	return slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.IsRecord })
+// describe returns what a person may know about a file with these uses. ok is false unless the person is a room
+// secretary who manages a use, or the file is their own.
+func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.FileUse) (file protocol.ErasableFile, ok bool, err error) {
+	isOwn, err := s.isOwnFile(ctx, p, uses)
+	if err != nil || !isOwn && !p.IsSecretary() {
+		return file, false, err
+	}
+	for _, use := range uses {
+		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
+		switch {
+		case err != nil:
+			return file, false, err
+		case manages || isOwn:
+			ok, file.Hash, file.Name, file.At = true, use.Hash, cmp.Or(use.Name, file.Name), use.At
+		}
+		if manages && title != "" && !slices.Contains(file.Meetings, title) {
+			file.Meetings = append(file.Meetings, title)
+		}
+	}
+	file.Places = max(countPlaces(uses, ""), 1)
+	return file, ok, nil
 }
 
-// describe returns what a person may know about a file with these uses. ok is false if they manage none of the uses.
-func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.FileUse) (file protocol.ErasableFile, ok bool, err error) {
+// countPlaces counts the items and folders outside the meeting or shelf except. All tasks count as one place.
+func countPlaces(uses []engine.FileUse, except string) int {
 	places := map[[2]string]bool{}
 	for _, use := range uses {
 		if use.IsTask {
 			places[[2]string{}] = true
-		} else {
+		} else if use.Stream.Kind != meeting.StreamInbox && use.Stream.Meeting != except { // an inbox repeats an item's event
 			places[[2]string{use.Stream.Meeting, string(use.Stream.Item)}] = true
 		}
-		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
-		if err != nil {
-			return file, false, err
-		}
-		if !manages {
-			continue
-		}
-		ok, file.Hash, file.Name, file.At = true, use.Hash, cmp.Or(use.Name, file.Name), use.At
-		if title != "" && !slices.Contains(file.Meetings, title) {
-			file.Meetings = append(file.Meetings, title)
-		}
 	}
-	file.Places = len(places)
-	return file, ok, nil
+	return len(places)
 }
 
-// FindFiles returns the files that a room secretary may ask to erase, and whose names contain all words of query,
+// isOwnFile reports whether a person uploaded a file and nobody else has used it. Besides their private shelf it may be in
+// one place, and if it is a document there, they must still manage it, and the meeting must not be closed.
+func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.FileUse) (bool, error) {
+	if len(uses) == 0 || slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.By != string(p.ID) && !u.IsRepeat }) ||
+		countPlaces(uses, meeting.PrivateShelfID(p.ID)) > 1 {
+		return false, nil
+	}
+	for _, use := range uses {
+		if !use.IsDocument {
+			continue
+		}
+		if _, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use); err != nil || !manages {
+			return false, err
+		}
+		if m, err := s.config.Registry.UnfilteredState(ctx, use.Stream.Meeting); err != nil || m.Phase == meeting.Closed {
+			return false, err
+		}
+	}
+	return s.config.Documents.UploadedBy(ctx, uses[0].Hash, string(p.ID))
+}
+
+// FindFiles returns the files that a person may ask to erase, and whose names contain all words of query,
 // regardless of case and accents. It includes earlier versions and removed documents.
 func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query string) (protocol.ErasableFiles, error) {
 	room := s.room()
 	out := protocol.ErasableFiles{Files: []protocol.ErasableFile{}, SecondPerson: room.Profile.Policy().SecondPersonForErasing}
-	if !viewer.IsSecretary() {
-		return out, refuse(protocol.CodeNotAllowed, "")
-	}
 	usesByHash, err := s.usesByHash(ctx)
 	if err != nil {
 		return out, err
@@ -74,14 +100,20 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 	})
 	for _, uses := range newestFirst {
 		// describe loads meetings, so the cheap checks come first.
-		if room.ErasedFiles[uses[0].Hash] || isRecord(uses) || !slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(u.Name) }) {
+		if room.ErasedFiles[uses[0].Hash] || slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.IsRecord }) ||
+			!slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(u.Name) }) {
 			continue
 		}
 		file, ok, err := s.describe(ctx, viewer, uses)
 		if err != nil {
 			return out, err
 		}
-		if ok && matches(file.Name) {
+		if !ok || !matches(file.Name) {
+			continue
+		}
+		if isProtected, err := s.config.Registry.IsProtected(ctx, uses); err != nil {
+			return out, err
+		} else if !isProtected {
 			out.Files = append(out.Files, file)
 		}
 		if len(out.Files) == protocol.ErasureListLength {

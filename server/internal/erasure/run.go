@@ -24,6 +24,8 @@ const (
 	maxRequestWait = 3 * time.Second
 	// maxScrubDelay is how long a sitting may postpone the scrub. It applies to a sitting that was left open.
 	maxScrubDelay = 12 * time.Hour
+	// ownScrubInterval keeps people who erase their own files from blocking the database again and again.
+	ownScrubInterval = time.Hour
 
 	// UnusedUploadLifetime is how long an upload that nothing refers to is kept after its last use. A device that went
 	// offline after an upload has this long to send the command that adds the file.
@@ -79,6 +81,17 @@ func (s *Service) waitBrieflyForRun(ctx context.Context) {
 func (s *Service) Finish(ctx context.Context) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+	purgeErr := s.purge(ctx)
+	all, err := s.loadRequests(ctx)
+	purged := slices.DeleteFunc(all, func(r request) bool {
+		isPurged := r.State == protocol.ErasureErasing && s.purgedHashes[r.Hash] && (r.Original == "" || s.purgedHashes[r.Original])
+		return !isPurged
+	})
+	return errors.Join(purgeErr, err, s.scrub(ctx, purged))
+}
+
+// purge deletes the data of the erased files that it has not deleted since the start. The caller holds workMu.
+func (s *Service) purge(ctx context.Context) error {
 	var errs []error
 	for hash := range s.room().ErasedFiles {
 		if !s.purgedHashes[hash] {
@@ -87,19 +100,18 @@ func (s *Service) Finish(ctx context.Context) error {
 			s.purgedHashes[hash], errs = err == nil, append(errs, err)
 		}
 	}
-	all, err := s.loadRequests(ctx)
-	purged := slices.DeleteFunc(all, func(r request) bool {
-		return r.State != protocol.ErasureErasing || !s.purgedHashes[r.Hash] || r.Original != "" && !s.purgedHashes[r.Original]
-	})
-	return errors.Join(append(errs, err, s.scrub(ctx, purged))...)
+	return errors.Join(errs...)
 }
 
 // scrub removes purged files' remaining data from the database, and marks their erasures as finished.
 func (s *Service) scrub(ctx context.Context, purged []request) error {
-	inSitting := s.config.Registry.HasActiveSitting()
-	if !slices.ContainsFunc(purged, func(r request) bool { return !inSitting || s.config.Now().Sub(r.ErasedAt) > maxScrubDelay }) {
+	inSitting, now := s.config.Registry.HasActiveSitting(), s.config.Now()
+	if !slices.ContainsFunc(purged, func(r request) bool {
+		return (!inSitting || now.Sub(r.ErasedAt) > maxScrubDelay) && (!r.IsOwnFile || now.Sub(s.lastScrubAt).Abs() >= ownScrubInterval)
+	}) {
 		return nil
 	}
+	s.lastScrubAt = now
 	err := s.config.Documents.Scrub(ctx)
 	for _, r := range purged {
 		if r.FinishedAt = s.config.Now().UTC(); err == nil {

@@ -199,6 +199,8 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	switch merged := (roster.Contact{Mail: cmp.Or(contact.Mail, old.Mail), Phone: cmp.Or(contact.Phone, old.Phone)}); {
 	case row.Person.ID == "" && p.personCount >= roster.MaxPeople:
 		return row, "too_many"
+	case row.Person.ID == "" && !p.Scope.Everything && p.Roster.IsNameReserved(written):
+		return row, protocol.CodeNameReserved
 	case row.Person.ID == "":
 		row.Person, row.NewPerson, row.Contact = written, true, contact
 	case onRoster && p.Scope.Everything && merged != old:

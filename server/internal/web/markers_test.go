@@ -119,9 +119,9 @@ func (s *markerSweep) addAccounts() {
 // check fails if data has a marker that the role may not get, other than those excepted.
 func (s *markerSweep) check(role, where string, data []byte, excepted ...string) {
 	for _, m := range markerPattern.FindAllStringSubmatch(strings.ToLower(s.textOf(data)), -1) {
-		if slices.Contains(readersByMarker[m[1]], role) {
+		if readers, isMarker := readersByMarker[m[1]]; slices.Contains(readers, role) { // a random token can match the pattern
 			s.found[m[1]] = true
-		} else if !slices.Contains(excepted, m[1]) {
+		} else if isMarker && !slices.Contains(excepted, m[1]) {
 			s.t.Errorf("%s gives %q the marker %q", where, role, m[1])
 			excepted = append(excepted, m[1])
 		}

@@ -48,7 +48,8 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, Admission: admit, Log: c.Log, Now: c.Now,
 	}
 	documents.Register(router)
-	(&api.BackupHandler{Scheduler: c.Backups, Recovery: c.Recovery, Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
+	(&api.BackupHandler{Scheduler: c.Backups, LastPostgresBackup: c.LastPostgresBackup, Recovery: c.Recovery,
+		Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure}).Register(router)
 	(&api.IntegrationHandler{

@@ -183,6 +183,7 @@ func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
 	s.refuse(adminSignIn(s.recoveryCodes[0]), protocol.CodeWrongTOTP)
 
 	var renewed protocol.Security
+	s.admin.unlock(adminPassword)
 	s.admin.callJSON("POST", "/v1/security/recovery-codes", nil, &renewed)
 	s.refuse(adminSignIn(s.recoveryCodes[1]), protocol.CodeWrongTOTP)
 	s.signIn(adminSignIn(renewed.RecoveryCodes[0]))
@@ -348,6 +349,7 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 	s := newStrictRoom(t, r, security.Level2)
 	lockedAfter(0)
 	lockedAfter(29)
+	chair.unlock(servertest.PIN)
 	chair.isSignedIn()
 	lockedAfter(15)
 	lockedAfter(2, servertest.Delegate, servertest.Guest, servertest.Screen)
@@ -358,6 +360,7 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 
 	created, used := r.Now().Add(-147*oneDay), r.Now().Add(-18*oneDay)
 	var list protocol.AccountList
+	admin.unlock(adminPassword)
 	admin.callJSON("GET", "/v1/accounts", nil, &list)
 	if a := list.Accounts[0]; a.ID != servertest.Chair || a.Created.Sub(created).Abs() > time.Hour || a.LastUsed.Sub(used).Abs() > time.Hour {
 		t.Errorf("%+v, want created %v and used %v", a, created, used)

@@ -62,6 +62,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "IdentitySettings" || body == "IdentityLinks" {
 			continue // they need a directory; see TestSpecExamplesAreAccepted in package identity
 		}
+		if route == protocol.RequestPerson.Pattern() {
+			continue // needs a cluster; see directory_test.go of package app
+		}
 		if body == "RecoveryConfirmation" {
 			continue // needs a backup key; see backup_test.go of the server program
 		}

@@ -105,6 +105,8 @@ type Config struct {
 	Recovery api.RecoveryKeyStore
 	// Backups is nil if the server makes no backups.
 	Backups api.BackupScheduler
+	// LastPostgresBackup is nil unless the room is in PostgreSQL.
+	LastPostgresBackup func(context.Context) (time.Time, error)
 
 	// Alerts returns maintenance alerts for administrators. It may be nil.
 	Alerts func() *protocol.MaintenanceAlerts

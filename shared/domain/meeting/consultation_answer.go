@@ -138,6 +138,9 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 	if textLength > MaxAnswerText {
 		return out, newRefusal(Invalid, "remark")
 	}
+	if d.actor.Roster.ErasedFiles[c.File.Hash] {
+		return out, newRefusal(NotFound, "hash")
+	}
 	var err error
 	if c.File.Hash != "" {
 		out.File = c.File

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
 )
 
 // VoteKind says what a vote decides.
@@ -248,13 +249,38 @@ func (s State) AdoptsFile(hash string) bool {
 	return false
 }
 
-// checkFileCanBeAdopted refuses an erased file, and a second adoption of a file that is attached more than once.
+// IsDecidedOn reports whether the file with a non-empty hash is the subject of a vote or a consultation that has begun
+// and was not cancelled, or belongs to an answer that counts. Such a file is part of the record, whatever the result.
+func (s State) IsDecidedOn(hash string) bool {
+	for _, c := range s.Contents {
+		for _, v := range c.Votes {
+			doc, _ := c.Document(v.Plan.About.Document)
+			if version, _ := doc.Version(v.TextVersion); version.Hash == hash && v.TextVersion > 0 && v.State != Cancelled {
+				return true
+			}
+		}
+	}
+	if stage := s.ConsultationStage(); s.Purpose != ForOpinions || stage != StageOpen && stage != StageClosed {
+		return false
+	}
+	for _, d := range s.Contents[ConsultationItem].Documents {
+		for i, v := range d.Versions {
+			if v.Hash == hash && (i+1 == len(d.Versions) || d.Versions[i+1].At.After(s.Consultation.Sent.At)) {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(s.Secretariat[ConsultationItem].Answers, func(a secretariat.Answer) bool { return a.File.Hash == hash && !a.Late })
+}
+
+// checkFileCanBeAdopted refuses any vote about an erased file, and a second adoption of a file that is attached more than once.
 func (d *decision) checkFileCanBeAdopted(item ItemID, v Voting) error {
+	doc, _ := d.state.Contents[item].Document(v.Plan.About.Document)
+	version, _ := doc.Version(v.TextVersion)
 	switch hash := d.state.Contents[item].adoptionFile(v); {
-	case hash == "":
-	case d.actor.Roster.ErasedFiles[hash]:
+	case d.actor.Roster.ErasedFiles[version.Hash]:
 		return newRefusal(NotFound, "document")
-	case d.state.AdoptsFile(hash):
+	case hash != "" && d.state.AdoptsFile(hash):
 		return newRefusal(MatterSettled, "document")
 	}
 	return nil

@@ -304,6 +304,9 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 		return err
 	}
 	p, _ := d.state.Secretariat[c.Item].Submissions.Find(c.Submission)
+	if d.actor.Roster.ErasedFiles[p.Hash] {
+		return newRefusal(NotFound, "document")
+	}
 	if _, there := d.state.Contents[c.Item].Document(c.Document); there {
 		return d.replaceDocument(ReplaceDocument{Item: c.Item, Document: c.Document, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
 	}

@@ -102,6 +102,8 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		return s.advanceDay(a.Today, nil), nil
 	case LockPerson:
 		return decideLockPerson(s, a, c)
+	case RestoreFile:
+		return decideRestoreFile(s, a, c)
 	case EraseFile:
 		return decideEraseFile(s, a, c)
 	case SetHall:
@@ -277,6 +279,8 @@ func Apply(s State, e Event) State {
 	case DayBegun:
 		s.Day = e.Day
 		return s.withDerivedPositions()
+	case FileRestored:
+		return s.withRestoredFile(e)
 	case FileErased:
 		return s.withErasedFile(e)
 	case CertificateSet:

@@ -66,6 +66,8 @@ func decodeByKind(e envelope) (Event, error) {
 		return decode[PersonLocked](e)
 	case FileErased{}.Kind():
 		return decode[FileErased](e)
+	case FileRestored{}.Kind():
+		return decode[FileRestored](e)
 	case DayBegun{}.Kind():
 		return decode[DayBegun](e)
 	case CertificateSet{}.Kind():

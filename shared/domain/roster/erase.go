@@ -43,3 +43,32 @@ func (s State) withErasedFile(e FileErased) State {
 	s.ErasedFiles = erased
 	return s
 }
+
+// FileRestored is the event that ends the erasure of one hash, because its bytes were uploaded again with permission.
+type FileRestored struct {
+	Hash string `json:"hash"`
+}
+
+// Kind implements Event.
+func (FileRestored) Kind() string { return "file.restored" }
+
+// RestoreFile is the command to record a FileRestored. Only the server sends it.
+type RestoreFile FileRestored
+
+func (RestoreFile) isCommand() {}
+
+func decideRestoreFile(s State, a Actor, c RestoreFile) ([]Event, error) {
+	switch {
+	case !a.IsOwner:
+		return nil, &Refusal{"not_allowed", "file"}
+	case !s.ErasedFiles[c.Hash]:
+		return nil, nil
+	}
+	return []Event{FileRestored(c)}, nil
+}
+
+func (s State) withRestoredFile(e FileRestored) State {
+	s.ErasedFiles = maps.Clone(s.ErasedFiles)
+	delete(s.ErasedFiles, e.Hash)
+	return s
+}

@@ -12,9 +12,14 @@ import (
 // checkNamesake refuses a unit's administrator a name that could be taken for another person's. A double in the sign-in list
 // would collect that person's tasks and invitations. An administrator of the room adds real namesakes.
 func (s State) checkNamesake(a Actor, p Person) error {
-	if s.ScopeOf(a).Everything || p.Name == s.People[p.ID].Name {
+	if s.ScopeOf(a).Everything || p.Name == s.People[p.ID].Name || !s.IsNameReserved(p) {
 		return nil
 	}
+	return &Refusal{"name_reserved", "person.name"}
+}
+
+// IsNameReserved reports whether a person's name could be taken for that of somebody else on the roster.
+func (s State) IsNameReserved(p Person) bool {
 	letters := nameLetters(p.Name)
 	isTaken := strings.ContainsFunc(letters, func(r rune) bool { return r > unicode.MaxASCII }) // it may look like another letter
 	parts := strings.FieldsFunc(p.Name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSymbol(r) })
@@ -26,10 +31,7 @@ func (s State) checkNamesake(a Actor, p Person) error {
 		isTaken = isTaken || id != p.ID && taken != "" &&
 			(taken == letters || slices.Contains(parts, taken) || strings.Contains(letters, taken) && s.isInAnyBody(id))
 	}
-	if isTaken {
-		return &Refusal{"name_reserved", "person.name"}
-	}
-	return nil
+	return isTaken
 }
 
 func (s State) isInAnyBody(person PersonID) bool {

@@ -38,7 +38,7 @@ func (s State) ForOutsider(person PersonID) State {
 // it. A new title is an exception: it arrives with the next snapshot.
 func EventForOutsider(e Event, person PersonID) Event {
 	switch e := e.(type) {
-	case RoomNamed, EmblemSet, ProfileSet:
+	case RoomNamed, EmblemSet, ProfileSet, FileRestored:
 		return e
 	case FileErased:
 		return FileErased{Hash: e.Hash, Original: e.Original}

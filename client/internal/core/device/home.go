@@ -67,7 +67,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 	}
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
 	switch code := session.CodeOf(err); {
-	case code == session.CodeNetwork || code == protocol.CodeUnavailable:
+	case code == session.CodeNetwork && !session.IsLocked(err) || code == protocol.CodeUnavailable:
 		return false, err
 	case code != "", room.SignOutPending && me.ID != page.Person:
 		return false, nil
@@ -91,7 +91,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget,
 func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
 	lock := &idleLock{LastInput: page.LastInput}
 	if hasIdleLock && page.PIN != "" {
-		lock.PIN = lock.Method.verifierOf(page.PIN)
+		lock.setPIN(page.PIN, page.LastInput)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -2,9 +2,11 @@ package device
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/pbkdf2"
 	"crypto/rand"
 	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"slices"
 	"time"
@@ -17,12 +19,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The stricter security profiles hide the screens of an idle device until the user enters the PIN again ([G35]). The
-// session goes on meanwhile, so documents are downloaded and commands are sent.
+// The stricter security profiles hide the screens of an idle device until the user enters the PIN again ([G35]). The server
+// locks the session at the same time. Unsent commands then wait for the unlock, as they do offline.
 
 const (
 	idleLockRecordName   = "idle-lock" // an idleLock in the user's area
 	idleLockSaveInterval = 30 * time.Second
+	idleReportsPerLimit  = 5 // to the server, while there is input
+	idleReportRetryDelay = 2 * time.Second
 	maxOfflineUnlocks    = 5 // wrong PINs, after which only the server can check the PIN
 	pinVerifierRounds    = 100_000
 )
@@ -38,12 +42,20 @@ type idleLock struct {
 	savedInput time.Time // LastInput as last saved
 	busy       bool
 	errorCode  string
+
+	// key lifts the server's lock without asking for the PIN, after a time offline. It is never saved, and is "" while locked.
+	key              string
+	keyUsableFrom    time.Time // the last input since the key was derived
+	reportedDeadline time.Time // the last one that the server accepted
+	reportedAt       time.Time // of the last attempt
+	isReporting      bool
+	isRefused        bool // the server's lock needs the PIN
 }
 
 // pinVerifier checks the PIN while the server is unreachable. The zero value matches nothing.
 type pinVerifier struct {
 	Salt string `json:"salt"`
-	Hash []byte `json:"hash"`
+	Hash []byte `json:"hash"` // of the key
 }
 
 // unlockMethod is how the user signed in, and therefore unlocks. The zero value means with a PIN or password.
@@ -52,19 +64,19 @@ type unlockMethod struct {
 	ProviderURL string `json:"provider_url,omitempty"` // of the OpenID Connect page, which shows a one-time code
 }
 
-// verifierOf returns the verifier of a secret. A one-time code has none.
-func (m unlockMethod) verifierOf(pin string) pinVerifier {
-	if m.ProviderURL != "" {
-		return pinVerifier{}
+// setPIN derives the key and the verifier from a secret that the server has accepted. A one-time code has no verifier.
+func (l *idleLock) setPIN(pin string, now time.Time) {
+	l.key, l.keyUsableFrom, l.reportedDeadline = rand.Text(), now, time.Time{}
+	if l.Method.ProviderURL == "" {
+		l.PIN.Salt = cmp.Or(l.PIN.Salt, rand.Text()) // kept, so that all tabs derive the same key
+		l.key, l.PIN.Hash = l.PIN.derive(pin)
 	}
-	v := pinVerifier{Salt: rand.Text()}
-	v.Hash = v.hash(pin)
-	return v
 }
 
-func (v pinVerifier) hash(pin string) []byte {
-	key, _ := pbkdf2.Key(sha256.New, norm.NFC.String(pin), []byte(v.Salt), pinVerifierRounds, sha256.Size) // fails only for other lengths
-	return key
+func (v pinVerifier) derive(pin string) (key string, hash []byte) {
+	derived, _ := pbkdf2.Key(sha256.New, norm.NFC.String(pin), []byte(v.Salt), pinVerifierRounds, sha256.Size) // fails only for other lengths
+	sum := sha256.Sum256(derived)
+	return hex.EncodeToString(derived), sum[:]
 }
 
 func (login *Login) loadIdleLock() {
@@ -96,6 +108,8 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 		limit = policy.ShortIdleLock
 	}
 	switch {
+	case lock.isRefused || limit == 0 && d.login.Session.IsLocked(): // the cached profile may be out of date
+		lock.Locked = true
 	case me.ID == "": // the roster has not loaded
 		return false
 	case limit == 0 || me.Kind == roster.KindProjector:
@@ -105,14 +119,52 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 		lock.LastInput = now
 	case now.Sub(lock.LastInput).Abs() >= limit: // also if there was input: it may be the tap that woke the device
 		lock.Locked = true
-		d.MarkChanged()
 	case hadInput:
 		lock.LastInput = now
+	}
+	// A sitting may have ended while the device slept, so only real input keeps the key.
+	if lock.Locked || now.Sub(lock.keyUsableFrom).Abs() >= limit {
+		lock.key = ""
+	} else if hadInput {
+		lock.keyUsableFrom = now
 	}
 	if lock.Locked || lock.LastInput.Sub(lock.savedInput).Abs() >= idleLockSaveInterval {
 		d.login.saveIdleLock()
 	}
+	if lock.Locked {
+		d.MarkChanged()
+	} else {
+		d.login.reportDeadline(now, limit)
+	}
 	return lock.Locked
+}
+
+// reportDeadline tells the server when an unlocked device will lock, if the server's deadline is too early. It needs the
+// device's mu to be held.
+func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
+	d, lock, step := login.device, &login.idle, limit/idleReportsPerLimit
+	deadline := lock.LastInput.Add(limit)
+	gain := deadline.Sub(lock.reportedDeadline).Abs()
+	isDue := d.view.ConnState == session.ConnLive && (gain >= step || gain > 0 && lock.reportedDeadline.Sub(now) < step)
+	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay || !isDue && !login.Session.IsLocked() {
+		return
+	}
+	lock.isReporting, lock.reportedAt = true, now
+	request := protocol.IdleLockRequest{Seconds: int(deadline.Sub(now)/time.Second) + 1, Key: lock.key}
+	d.wg.Go(func() {
+		err := login.Send(protocol.PostponeIdleLock.With(request).Call)
+		if err == nil {
+			login.Session.NoteUnlocked()
+		}
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		if !lock.isReporting { // unlocked anew meanwhile
+			return
+		}
+		if lock.isReporting, lock.isRefused = false, session.IsLocked(err); err == nil {
+			lock.reportedDeadline = deadline
+		}
+	})
 }
 
 func isInSession(m protocol.MeetingSummary) bool {
@@ -148,7 +200,7 @@ func (d *Device) Unlock(pin string) {
 		return
 	}
 	login.idle.busy, login.idle.errorCode = true, ""
-	lock, online := login.idle, d.view.ConnState == session.ConnLive
+	lock, online := login.idle, d.view.ConnState == session.ConnLive || login.Session.IsLocked()
 	d.wg.Go(func() {
 		lock = login.checkPIN(lock, pin, online)
 		d.mu.Lock()
@@ -164,22 +216,24 @@ func (d *Device) Unlock(pin string) {
 
 // checkPIN returns the state of the lock after an attempt. The server decides, unless it is unreachable.
 func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
-	mayCheckHere := len(lock.PIN.Hash) > 0 && lock.OfflineFailures < maxOfflineUnlocks
+	mayCheckHere := len(lock.PIN.Hash) > 0 && lock.OfflineFailures < maxOfflineUnlocks && (!online || !lock.isRefused)
 	code := session.CodeNetwork
 	if online || !mayCheckHere {
 		code = ErrorCode(login.Send(protocol.Unlock.With(protocol.UnlockRequest{PIN: pin, External: lock.Method.External}).Call))
 	}
-	switch {
-	case code == "":
-		return idleLock{LastInput: login.device.Now(), PIN: lock.Method.verifierOf(pin), Method: lock.Method}
-	case !mayCheckHere || code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable:
+	if code == "" {
+		login.Session.NoteUnlocked()
+	} else if !mayCheckHere || code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable {
 		lock.errorCode = code
-	case bytes.Equal(lock.PIN.hash(pin), lock.PIN.Hash):
-		return idleLock{LastInput: login.device.Now(), PIN: lock.PIN, Method: lock.Method}
-	default:
-		lock.errorCode = protocol.CodeWrongPIN
-		lock.OfflineFailures++
+		return lock
 	}
+	unlocked := idleLock{PIN: lock.PIN, Method: lock.Method}
+	unlocked.setPIN(pin, login.device.Now())
+	if unlocked.LastInput = login.device.Now(); code == "" || bytes.Equal(unlocked.PIN.Hash, lock.PIN.Hash) {
+		return unlocked
+	}
+	lock.errorCode = protocol.CodeWrongPIN
+	lock.OfflineFailures++
 	return lock
 }
 
@@ -189,11 +243,14 @@ func (login *Login) NotePINChanged(person meeting.PersonID, pin string) {
 	if person != login.room.LastUser.ID || d.SessionView().Roster.Profile.Policy().IdleLock == 0 {
 		return
 	}
-	verifier := unlockMethod{}.verifierOf(pin)
+	var changed idleLock
+	changed.setPIN(pin, d.Now())
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.login == login && !login.idle.Method.External {
-		login.idle.PIN = verifier
+	if lock := &login.idle; d.login == login && !lock.Method.External {
+		if lock.PIN = changed.PIN; !lock.Locked {
+			lock.key, lock.keyUsableFrom, lock.reportedDeadline = changed.key, changed.keyUsableFrom, time.Time{}
+		}
 		login.saveIdleLock()
 	}
 }

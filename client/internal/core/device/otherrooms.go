@@ -54,11 +54,12 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
-		var me protocol.Me
-		if me, err = session.Fetch(ctx, server, protocol.GetMe.At()); err != nil {
+		me, err := session.Fetch(ctx, server, protocol.GetMe.At())
+		if room.LastUser = me.Person; session.IsLocked(err) { // that room asks for the PIN
+			room.LastUser = login.room.LastUser.WithRoles()
+		} else if err != nil {
 			return err
 		}
-		room.LastUser = me.Person
 	}
 	return d.replaceLogin(login, room, server)
 }

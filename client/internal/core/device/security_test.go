@@ -208,3 +208,88 @@ func TestPictureExpiresWithTheIdleLock(t *testing.T) { // [G35]
 		t.Error("a locked device may store a picture")
 	}
 }
+
+func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G35]
+	r := servertest.New(t)
+	d := signInAtLevel2(t, r, "")
+	wait := func(minutes time.Duration, hadInput bool) (locked bool) {
+		r.AdvanceClock(minutes * time.Minute)
+		return d.locksAfter(minutes, hadInput, true)
+	}
+	isServed := func() bool { _, err := Fetch(d.CurrentLogin(), protocol.GetMe.At()); return err == nil }
+	for range 4 { // input keeps the session open for longer than one limit
+		wait(2, true)
+		d.waitForReport()
+	}
+	if !isServed() || !wait(6, false) || isServed() {
+		t.Fatal("the server must serve the app until it locks, and no longer")
+	}
+	r.Stop()
+	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
+	d.unlock("493817", "")
+	r.Start()
+	d.waitFor("the server's refusal", d.CurrentLogin().Session.IsLocked)
+	if wait(1, true) {
+		t.Fatal("the app asks for the PIN a second time")
+	}
+	d.waitForProfile(security.Level2)
+}
+
+func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G35]
+	r, dir := servertest.New(t), t.TempDir()
+	d := signInAtLevel2(t, r, dir)
+	d.Close()
+	r.AdvanceClock(time.Hour) // but not the device's clock
+	d = startSecuredDevice(t, dir, d.clockOffset)
+	d.waitFor("the server's refusal", func() bool {
+		return d.CurrentLogin() != nil && d.CurrentLogin().Session.IsLocked() && len(d.SessionView().Roster.People) > 0
+	})
+	d.CheckIdle(true, true)
+	if d.waitForReport(); !d.CheckIdle(true, true) {
+		t.Fatal("the app stays open, but cannot connect")
+	}
+	d.unlock("493817", "")
+	d.waitForProfile(security.Level2)
+}
+
+func TestAppAsksForThePINIfTheProfileChangedWhileItWasOff(t *testing.T) { // [G35]
+	r, dir := servertest.New(t), t.TempDir()
+	d := joinSecuredRoom(t, r, dir)
+	d.SignInAs(servertest.Chair, servertest.PIN, false)
+	d.waitForProfile(security.Standard)
+	d.Close()
+	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2}); err != nil {
+		t.Fatal(err)
+	}
+	r.AdvanceClock(time.Hour)
+	d = startSecuredDevice(t, dir, d.clockOffset)
+	d.waitFor("the lock", func() bool { return d.CheckIdle(true, true) })
+	d.unlock(servertest.PIN, "")
+	d.waitForProfile(security.Level2)
+}
+
+func TestSittingThatEndedDuringSleepDoesNotUnlock(t *testing.T) { // [G35]
+	r := servertest.New(t)
+	d := signInAtLevel2(t, r, "")
+	d.CheckIdle(true, true)
+	d.waitForReport()
+	r.AdvanceClock(time.Hour)
+	d.CurrentLogin().Session.Redial()
+	d.waitFor("the server's refusal", d.CurrentLogin().Session.IsLocked)
+	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
+	d.mu.Lock()
+	d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(meeting.Open)}}
+	d.mu.Unlock()
+	d.locksAfter(60, true, true)
+	if d.waitForReport(); d.Stage() != StageLocked && !d.CheckIdle(true, true) {
+		t.Error("whoever wakes the device gets the session")
+	}
+}
+
+func (d *securedDevice) waitForReport() {
+	for isReporting := true; isReporting; time.Sleep(time.Millisecond) {
+		d.mu.Lock()
+		isReporting = d.login.idle.isReporting
+		d.mu.Unlock()
+	}
+}

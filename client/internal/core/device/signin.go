@@ -269,7 +269,7 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	finish := func() {
 		d.applyProfileChange(server, change, got.Person.ID)
 		if lock.LastInput = d.Now(); hasIdleLock {
-			lock.PIN = lock.Method.verifierOf(cmp.Or(login.NewPIN, login.PIN))
+			lock.setPIN(cmp.Or(login.NewPIN, login.PIN), d.Now())
 		}
 		d.mu.Lock()
 		d.signIn.idleLock = lock

@@ -18,6 +18,8 @@ const (
 	minBackoff     = 200 * time.Millisecond
 	maxBackoff     = 2 * time.Second // when the network is down
 	maxBusyBackoff = 5 * time.Second // when the server reports that it is busy
+	// lockedRetryDelay applies while the session is locked. The attempts only look for an order to wipe, or an unlock in another tab.
+	lockedRetryDelay = 30 * time.Second
 	// minStableConnDuration is how long a connection must last to reset the backoff.
 	minStableConnDuration = 3 * time.Second
 )
@@ -91,8 +93,12 @@ func (s *Session) connectLoop() {
 			s.allowReconnecting()
 			continue
 		}
-		s.setOffline()
-		if !s.waitToRetry(wait.nextDelay(retry)) {
+		delay := wait.nextDelay(retry)
+		if IsLocked(err) && !welcome {
+			delay = lockedRetryDelay
+		}
+		s.setOffline(IsLocked(err))
+		if !s.waitToRetry(delay) {
 			return
 		}
 	}
@@ -160,8 +166,9 @@ func (s *Session) waitToRetry(wait time.Duration) bool {
 	return true
 }
 
-func (s *Session) setOffline() {
+func (s *Session) setOffline(isLocked bool) {
 	s.mu.Lock()
+	s.isLocked = isLocked
 	if s.connState != ConnEnded {
 		s.connState = ConnOffline
 	}
@@ -169,6 +176,23 @@ func (s *Session) setOffline() {
 	s.mu.Unlock()
 	s.opt.Server.closeIdleConnections()
 	s.notifyChanged()
+}
+
+// IsLocked reports whether the last attempt to connect found the session locked as idle.
+func (s *Session) IsLocked() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.isLocked
+}
+
+// NoteUnlocked makes a locked session connect at once. Call it when the server has lifted the lock.
+func (s *Session) NoteUnlocked() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.isLocked {
+		s.isLocked = false
+		trySignal(s.wakeConnectLoop)
+	}
 }
 
 // stopReconnecting stops automatic reconnection until CheckConnection is called.
@@ -222,7 +246,7 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 		socket.Close()
 		return false, errOrphanedOutboxPending
 	}
-	s.conn = c
+	s.conn, s.isLocked = c, false
 	for _, m := range s.replica.HandleConnected(s.opt.Now()) {
 		c.queue = append(c.queue, queuedMessage{message: m})
 	}

@@ -57,6 +57,19 @@ func (e *Error) Is(target error) bool {
 	return ok && o.Code == e.Code
 }
 
+// errLocked is the error for a session that the server has locked as idle. It has CodeNetwork, so that every feature keeps
+// its work for later, as it does offline.
+var errLocked = &Error{Code: CodeNetwork, Detail: protocol.CodeSessionLocked}
+
+// IsLocked reports whether a request or a connection failed because the server has locked the session as idle.
+func IsLocked(err error) bool {
+	if closed, ok := errors.AsType[*CloseError](err); ok {
+		return closed.Code == protocol.CloseSessionLocked
+	}
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Code == errLocked.Code && e.Detail == errLocked.Detail
+}
+
 // IsVersionMismatch reports whether code means that the client and server versions are incompatible.
 func IsVersionMismatch(code string) bool {
 	return code == protocol.CodeVersionMismatch || code == CodeClientTooOld || code == CodeServerTooOld

@@ -55,7 +55,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.isClockInDoubt = list.ClockInDoubt
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, slices.Concat(list.TakeoverCandidates, list.OthersConsultations), list.OtherRooms
 		s.bookings, s.nonMeetings, s.received = list.Bookings, list.NonMeetings, list.Received
-		s.unitInvitations, s.exportRequests = list.UnitInvitations, list.ExportRequests
+		s.unitInvitations, s.exportRequests, s.roomRequests = list.UnitInvitations, list.ExportRequests, list.RoomRequests
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.

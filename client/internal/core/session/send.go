@@ -208,6 +208,9 @@ func errorFromResponse(resp *httpmsg.Response) error {
 			body.Code = CodeOther
 		}
 	}
+	if body.Code == protocol.CodeSessionLocked {
+		return errLocked
+	}
 	seconds := body.RetryAfter
 	if header, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && seconds <= 0 {
 		seconds = header

@@ -73,6 +73,7 @@ type Session struct {
 	// cancelDial cancels the connection attempt in progress; nil if there is none.
 	cancelDial             context.CancelFunc
 	connState              ConnState
+	isLocked               bool   // see IsLocked
 	address                string // advertised address from the last welcome message
 	standbyAddress         string // standby address from the last welcome message
 	sessionEndReason       *Error
@@ -83,6 +84,7 @@ type Session struct {
 	submissionsDue         []protocol.SubmissionRequest
 	unitInvitations        int
 	exportRequests         int
+	roomRequests           []protocol.RoomRequest
 	takeoverCandidates     []protocol.TakeoverCandidate
 	bookings               []protocol.Booking
 	otherRoomMeetings      []protocol.OtherRoomMeeting

@@ -79,6 +79,8 @@ type View struct {
 	UnitInvitations int
 	// ExportRequests counts the requests to export the office that wait for the user's approval.
 	ExportRequests int
+	// RoomRequests lists the other rooms that wait for the user's consent to add them.
+	RoomRequests []protocol.RoomRequest
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
 	TakeoverCandidates []protocol.TakeoverCandidate
 	// Bookings lists the times, venues and chairs of the room's coming meetings, if the user prepares meetings.

@@ -227,7 +227,9 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 		}
 	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.failedAttempts < maxUploadRetries:
 		u.Stage, u.waitingToRetry = UploadWaiting, true
-		u.failedAttempts++
+		if !session.IsLocked(err) && !login.Session.IsLocked() { // it waits for the unlock, however long that takes
+			u.failedAttempts++
+		}
 		login.Session.CheckConnection() // check whether the socket is still alive
 		svc.device.Go(func() { svc.retryAfterDelay(login, u) })
 	default:
@@ -265,14 +267,14 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 	}
 }
 
-// retryAfterDelay waits for uploadRetryDelay and then makes the upload eligible again.
+// retryAfterDelay waits for uploadRetryDelay, and while the session is locked. It then makes the upload eligible again.
 func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
-	t := time.NewTimer(uploadRetryDelay)
-	defer t.Stop()
-	select {
-	case <-login.Context.Done():
-		return
-	case <-t.C:
+	for waits := true; waits; waits = login.Session.IsLocked() {
+		select {
+		case <-login.Context.Done():
+			return
+		case <-time.After(uploadRetryDelay):
+		}
 	}
 	svc.mu.Lock()
 	u.waitingToRetry = false

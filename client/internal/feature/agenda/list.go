@@ -19,7 +19,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.IsSecretary(), Maintenance: maintenanceAlerts(v)}
 	year, month, day := now.Local().Date()
 	out.CanAdminister, out.Today = v.Me.Admin, time.Date(year, month, day, 0, 0, 0, 0, time.Local)
-	out.AdministersUnit, out.UnitInvitations = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations
+	out.AdministersUnit, out.UnitInvitations, out.RoomRequests = v.Roster.Org.AdministersAny(v.Me.ID), v.UnitInvitations, v.RoomRequests
 	out.ExportRequests, out.NeedsSetup = v.ExportRequests, v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
 	in := listInput{Listed: v.MeetingList, OtherRooms: v.OtherRoomMeetings, People: v.Roster.People, Me: v.Me.ID,
 		Minute: now.Truncate(time.Minute), Loaded: map[string]loadedMeeting{}}

@@ -113,6 +113,8 @@ type MeetingsView struct {
 	UnitInvitations int
 	// ExportRequests counts the requests to export the office that wait for the user's approval.
 	ExportRequests int
+	// RoomRequests lists the other rooms that wait for the user's consent to add them.
+	RoomRequests []protocol.RoomRequest
 	// NeedsSetup is true for an administrator whose office has no names and signers for its documents yet.
 	NeedsSetup bool
 }

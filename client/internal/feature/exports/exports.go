@@ -169,6 +169,9 @@ func (svc *Service) poll(ctx context.Context, s *session.Server, last protocol.E
 		if session.CodeOf(err) == protocol.CodeNotFound { // the server has restarted
 			return last, err
 		}
+		if session.IsLocked(err) { // the download goes on, but its status needs the PIN
+			aliveAt = time.Now()
+		}
 		if err != nil || status.State == protocol.ExportReady {
 			continue
 		}

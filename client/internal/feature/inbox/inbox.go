@@ -52,6 +52,7 @@ const (
 	AcceptUnitDraft
 	ApproveExport
 	SetUpOffice
+	JoinRoom
 	// KindCount is the number of kinds.
 	KindCount
 )
@@ -71,6 +72,7 @@ type Row struct {
 	Task     task.ID
 	Document meeting.DocumentID
 	Official officialdocs.InboxEntry
+	Room     string
 }
 
 // Sources holds the view models of one user.
@@ -103,6 +105,9 @@ func (s Sources) roleRows() (out []Row) {
 	}
 	if s.Meetings.ExportRequests > 0 {
 		out = append(out, Row{Kind: ApproveExport})
+	}
+	for _, r := range s.Meetings.RoomRequests {
+		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
 	}
 	return out
 }

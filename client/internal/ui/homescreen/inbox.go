@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/protocol"
 )
 
 // inboxKinds says how each kind of row looks, and where it leads.
@@ -50,6 +51,22 @@ var inboxKinds = [inbox.KindCount]struct {
 	inbox.AcceptUnitDraft:   {icons.Calendar, "inbox.accept_unit_draft", func(a *Area, r inbox.Row) { a.OpenAgenda(r.Meeting) }},
 	inbox.ApproveExport:     {icons.Download, "inbox.approve_export", func(a *Area, _ inbox.Row) { a.OpenExportRequests() }},
 	inbox.SetUpOffice:       {icons.Settings, "inbox.set_up_office", func(a *Area, _ inbox.Row) { a.OpenAdministration("overview") }},
+	inbox.JoinRoom:          {icons.Users, "inbox.join_room", askToJoinRoom},
+}
+
+// askToJoinRoom shows another room's request. Closing the dialog gives no answer.
+func askToJoinRoom(a *Area, r inbox.Row) {
+	dialog := widget.NewDialog(widget.NewScroll(widget.Column(18, widget.NewText(i18n.T("join_room.ask", r.Title), widget.StyleHeading),
+		widget.NewText(i18n.T("join_room.help"), widget.StyleBody))), 520)
+	answer := func(endpoint protocol.Endpoint[protocol.None, protocol.None]) func() {
+		return func() {
+			dialog.Hide()
+			a.Shell.Host.Send(endpoint.At(r.Room).Call, a.Shell.ShowCommandResult)
+		}
+	}
+	dialog.WithFooter(widget.NewButton(i18n.T("join_room.decline"), widget.ButtonTinted, answer(protocol.DeclineRoomRequest)).WithDoubleTapGuard(),
+		widget.NewButton(i18n.T("join_room.accept"), widget.ButtonFilled, answer(protocol.AcceptRoomRequest)).WithDoubleTapGuard())
+	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
 func openUnits(a *Area, _ inbox.Row)         { a.OpenAdministration("invitation") }

@@ -88,6 +88,9 @@ var inboxCases = []inboxCase{
 	{"Duyệt đề nghị xuất", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.Me.Roles, f.MeetingsView.ExportRequests = roster.RoleList(roster.Leader), either(waits, 1, 0)
 	}},
+	{"Trả lời đề nghị tham gia: UBND tỉnh", "dialog", func(f *screentest.Fake, waits bool) {
+		f.MeetingsView.RoomRequests = either(waits, []protocol.RoomRequest{{Room: "tinh", Name: "UBND tỉnh"}}, nil)
+	}},
 	{"Tiếp nhận dự thảo", "*agendascreen.Page", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.CanCreate, f.MeetingsView.Upcoming[0].IsUnitDraft = waits, true // its author does not get the row
 	}},

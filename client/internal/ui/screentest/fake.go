@@ -31,7 +31,10 @@ import (
 // Fake implements every service interface of the screens. A test sets its models, and it records the commands that it
 // receives.
 type Fake struct {
-	Held   protocol.HeldMail
+	Held          protocol.HeldMail
+	ErasableFiles protocol.ErasableFiles
+	Erasures      protocol.Erasures
+
 	IsIdle bool // CheckIdle locks the device
 	// DocumentByHash, if set, returns the document for a content hash. The fake then uses it instead of its single
 	// default document.

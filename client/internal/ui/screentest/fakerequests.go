@@ -26,6 +26,14 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 		} else {
 			request.Respond(f.Bindings, f.recordCommand("%s", request))
 		}
+	case *protocol.ErasableFiles:
+		request.Respond(f.ErasableFiles, nil)
+	case *protocol.Erasures:
+		if request.Is(protocol.ListErasures) {
+			request.Respond(f.Erasures, nil)
+		} else {
+			request.Respond(f.Erasures, f.recordCommand("%s", request))
+		}
 	case *protocol.ConnectedPeople:
 		request.Respond(protocol.ConnectedPeople{People: f.ConnectedPeople}, nil)
 	case *protocol.TaskCalendar:

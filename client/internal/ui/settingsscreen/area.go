@@ -1,4 +1,4 @@
-// Package settingsscreen implements the settings, the PIN change and the help.
+// Package settingsscreen implements the settings, the PIN change, erasing one's own files and the help.
 package settingsscreen
 
 import (

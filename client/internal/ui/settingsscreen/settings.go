@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/roster"
 )
 
 // settingsPage shows the signed-in user and the display settings.
@@ -136,6 +137,9 @@ func (a *Area) OpenAccountMenu() {
 	add(icons.KeyRound, "signin.change_pin", func() { a.Shell.Push(newChangePINPage(a)) })
 	add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
 	add(icons.Download, "export.all", a.OpenExports)
+	if me := a.Agenda.Meetings().Me; !me.Has(roster.Secretary) && !me.IsOutsider {
+		add(icons.Trash2, "erase.own_title", a.openErasePage)
+	}
 	add(icons.MapPin, "join.other_room", a.Shell.LeaveRoomAction())
 	add(icons.LogOut, "signin.sign_out", a.confirmSignOut)
 	widget.ShowMenu(a.Shell.Window.Canvas(), items...)

@@ -51,6 +51,12 @@ const secondFactorPrefix = "2fa."
 // HasSecondFactor reports whether the session was started with a TOTP code or a recovery code.
 func (s Session) HasSecondFactor() bool { return strings.HasPrefix(s.ID, secondFactorPrefix) }
 
+// externalMark follows any secondFactorPrefix in the ID of a session that was started through the IdentityProvider.
+const externalMark = "ext."
+
+// IsExternal reports whether the session was started through the IdentityProvider.
+func (s Session) IsExternal() bool { return strings.Contains(s.ID, externalMark) }
+
 // consoleResetTTL is how long a PIN from the server's console also approves a device.
 const consoleResetTTL = time.Hour
 
@@ -59,7 +65,7 @@ const consoleResetTTL = time.Hour
 func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest, rules SignInRules, st accountSignInState, storedHash string) (result SignInResult, err error) {
 	person, now := roster.PersonID(req.Person), s.now()
 	if rules.Admit != nil {
-		if err := rules.Admit(rules.SecondFactor && (st.TOTP.Secret != "" || now.Sub(st.ConsoleResetAt) < consoleResetTTL)); err != nil {
+		if err := rules.Admit(rules.SecondFactor && (st.TOTP.Secret != nil || now.Sub(st.ConsoleResetAt) < consoleResetTTL)); err != nil {
 			return result, err
 		}
 	}
@@ -85,6 +91,9 @@ func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest
 		if err := s.markOwnSecret(ctx, person); err != nil {
 			return result, err
 		}
+	}
+	if req.External {
+		idPrefix += externalMark
 	}
 	result.Token, result.Session, err = s.startSession(ctx, person, req.Device, storedHash, idPrefix, ttl)
 	return result, err
@@ -174,7 +183,7 @@ func (s *Service) Details(ctx context.Context, person roster.PersonID) (Details,
 	if errors.Is(err, ErrNoPINOrPassword) {
 		return Details{}, nil
 	}
-	d := Details{st.CreatedAt, st.LastUsedAt, st.SecretSetAt, st.TOTP.Secret != "", len(st.TOTP.RecoveryDigests), map[string]string{}}
+	d := Details{st.CreatedAt, st.LastUsedAt, st.SecretSetAt, st.TOTP.Secret != nil, len(st.TOTP.RecoveryDigests), map[string]string{}}
 	for _, device := range st.Devices {
 		d.KeyDigestByDeviceID[device.ID] = device.Key
 	}

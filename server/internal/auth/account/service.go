@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -40,8 +41,9 @@ type Config struct {
 	// EarliestFor returns the time against which the age of something is measured, so that nothing expires by a wrong
 	// clock; see roomclock.Clock.EarliestFor. It defaults to Now.
 	EarliestFor func(recorded time.Time) time.Time
-	Rand        io.Reader  // defaults to crypto/rand.Reader
-	Params      HashParams // zero means the defaults
+	Rand        io.Reader     // defaults to crypto/rand.Reader
+	Params      HashParams    // zero means the defaults
+	SecretKey   secretkey.Key // encrypts TOTP secrets
 }
 
 // Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
@@ -51,6 +53,7 @@ type Service struct {
 	now               func() time.Time
 	earliestFor       func(recorded time.Time) time.Time
 	rand              io.Reader
+	secretKey         secretkey.Key
 	hasher            *hasher
 	signInRateLimiter *signInRateLimiter
 	alerts            guessingAlerts
@@ -65,7 +68,8 @@ type Service struct {
 
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
-	s := &Service{store: c.Store, now: c.Now, earliestFor: c.EarliestFor, rand: c.Rand, signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
+	s := &Service{store: c.Store, now: c.Now, earliestFor: c.EarliestFor, rand: c.Rand, secretKey: c.SecretKey,
+		signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
 	s.alerts.alertByPerson = map[roster.PersonID]guessingAlertTimes{}
 	if s.now == nil {
 		s.now = time.Now

@@ -46,6 +46,7 @@ type accountSignInState struct {
 	Admission       extraPINAttemptsGrant `json:"admission,omitzero"`
 	Resets          []pinResetNotice      `json:"resets,omitempty"`
 	CacheKeys       []cacheKey            `json:"cache_keys,omitempty"` // the most recently used last
+	IdleLocks       []IdleLock            `json:"idle_locks,omitempty"` // the most recently used last
 	TOTP            totpState             `json:"totp,omitzero"`
 	// The times are zero if they precede the version that introduced them.
 	CreatedAt   time.Time `json:"created_at,omitzero"`

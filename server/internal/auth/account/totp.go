@@ -3,6 +3,7 @@ package account
 import (
 	"context"
 	"encoding/base32"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"github.com/pquerna/otp/hotp"
 	"github.com/pquerna/otp/totp"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -28,8 +30,8 @@ var totpGuessRate = tokenBucketRate{5, 15 * time.Minute}
 
 // totpState is an account's second factor.
 type totpState struct {
-	Secret          string      `json:"secret,omitempty"`         // base32; "" until the person has confirmed it with a code
-	PendingSecret   string      `json:"pending_secret,omitempty"` // offered, but not yet confirmed
+	Secret          []byte      `json:"secret,omitempty"`         // base32, encrypted with the secret key; nil until the person has confirmed it with a code
+	PendingSecret   []byte      `json:"pending_secret,omitempty"` // offered, but not yet confirmed
 	LastStep        uint64      `json:"last_step,omitempty"`      // of the last accepted code, which is not accepted again
 	RecoveryDigests []string    `json:"recovery_digests,omitempty"`
 	GuessBucket     tokenBucket `json:"guess_bucket,omitempty"`
@@ -53,15 +55,15 @@ func (s *Service) checkSecondFactor(ctx context.Context, person roster.PersonID,
 		t := &st.TOTP
 		recoveryCodes = nil
 		switch {
-		case t.Secret != "" && code == "":
+		case t.Secret != nil && code == "":
 			refusal = &StepError{Code: protocol.CodeTOTPRequired}
-		case t.Secret != "":
-			refusal = t.consumeCode(t.Secret, code, s.now())
-		case code == "" || t.PendingSecret == "":
-			t.PendingSecret, refusal = offer.Secret(), &StepError{protocol.CodeTOTPSetup, offer.URL()}
+		case t.Secret != nil:
+			refusal = t.consumeCode(s.secretKey, t.Secret, code, s.now())
+		case code == "" || t.PendingSecret == nil:
+			t.PendingSecret, refusal = s.secretKey.Encrypt([]byte(offer.Secret())), &StepError{protocol.CodeTOTPSetup, offer.URL()}
 		default:
-			if refusal = t.consumeCode(t.PendingSecret, code, s.now()); refusal == nil {
-				t.Secret, t.PendingSecret, t.RecoveryDigests, recoveryCodes = t.PendingSecret, "", digests, codes
+			if refusal = t.consumeCode(s.secretKey, t.PendingSecret, code, s.now()); refusal == nil {
+				t.Secret, t.PendingSecret, t.RecoveryDigests, recoveryCodes = t.PendingSecret, nil, digests, codes
 			}
 		}
 		return nil
@@ -73,7 +75,8 @@ func (s *Service) checkSecondFactor(ctx context.Context, person roster.PersonID,
 }
 
 // consumeCode accepts an unused recovery code, or the TOTP code of the current, the previous or the next time step.
-func (t *totpState) consumeCode(secret, code string, now time.Time) error {
+// If the key cannot decrypt the secret, only recovery codes work.
+func (t *totpState) consumeCode(key secretkey.Key, encryptedSecret []byte, code string, now time.Time) error {
 	if i := slices.Index(t.RecoveryDigests, sha256Hex(code)); i >= 0 {
 		t.RecoveryDigests = slices.Delete(t.RecoveryDigests, i, i+1)
 		return nil
@@ -81,16 +84,31 @@ func (t *totpState) consumeCode(secret, code string, now time.Time) error {
 	if !t.GuessBucket.takeToken(totpGuessRate, now) {
 		return newRateLimitError(t.GuessBucket.timeUntilNextToken(totpGuessRate, now), false)
 	}
+	secret, isReadable := key.Decrypt(encryptedSecret)
 	current := uint64(max(now.Unix()/totpStepSeconds, 1)) //nolint:gosec // positive
 	for step := current - 1; step <= current+1; step++ {
 		isUsed := step <= t.LastStep && t.LastStep <= current+1 // a later LastStep means that the clock was set back
-		if !isUsed && hotp.Validate(code, step, secret) {
+		if isReadable && !isUsed && hotp.Validate(code, step, string(secret)) {
 			t.LastStep = step
 			t.GuessBucket.returnToken(totpGuessRate)
 			return nil
 		}
 	}
 	return &StepError{Code: protocol.CodeWrongTOTP}
+}
+
+// ReencryptTOTP encrypts a person's TOTP secret with the Service's key, if it is encrypted with the key old.
+func (s *Service) ReencryptTOTP(ctx context.Context, person roster.PersonID, old secretkey.Key) error {
+	err := s.updateState(ctx, person, func(st *accountSignInState) error {
+		if secret, ok := old.Decrypt(st.TOTP.Secret); ok {
+			st.TOTP.Secret = s.secretKey.Encrypt(secret)
+		}
+		return nil
+	})
+	if errors.Is(err, ErrNoPINOrPassword) {
+		return nil
+	}
+	return err
 }
 
 // ReplaceRecoveryCodes returns new recovery codes for a person, and invalidates the old ones. It returns a *StepError
@@ -101,7 +119,7 @@ func (s *Service) ReplaceRecoveryCodes(ctx context.Context, person roster.Person
 		return nil, err
 	}
 	return codes, s.updateState(ctx, person, func(st *accountSignInState) error {
-		if st.TOTP.Secret == "" {
+		if st.TOTP.Secret == nil {
 			return &StepError{Code: protocol.CodeSecondFactorRequired}
 		}
 		st.TOTP.RecoveryDigests = digests

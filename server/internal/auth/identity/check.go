@@ -40,7 +40,7 @@ func (s *Service) Run(ctx context.Context) {
 
 // Check contacts the providers and records the results for Status. It locks the linked people whose accounts are
 // disabled, expired or gone, and lifts such a lock when the account is back. If the directory cannot be read, it
-// changes nothing.
+// changes nothing. It also ends the sessions that the OpenID provider no longer confirms.
 func (s *Service) Check(ctx context.Context) {
 	s.mu.Lock()
 	s.checksStarted++
@@ -56,7 +56,11 @@ func (s *Service) Check(ctx context.Context) {
 		requests.Go(func() { entries, ldapErr = dir.list(limited, s.config.Now()) })
 	}
 	if client != nil {
-		requests.Go(func() { _, oidcErr = client.discover(limited) })
+		requests.Go(func() {
+			if _, oidcErr = client.discover(limited); oidcErr == nil {
+				s.checkGrants(limited)
+			}
+		})
 	}
 	requests.Wait()
 

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/roster"
@@ -81,7 +82,7 @@ func startGlewlwyd(t *testing.T) *client {
 	admin.call("POST", "/mod/plugin/", object{"module": "oidc", "name": "oidc", "parameters": object{
 		"iss": admin.base + "/oidc", "jwt-type": "ecdsa", "jwt-key-size": "256", "jwks-show": true, "subject-type": "public",
 		"key": string(pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: private})), "cert": string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public})),
-		"access-token-duration": 3600, "refresh-token-duration": 3600, "code-duration": 600, "auth-type-code-enabled": true,
+		"access-token-duration": 3600, "refresh-token-duration": 3600, "code-duration": 600, "auth-type-code-enabled": true, "auth-type-refresh-enabled": true,
 		"pkce-allowed": true, "pkce-required": true, "email-claim": "mandatory", "allowed-scope": []string{"openid", "email"},
 	}}, nil)
 	admin.call("POST", "/scope/", object{"name": "email", "password_required": true}, nil)
@@ -91,7 +92,7 @@ func startGlewlwyd(t *testing.T) *client {
 func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 	admin, r := startGlewlwyd(t), newRoom(t)
 	admin.call("POST", "/client/", object{"client_id": "room", "client_secret": "secret", "confidential": true, "enabled": true, "scope": []string{},
-		"redirect_uri": []string{r.URL + protocol.OIDCCallbackPath}, "authorization_type": []string{"code"}, "token_endpoint_auth_method": []string{"client_secret_basic"}}, nil)
+		"redirect_uri": []string{r.URL + protocol.OIDCCallbackPath}, "authorization_type": []string{"code", "refresh_token"}, "token_endpoint_auth_method": []string{"client_secret_basic"}}, nil)
 	admin.call("POST", "/user/", object{"username": "tuong", "email": chairMail, "password": "Thu-nghiem-1", "enabled": true, "scope": []string{"openid", "email", "g_profile"}}, nil)
 	r.call("PUT", "/v1/people/chair/contact", roster.Contact{Mail: chairMail}, nil)
 	state := r.configure(protocol.IdentitySettings{OIDC: protocol.OIDCSettings{Issuer: admin.base + "/oidc", ClientID: "room", ClientSecret: "secret", RoomURL: r.URL}})
@@ -123,5 +124,12 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 	if !strings.Contains(page, "Đỗ Khắc Tường") {
 		t.Fatalf("the page does not name the person: %s", page)
 	}
-	r.signIn(servertest.Chair, codeOnPage(page), "").call("GET", "/v1/meetings", nil, nil)
+	device := r.signIn(servertest.Chair, codeOnPage(page), "")
+	if !r.isSignedInAfter(13*time.Hour, device) {
+		t.Fatal("the refresh token does not confirm the session")
+	}
+	admin.call("DELETE", "/user/tuong", nil, nil)
+	if r.isSignedInAfter(5*time.Minute, device) {
+		t.Error("the session of a deleted account goes on")
+	}
 }

@@ -3,7 +3,7 @@
 // and locks the people who are disabled there.
 //
 // The provider is contacted only to sign in and by a background check, so an outage affects no existing session. The
-// settings and the links between people and accounts are in the key-value store.
+// settings, the refresh tokens and the links between people and accounts are in the key-value store.
 package identity
 
 import (
@@ -25,9 +25,12 @@ import (
 
 // Names in the key-value store.
 const (
-	settingsKey   = "identity/settings"
+	settingsKey   = kvstore.SecretKeyPrefix + "identity"
 	linkKeyPrefix = "identity/link/" // followed by the person's ID
 )
+
+// GrantKeyPrefix starts the names of the people's refresh tokens in the key-value store. They change every few minutes.
+const GrantKeyPrefix = kvstore.SecretKeyPrefix + "grant/"
 
 // Roster is the room's roster. engine.RosterActor implements it.
 type Roster interface {
@@ -56,7 +59,10 @@ type Config struct {
 	Cluster  Cluster // nil on a single server
 	AuditLog *audit.Log
 	Now      func() time.Time
-	Log      *slog.Logger
+	// EarliestFor is roomclock.Clock.EarliestFor, and IsInSitting engine.Registry.IsInSitting.
+	EarliestFor func(recorded time.Time) time.Time
+	IsInSitting func(person string) bool
+	Log         *slog.Logger
 }
 
 // link connects a person to their accounts at the provider.
@@ -74,11 +80,13 @@ type Service struct {
 	config        Config
 	openDirectory func(protocol.LDAPSettings) directory // replaced in tests
 
-	changeMu sync.Mutex // serializes changes of the settings, the links and the roster; never held during network I/O
+	changeMu     sync.Mutex // serializes changes of the settings, the links and the roster; never held during network I/O
+	grantCheckMu sync.Mutex // held by checkGrants
 
 	mu        sync.Mutex
 	settings  protocol.IdentitySettings
 	links     map[roster.PersonID]link
+	grants    map[roster.PersonID]grant
 	directory directory   // nil without LDAP
 	oidc      *oidcClient // nil without OpenID Connect
 	entries   []entry     // from the last successful search
@@ -92,13 +100,21 @@ type Service struct {
 
 // Open loads the settings and the links, and registers the Service with c.Accounts. It contacts no provider.
 func Open(ctx context.Context, c Config) (*Service, error) {
-	s := &Service{config: c, openDirectory: newLDAPDirectory, links: map[roster.PersonID]link{}, onLocked: func(roster.PersonID) {}}
+	s := &Service{config: c, openDirectory: newLDAPDirectory, links: map[roster.PersonID]link{}, grants: map[roster.PersonID]grant{},
+		onLocked: func(roster.PersonID) {}}
 	links, err := kvstore.LoadJSON[link](ctx, c.KV, linkKeyPrefix)
 	if err != nil {
 		return nil, fmt.Errorf("load the links to the identity provider: %w", err)
 	}
 	for person, l := range links {
 		s.links[roster.PersonID(person)] = l
+	}
+	grants, err := kvstore.LoadJSON[grant](ctx, c.KV, GrantKeyPrefix)
+	if err != nil {
+		return nil, fmt.Errorf("load the OpenID provider's tokens: %w", err)
+	}
+	for person, g := range grants {
+		s.grants[roster.PersonID(person)] = g
 	}
 	settings, err := kvstore.LoadJSON[protocol.IdentitySettings](ctx, c.KV, settingsKey)
 	if err != nil {

@@ -146,6 +146,9 @@ func (s *Service) newOIDCFlow(ctx context.Context) (f oidcFlow, err error) {
 	}
 	f.oauth = oauth2.Config{ClientID: f.settings.ClientID, ClientSecret: f.settings.ClientSecret, Endpoint: f.provider.Endpoint(),
 		RedirectURL: f.settings.RoomURL + protocol.OIDCCallbackPath, Scopes: []string{oidc.ScopeOpenID, "email"}}
+	if f.settings.OfflineAccess {
+		f.oauth.Scopes = append(f.oauth.Scopes, oidc.ScopeOfflineAccess)
+	}
 	return f, nil
 }
 
@@ -164,9 +167,12 @@ func (s *Service) BeginOIDC(ctx context.Context) (page, browserSecret string, er
 	if err != nil {
 		return "", "", err
 	}
-	secret := rand.Text()
+	secret, prompt := rand.Text(), "login"
+	if f.settings.OfflineAccess {
+		prompt += " consent" // OpenID Connect Core 1.0, section 11
+	}
 	return f.oauth.AuthCodeURL(derive(secret, "state"), oidc.Nonce(derive(secret, "nonce")), oauth2.S256ChallengeOption(derive(secret, "pkce")),
-		oauth2.SetAuthURLParam("prompt", "login")), secret, nil
+		oauth2.SetAuthURLParam("prompt", prompt)), secret, nil
 }
 
 // FinishOIDC verifies the provider's response, which is the query of the callback. It returns the person and a code
@@ -180,7 +186,13 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	if browserSecret == "" || response.Get("state") != derive(browserSecret, "state") || response.Get("code") == "" {
 		return roster.Person{}, "", ErrOIDCRefused
 	}
-	subject, mail, err := f.identify(oidc.ClientContext(ctx, f.http), response.Get("code"), browserSecret)
+	var subject, mail string
+	token, err := f.oauth.Exchange(oidc.ClientContext(ctx, f.http), response.Get("code"), oauth2.VerifierOption(derive(browserSecret, "pkce")))
+	if err != nil {
+		err = redactOIDCError(err)
+	} else {
+		subject, mail, err = f.identify(oidc.ClientContext(ctx, f.http), token, browserSecret)
+	}
 	if isNetworkError(err) {
 		return roster.Person{}, "", fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 	} else if err != nil {
@@ -199,6 +211,9 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 		return roster.Person{}, "", ErrOIDCRefused
 	}
 	person, err := s.personOfSubject(ctx, subject, mail)
+	if now := s.config.Now(); err == nil {
+		err = s.saveGrant(ctx, person, grant{Client: f.name(), RefreshToken: token.RefreshToken, ConfirmedAt: now, triedAt: now})
+	}
 	if err != nil {
 		return roster.Person{}, "", err
 	}
@@ -216,12 +231,8 @@ func (s *Service) ForgetCode(person roster.PersonID) {
 	delete(s.codes, person)
 }
 
-// identify redeems an authorization code. It returns the issuer and subject, and the e-mail address if it can be trusted.
-func (f oidcFlow) identify(ctx context.Context, code, browserSecret string) (subject, mail string, err error) {
-	token, err := f.oauth.Exchange(ctx, code, oauth2.VerifierOption(derive(browserSecret, "pkce")))
-	if err != nil {
-		return "", "", redactOIDCError(err)
-	}
+// identify verifies the ID token. It returns the issuer and subject, and the e-mail address if it can be trusted.
+func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecret string) (subject, mail string, err error) {
 	raw, _ := token.Extra("id_token").(string)
 	id, err := f.provider.Verifier(&oidc.Config{ClientID: f.settings.ClientID}).Verify(ctx, raw)
 	if err != nil && strings.HasPrefix(err.Error(), "failed to verify signature") { // it may quote the response for the keys

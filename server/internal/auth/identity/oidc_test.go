@@ -12,6 +12,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"regexp"
+	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -35,6 +36,10 @@ type fakeProvider struct {
 	request url.Values     // the last authorization request
 	claims  map[string]any // replace the correct claims
 	key     *ecdsa.PrivateKey
+
+	// The provider issues refresh tokens if refreshStatus is not 0, and answers their use with that status.
+	refreshStatus, lastToken int
+	refreshError             string
 }
 
 func newKey() *ecdsa.PrivateKey {
@@ -74,6 +79,20 @@ func (p *fakeProvider) authorize(w http.ResponseWriter, r *http.Request) {
 func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	w.Header().Set("Content-Type", "application/json")
+	if _, _, isInHeader := r.BasicAuth(); r.FormValue("grant_type") == "refresh_token" {
+		status, code := p.refreshStatus, p.refreshError
+		if !isInHeader {
+			status, code = http.StatusUnauthorized, "invalid_client"
+		} else if r.FormValue("refresh_token") != strconv.Itoa(p.lastToken) {
+			status, code = http.StatusBadRequest, "invalid_grant"
+		}
+		if w.WriteHeader(status); status == http.StatusOK {
+			p.lastToken++
+		}
+		_ = json.NewEncoder(w).Encode(map[string]string{"error": code, "access_token": "a", "refresh_token": strconv.Itoa(p.lastToken)})
+		return
+	}
 	if oauth2.S256ChallengeFromVerifier(r.FormValue("code_verifier")) != p.request.Get("code_challenge") {
 		http.Error(w, "wrong verifier", http.StatusBadRequest)
 		return
@@ -81,8 +100,11 @@ func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 	claims := map[string]any{"iss": p.URL, "aud": "room", "sub": "1", "exp": time.Now().Add(time.Hour).Unix(), "nonce": p.request.Get("nonce"), "email": chairMail, "email_verified": true}
 	maps.Copy(claims, p.claims)
 	payload, _ := json.Marshal(claims)
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(map[string]string{"access_token": "a", "id_token": oidctest.SignIDToken(p.key, "k", oidc.ES256, string(payload))})
+	tokens := map[string]string{"access_token": "a", "id_token": oidctest.SignIDToken(p.key, "k", oidc.ES256, string(payload))}
+	if p.refreshStatus != 0 {
+		tokens["refresh_token"] = strconv.Itoa(p.lastToken)
+	}
+	_ = json.NewEncoder(w).Encode(tokens)
 }
 
 // visit signs in with a new browser, and returns the code that the page shows, or "".

@@ -20,7 +20,7 @@ import (
 )
 
 // settingsKey names the stored protocol.MailSettings, which include the password.
-const settingsKey = "settings/mail"
+const settingsKey = kvstore.SecretKeyPrefix + "mail"
 
 // ErrFixedSettings means that the mail server is set in the server's configuration.
 var ErrFixedSettings = errors.New("the mail settings come from the server's configuration")

@@ -21,7 +21,7 @@ import (
 
 // Name prefixes in the key-value store. A delivery's name continues with the webhook's ID, "/" and the event's ID.
 const (
-	endpointPrefix = "api/webhook/"
+	endpointPrefix = kvstore.SecretKeyPrefix + "webhook/"
 	deliveryPrefix = "api/delivery/"
 )
 

@@ -4,7 +4,7 @@
 // A backup consists of these files:
 //
 //	NAME.json            plain manifest, signed with Ed25519: owner, time, file hashes
-//	NAME.tar.gz.age      snapshot: phonghop.db, ballots.db, tls/ and authorities/
+//	NAME.tar.gz.age      snapshot: phonghop.db, ballots.db, secret.key, tls/ and authorities/
 //	documents/XX/ID.age  one file per document
 //
 // The .age files use the age format (https://age-encryption.org/v1) with one X25519

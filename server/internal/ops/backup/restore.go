@@ -19,6 +19,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"phonghop/server/internal/auth/apikey"
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
@@ -27,7 +28,7 @@ import (
 
 // restoredFiles lists the files and directories that Restore puts into a data folder. The database is last, so that the
 // folder counts as empty until the restore is complete.
-var restoredFiles = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
+var restoredFiles = []string{"documents", "tls", StateDir, secretkey.FileName, ballots.FileName, sqlite.FileName}
 
 // journalFiles lists SQLite's journal files. SQLite would apply a journal left by an earlier database to the restored
 // database.

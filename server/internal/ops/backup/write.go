@@ -16,6 +16,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
@@ -132,7 +133,7 @@ var (
 
 // belongsInSnapshot reports whether a snapshot may hold a file of this name.
 func belongsInSnapshot(name string) bool {
-	return name == sqlite.FileName || name == ballots.FileName || certificatePathPattern.MatchString(name) && fs.ValidPath(name)
+	return name == sqlite.FileName || name == ballots.FileName || name == secretkey.FileName || certificatePathPattern.MatchString(name) && fs.ValidPath(name)
 }
 
 func pathOfDocument(dataDir, hash string) string {
@@ -217,6 +218,9 @@ func (j *backupJob) writeSnapshot(ctx context.Context, temp string, w io.Writer)
 		if err := addToTar(ctx, archive, temp, name); err != nil {
 			return err
 		}
+	}
+	if err := addToTar(ctx, archive, j.dataDir, secretkey.FileName); err != nil {
+		return err
 	}
 	for _, dir := range []string{"tls", "authorities"} {
 		entries, err := os.ReadDir(filepath.Join(j.dataDir, dir))

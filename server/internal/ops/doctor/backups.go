@@ -23,8 +23,14 @@ type backupState struct {
 func checkBackups(s backupState) Finding {
 	const id = "backup"
 	switch {
-	case s.usesPostgres:
+	case s.usesPostgres && !s.serverRunning:
 		return unknownFinding(id, "others")
+	case s.usesPostgres && s.lastBackup.IsZero():
+		return warningFinding(id, "postgres_none")
+	case s.usesPostgres && s.problem != backup.OK:
+		return warningFinding(id, "postgres_late", s.lastBackup)
+	case s.usesPostgres:
+		return okFinding(id, "postgres", s.lastBackup)
 	case s.folder == "":
 		return warningFinding(id, "off")
 	case s.accessDenied:
@@ -47,6 +53,12 @@ func checkBackups(s backupState) Finding {
 // newest backup on disk.
 func (c Config) readBackupState(ctx context.Context) (s backupState) {
 	s.folder, s.usesPostgres = c.BackupDir, c.usesPostgres()
+	if s.usesPostgres && c.Live != nil && c.Live.LastPostgresBackup != nil {
+		last, err := c.Live.LastPostgresBackup(ctx)
+		if s.lastBackup, s.serverRunning = last, err == nil; backup.IsOverdue(last, c.Now()) {
+			s.problem = backup.ProblemLate
+		}
+	}
 	if s.folder == "" || s.usesPostgres {
 		return s
 	}

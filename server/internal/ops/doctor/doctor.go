@@ -43,6 +43,7 @@ type Config struct {
 // RunningServerState provides the state that only the running server knows.
 type RunningServerState struct {
 	BackupStatus       func() (last time.Time, problem backup.Problem) // nil if backups are off
+	LastPostgresBackup func(context.Context) (time.Time, error)        // zero if none was recorded; nil with SQLite
 	OfficeCapabilities func() office.Capabilities
 	// OCRCapabilities holds what the server found for text recognition when it started.
 	OCRCapabilities  ocr.Capabilities

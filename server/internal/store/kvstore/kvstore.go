@@ -16,6 +16,9 @@ const (
 	StatisticsKeyPrefix    = "statistics/" // the statistics of each closed meeting
 )
 
+// SecretKeyPrefix starts the names of the files that hold a password or a token. Package secretkey encrypts them.
+const SecretKeyPrefix = "secret/"
+
 // File is a stored file with its metadata.
 type File struct {
 	Name string

@@ -239,7 +239,12 @@ const lastEntryTimeSQL = `
 
 // EntriesContaining implements engine.Log.
 func (l *Log) EntriesContaining(ctx context.Context, text string) ([]engine.LogEntry, error) {
-	return l.EntriesWhere(ctx, `position($1::bytea IN e.body) > 0`, text)
+	return l.EntriesWhere(ctx, `position($2::bytea IN e.body) > 0`, []byte(text))
+}
+
+// EntriesWithFiles implements engine.Log. Its condition is that of the index entry_with_file.
+func (l *Log) EntriesWithFiles(ctx context.Context) ([]engine.LogEntry, error) {
+	return l.EntriesWhere(ctx, `position('"hash":"'::bytea IN e.body) > 0`)
 }
 
 // StreamsWithFile implements engine.Log.

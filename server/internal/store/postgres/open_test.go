@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"testing"
 
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/protocol"
@@ -88,6 +89,15 @@ func TestRestoreStartsNewEpoch(t *testing.T) {
 	db = openAt(t, copied)
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
 		t.Errorf("room ID changed from %s to %s (error %v)", id, again, err)
+	}
+	if restored, err := restorestate.Open(t.Context(), db.KVStore()); err != nil || !restored.HoldsMail() {
+		t.Errorf("the room does not know that it was restored (error %v)", err)
+	}
+	if err := postgres.RecordBackup(t.Context(), copied); err != nil {
+		t.Fatal(err)
+	}
+	if at, err := db.LastBackup(t.Context()); at.IsZero() || err != nil {
+		t.Errorf("LastBackup = %v, %v", at, err)
 	}
 	newEpoch, err := db.Log().Epoch(t.Context())
 	if newEpoch == epoch || err != nil {

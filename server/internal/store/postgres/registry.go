@@ -91,6 +91,20 @@ func registryConfig(base *pgxpool.Config) *pgxpool.Config {
 	return config
 }
 
+// ErrOtherSecretKey means that the cluster was set up with another secret key.
+var ErrOtherSecretKey = errors.New("the cluster has another secret key")
+
+// CheckSecretKey records the ID of the cluster's secret key at the first call. Later it returns ErrOtherSecretKey for any other ID.
+func (r *Registry) CheckSecretKey(ctx context.Context, id string) error {
+	var known string
+	err := r.sharedPool.QueryRow(ctx, `INSERT INTO setting AS s (name, value) VALUES ('secret_key_id', $1)
+		ON CONFLICT (name) DO UPDATE SET value = s.value RETURNING value`, id).Scan(&known)
+	if err == nil && known != id {
+		return ErrOtherSecretKey
+	}
+	return mapPgError(err)
+}
+
 // Close closes the connections.
 func (r *Registry) Close() {
 	r.pool.Close()

@@ -31,7 +31,7 @@ func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) 
 const noIDConflictSQL = `NOT EXISTS (SELECT FROM id_binding m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
 
 // AdmitGuest admits a person of another room to this room and returns their directory entry. It returns false if there
-// is no such person, or if this room has used the ID for someone else.
+// is no such person, or if this room has used the ID for someone else. The person must have accepted a RoomRequest.
 func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID) (p roster.Person, ok bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
 		var entryJSON string
@@ -58,13 +58,17 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 // Find searches the people in the shared directory. A person matches if every search term in words is the prefix of a
 // word in the person's name, position or unit.
 func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
-	type row struct{ entryJSON, room string }
-	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
-		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' = $3
+	type row struct {
+		entryJSON, room string
+		requested       bool
+	}
+	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, ''),
+		EXISTS (SELECT FROM room_request q WHERE q.person = p.id AND q.room = $2 AND `+unexpiredRequestSQL+`)
+		FROM person p LEFT JOIN room r ON r.name = p.room WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' = $3
 		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindPerson, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room} }, func(r row) error {
-		found := protocol.DirectoryPerson{Room: r.room}
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room, &r.requested} }, func(r row) error {
+		found := protocol.DirectoryPerson{Room: r.room, Requested: r.requested}
 		err := json.Unmarshal([]byte(r.entryJSON), &found.Person)
 		found.Person = found.Person.WithRoles() // roles are per room
 		out = append(out, found)

@@ -96,11 +96,16 @@ func (l Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol
 	return position, wrapError("read previous epoch", err)
 }
 
-// EntriesWhere returns the events that match an SQL condition on e.body, in which $1 is text as bytes. It implements
-// engine.Log.EntriesContaining, for which the two databases have different functions.
-func (l Log) EntriesWhere(ctx context.Context, condition, text string) ([]engine.LogEntry, error) {
-	rows := l.db.Query(ctx, `SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body FROM entry e JOIN stream s ON s.id = e.stream
-		WHERE `+condition+` AND s.name <> $2 ORDER BY e.id`, []byte(text), codec.RecordChangesStream)
+// EntriesWhereSQL returns the query of EntriesWhere.
+func EntriesWhereSQL(condition string) string {
+	return `SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body FROM entry e CROSS JOIN stream s
+		WHERE s.id = e.stream AND s.name <> $1 AND ` + condition + ` ORDER BY e.id`
+}
+
+// EntriesWhere returns the events that match an SQL condition on e.body, whose args start at $2. The two databases have
+// different functions for searching bytes.
+func (l Log) EntriesWhere(ctx context.Context, condition string, args ...any) ([]engine.LogEntry, error) {
+	rows := l.db.Query(ctx, EntriesWhereSQL(condition), append([]any{codec.RecordChangesStream}, args...)...)
 	entries, err := Collect(rows, func(e *engine.LogEntry) []any {
 		return []any{&e.Stream, &e.Seq, &e.CommandID, (*UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 	})

@@ -165,7 +165,15 @@ const findStreamsWithFileSQL = `
 
 // EntriesContaining implements engine.Log.
 func (l *Log) EntriesContaining(ctx context.Context, text string) ([]engine.LogEntry, error) {
-	return l.EntriesWhere(ctx, `instr(e.body, $1) > 0`, text)
+	return l.EntriesWhere(ctx, `instr(e.body, $2) > 0`, []byte(text))
+}
+
+// hasFileSQL is the condition of the index entry_with_file.
+const hasFileSQL = `instr(e.body, X'2268617368223A22') > 0`
+
+// EntriesWithFiles implements engine.Log.
+func (l *Log) EntriesWithFiles(ctx context.Context) ([]engine.LogEntry, error) {
+	return l.EntriesWhere(ctx, hasFileSQL)
 }
 
 // StreamsWithFile implements engine.Log.

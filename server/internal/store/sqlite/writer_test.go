@@ -140,14 +140,15 @@ func TestQueryPlans(t *testing.T) {
 		id, parent, unused int
 		text               string
 	}
-	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastEntryTimeSQL: {"room"}, findStreamsWithFileSQL: {strings.Repeat("a", 64)}} {
+	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastEntryTimeSQL: {"room"}, findStreamsWithFileSQL: {strings.Repeat("a", 64)},
+		sqlcommon.EntriesWhereSQL(hasFileSQL): {""}} {
 		rows := queryRows(t.Context(), db.readDB, "EXPLAIN QUERY PLAN "+query, values...)
 		plan, err := sqlcommon.Collect(rows, func(l *planStep) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, l := range plan {
-			if strings.HasPrefix(l.text, "SCAN") {
+			if strings.HasPrefix(l.text, "SCAN") && !strings.HasSuffix(l.text, "INDEX entry_with_file") { // a partial index
 				t.Errorf("query plan has a table scan: %q", l.text)
 			}
 		}

@@ -23,6 +23,10 @@ func testLogFindsEntriesByText(t *testing.T, open func() engine.Log) {
 		t.Fatal(err)
 	}
 	wantEntries(t, engine.LoadResult{Entries: found}, entries[0], entries[3])
+	if found, err = l.EntriesWithFiles(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	wantEntries(t, engine.LoadResult{Entries: found}, entries[0], entries[2], entries[3])
 }
 
 func testDocumentHashesAfterScrub(t *testing.T, open func() document.Store) {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"net/http"
 	"time"
 
@@ -30,9 +31,11 @@ type RecoveryKeyStore interface {
 type BackupHandler struct {
 	Scheduler BackupScheduler  // nil if the server makes no backups
 	Recovery  RecoveryKeyStore // nil if there is no key
-	Registry  *engine.Registry
-	AuditLog  *audit.Log
-	Now       func() time.Time
+	// LastPostgresBackup returns when a backup was last recorded, or zero. It is nil unless the room is in PostgreSQL.
+	LastPostgresBackup func(context.Context) (time.Time, error)
+	Registry           *engine.Registry
+	AuditLog           *audit.Log
+	Now                func() time.Time
 }
 
 // Register adds h's routes.
@@ -45,11 +48,13 @@ func (h *BackupHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Confirm that the recovery sheet is stored", Role: roster.Administrator})
 }
 
-func (h *BackupHandler) state(httpx.Request) (out protocol.Backups, err error) {
+func (h *BackupHandler) state(r httpx.Request) (out protocol.Backups, err error) {
 	if h.Scheduler != nil {
 		out = h.Scheduler.State()
+	} else if out.Postgres = h.LastPostgresBackup != nil; out.Postgres {
+		out.Last, err = h.LastPostgresBackup(r.Context())
 	}
-	return out, nil
+	return out, err
 }
 
 func (h *BackupHandler) start(r httpx.Request) (protocol.Backups, error) {

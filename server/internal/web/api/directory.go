@@ -20,9 +20,14 @@ type Directory interface {
 	// HomeRoom returns the display name of the room that a person belongs to. It also reports whether that room differs
 	// from the room that this Directory serves.
 	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
-	// AdmitGuest registers another room's person as a guest here and returns their details from the home room. It
-	// returns false if there is no such person.
-	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
+	// RequestPerson asks a person of another room to join this one with the order and roles of p. It returns false if
+	// there is no such person.
+	RequestPerson(ctx context.Context, p roster.Person, by roster.PersonID) (bool, error)
+	// WithdrawRequest deletes this room's request for a person, if there is one.
+	WithdrawRequest(ctx context.Context, person roster.PersonID) error
+	// RequestsFor lists the rooms that wait for a person's consent. AnswerRequest gives or refuses it.
+	RequestsFor(person roster.PersonID) []protocol.RoomRequest
+	AnswerRequest(ctx context.Context, person roster.PersonID, room string, accept bool) error
 	// Find returns up to protocol.MaxDirectory matching people. A person matches if every search term in words is the
 	// prefix of a word in the person's name, position or unit. The terms must not contain diacritics.
 	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
@@ -33,6 +38,10 @@ type Directory interface {
 func (h *PeopleHandler) registerDirectory(r *httpx.Router) {
 	httpx.Handle(r, protocol.SearchDirectory, h.searchDirectory,
 		httpx.Route{Summary: "Search the people of other rooms", Role: roster.Administrator})
+	httpx.Handle(r, protocol.RequestPerson, h.requestPerson, httpx.Route{Summary: "Ask a person of another room to join", Role: roster.Administrator})
+	httpx.Handle(r, protocol.WithdrawPersonRequest, h.withdrawPersonRequest, httpx.Route{Summary: "Withdraw that request", Role: roster.Administrator})
+	httpx.Handle(r, protocol.AcceptRoomRequest, h.answerRoomRequest, httpx.Route{Summary: "Agree to be added to another room"})
+	httpx.Handle(r, protocol.DeclineRoomRequest, h.answerRoomRequest, httpx.Route{Summary: "Decline to be added to another room"})
 }
 
 // searchDirectory searches the people of all rooms, for administrators.
@@ -55,27 +64,40 @@ func (h *PeopleHandler) searchDirectory(r httpx.Request) (out protocol.Directory
 	return out, nil
 }
 
-// addFromDirectory adds a person from the cluster's shared directory to this room's roster. The person's permissions
-// and rank (order of precedence) apply only in this room.
-func (h *PeopleHandler) addFromDirectory(r httpx.Request, requested roster.Person) (out roster.Person, err error) {
-	if existing, ok := h.Registry.Roster().State().People[requested.ID]; ok {
-		return existing, nil
+// requestPerson asks for a person's consent. Only the order and the roles of body are used; they apply only in this room.
+func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error {
+	id, room := roster.PersonID(r.PathValue("person")), h.Registry.Roster().State()
+	if h.Directory == nil || !text.ValidID(string(id)) {
+		return httpx.ErrNoRoute
 	}
-	if !text.ValidID(string(requested.ID)) {
-		return out, httpx.NewBadRequestError("person.id")
+	if _, isMember := room.People[id]; isMember {
+		return nil
 	}
-	p, ok, err := h.Directory.AdmitGuest(r.Context(), requested.ID)
-	if err != nil {
-		return out, err
+	// The name stands in for the home room's, so that a full roster or an invalid role is refused now.
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id), Order: body.Order, Admin: body.Admin, Roles: body.Roles}
+	if _, err := roster.Decide(room, h.rosterActor(r.Caller), roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true}); err != nil {
+		return err
 	}
-	if !ok {
-		return out, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person.id")
+	ok, err := h.Directory.RequestPerson(r.Context(), p, r.Caller.Person.ID)
+	if err == nil && !ok {
+		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person")
 	}
-	p.Admin, p.Roles = requested.Admin, requested.Roles
-	if requested.Order != 0 {
-		p.Order = requested.Order
+	return err
+}
+
+func (h *PeopleHandler) withdrawPersonRequest(r httpx.Request) error {
+	if h.Directory == nil || !text.ValidID(r.PathValue("person")) {
+		return httpx.ErrNoRoute
 	}
-	return h.savePerson(r, roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true})
+	return h.Directory.WithdrawRequest(r.Context(), roster.PersonID(r.PathValue("person")))
+}
+
+// answerRoomRequest accepts (PUT) or declines (DELETE) another room's request for the caller.
+func (h *PeopleHandler) answerRoomRequest(r httpx.Request) error {
+	if h.Directory == nil || !text.ValidID(r.PathValue("room")) {
+		return httpx.ErrNoRoute
+	}
+	return h.Directory.AnswerRequest(r.Context(), r.Caller.Person.ID, r.PathValue("room"), r.Method == http.MethodPut)
 }
 
 // reservePersonID reserves a person ID in the cluster, so that two rooms never give one ID to different people.

@@ -116,7 +116,7 @@ func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name stri
 	}, func(_ context.Context, result *os.File) error {
 		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
 		var err error
-		if r.Caller, err = h.Auth.Authenticate(r.Request); err != nil {
+		if r.Caller, err = h.Auth.Reauthenticate(r.Request); err != nil {
 			return err
 		}
 		if now, err := h.authorizeDocument(r, confidential.FormCopy); err != nil {

@@ -19,6 +19,7 @@ func (h *ErasureHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListErasures, h.list, httpx.Route{Summary: "List erasures"})
 	httpx.Handle(r, protocol.RequestErasure, h.request, httpx.Route{Summary: "Erase a file, or ask for that"})
 	httpx.Handle(r, protocol.ApproveErasure, h.review(h.Service.Approve), httpx.Route{Summary: "Approve an erasure"})
+	httpx.Handle(r, protocol.AllowErasedUpload, h.review(h.Service.AllowUpload), httpx.Route{Summary: "Allow an erased file to be uploaded again"})
 	httpx.Handle(r, protocol.WithdrawErasure, h.review(h.Service.Withdraw),
 		httpx.Route{Summary: "Withdraw a request to erase a file"})
 }

@@ -219,7 +219,7 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 			return err
 		}
 		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
-		_, err := h.Auth.Authenticate(r.Request) // the device may have been reported lost meanwhile
+		_, err := h.Auth.Reauthenticate(r.Request) // the device may have been reported lost meanwhile
 		return err
 	}
 	job.Warn = func(code, what string) {

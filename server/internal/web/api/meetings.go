@@ -73,7 +73,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 	if h.Directory != nil {
-		out.OtherRooms = h.Directory.RemoteMeetings(r.Caller.Person.ID)
+		out.OtherRooms, out.RoomRequests = h.Directory.RemoteMeetings(r.Caller.Person.ID), h.Directory.RequestsFor(r.Caller.Person.ID)
 	}
 	if r.Caller.Person.IsSecretary() {
 		out.TakeoverCandidates = h.Registry.TakeoverCandidates(r.Caller.ID())

@@ -131,7 +131,7 @@ func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) no
 
 // confirmAndRecord checks that the caller has lost no access during the export, and audits the quoted files.
 func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
-	if _, err := f.Auth.Authenticate(f.request.Request); err != nil {
+	if _, err := f.Auth.Reauthenticate(f.request.Request); err != nil {
 		return err
 	}
 	for file, access := range f.granted {

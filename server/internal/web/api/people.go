@@ -62,9 +62,6 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	if body.Contact, err = body.Contact.Normalize(); err != nil {
 		return out, err
 	}
-	if h.Directory != nil && body.PIN == "" && r.Caller.Person.Admin {
-		return h.addFromDirectory(r, body.Person)
-	}
 	state, add := h.Registry.Roster().State(), roster.SetPerson{Person: body.Person, Positions: body.Positions}
 	events, err := roster.Decide(state, h.rosterActor(r.Caller), add)
 	if err == nil {

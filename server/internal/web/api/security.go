@@ -33,7 +33,8 @@ func (h *SecurityHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.RejectDevice, h.decideDevice,
 		httpx.Route{Summary: "Reject a device or withdraw its approval", Role: roster.Administrator})
 	httpx.Handle(r, protocol.ListAccounts, h.listAccounts, httpx.Route{Summary: "List all accounts", Produces: "csv"})
-	httpx.Handle(r, protocol.Unlock, h.checkPIN, httpx.Route{Summary: "Check the PIN to lift the idle lock", Routine: true})
+	httpx.Handle(r, protocol.Unlock, h.unlock, httpx.Route{Summary: "Lift the idle lock with the PIN", Routine: true, WhileLocked: true})
+	httpx.Handle(r, protocol.PostponeIdleLock, h.postponeIdleLock, httpx.Route{Summary: "Postpone the idle lock", Routine: true, WhileLocked: true})
 }
 
 func (h *SecurityHandler) serveSecurity(r httpx.Request) (protocol.Security, error) {
@@ -158,15 +159,20 @@ func (h *SecurityHandler) replaceRecoveryCodes(r httpx.Request) (out protocol.Se
 	return out, errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record))
 }
 
-// checkPIN checks the caller's PIN, so that a device can lift its idle lock.
-func (h *SecurityHandler) checkPIN(r httpx.Request, body protocol.UnlockRequest) error {
-	err := h.Accounts.CheckSecret(r.Context(), r.Caller.Person.ID, body, r.Caller.Token)
-	if err != nil {
+func (h *SecurityHandler) unlock(r httpx.Request, body protocol.UnlockRequest) error {
+	if err := h.Accounts.CheckSecret(r.Context(), r.Caller.Person.ID, body, r.Caller.Token); err != nil {
 		h.Auth.LogRefusedSignIn(r.Request, r.Caller.ID(), r.Caller.Session.Device, err)
-	} else if body.External {
+		return err
+	}
+	if body.External {
 		h.Identity.ForgetCode(r.Caller.Person.ID)
 	}
-	return err
+	h.Auth.LiftIdleLock(r.Context(), r.Caller)
+	return nil
+}
+
+func (h *SecurityHandler) postponeIdleLock(r httpx.Request, body protocol.IdleLockRequest) error {
+	return h.Auth.PostponeIdleLock(r.Context(), r.Caller, body)
 }
 
 // listAccounts returns all accounts to administrators and auditors, as JSON or as a CSV file.

@@ -53,7 +53,7 @@ func (h *PeopleHandler) signOut(r httpx.Request) error {
 	if errors.As(err, &revoked) {
 		err = h.logWipeConfirmation(r, revoked.Session)
 	}
-	if err == nil {
+	if err == nil || errors.Is(err, httpx.ErrSessionLocked) {
 		err = h.Accounts.SignOut(r.Context(), httpx.SessionToken(r.Request))
 	}
 	if err != nil {

@@ -27,7 +27,7 @@ type Authenticator struct {
 	Identity  interface{ CanVerify(roster.PersonID) bool }
 	Directory interface{ HasIDConflict(roster.PersonID) bool } // nil on a single server
 
-	pageUse pageUseTimes
+	idleLocks idleLocks
 }
 
 // cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.
@@ -68,7 +68,8 @@ func SessionToken(r *http.Request) string {
 	return ""
 }
 
-// Authenticate returns the caller of a request, or a 401 error if nobody is signed in.
+// Authenticate returns the caller of a request, or a 401 error if nobody is signed in. For the session of an idle app it
+// returns the caller together with ErrSessionLocked.
 func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	token := SessionToken(r)
 	if token == "" {
@@ -103,12 +104,16 @@ func (a *Authenticator) AuthenticateToken(ctx context.Context, token string) (Ca
 	return a.identify(ctx, token, session)
 }
 
-// identify is like callerFor, and also attributes the request's audit entries to the caller.
+// identify is like callerFor. It also checks the idle lock, and attributes the request's audit entries to the caller.
 func (a *Authenticator) identify(ctx context.Context, token string, session account.Session) (Caller, error) {
 	caller, err := a.callerFor(token, session)
 	if err == nil {
-		audit.SourceOf(ctx).SetAccount(caller.ID(), caller.Person.Name, session.Device)
+		err = a.CheckIdleLock(ctx, caller)
 	}
+	if err != nil && !errors.Is(err, ErrSessionLocked) {
+		return Caller{}, err
+	}
+	audit.SourceOf(ctx).SetAccount(caller.ID(), caller.Person.Name, session.Device)
 	return caller, err
 }
 

@@ -23,9 +23,6 @@ import (
 // meetsPolicy reports whether a session may be used in this room. Every request is checked, because the session may
 // be older than the profile or the person's role, or may come from another room of the cluster.
 func (a *Authenticator) meetsPolicy(policy security.Policy, p roster.Person, session account.Session) bool {
-	if isPageSession(session) && a.isIdleOnPages(policy, p, session) {
-		return false
-	}
 	if policy.AdminSecondFactor && p.Admin {
 		return session.HasSecondFactor()
 	}

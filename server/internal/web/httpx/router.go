@@ -2,6 +2,7 @@ package httpx
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"reflect"
 	"strings"
@@ -30,6 +31,8 @@ type Route struct {
 	Public bool
 	// OwnAuth is true if the route needs a session, but its handler checks that itself.
 	OwnAuth bool
+	// WhileLocked is true if the session of an idle app may use the route.
+	WhileLocked bool
 	// Role is the role in the room that the caller needs, and Allow a further condition. Other callers get status 403
 	// before the body is read.
 	Role  roster.Role
@@ -169,7 +172,7 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	case route.Public || route.OwnAuth:
 		return nil
 	}
-	if r.Caller, err = rt.Auth.Authenticate(r.Request); err != nil {
+	if r.Caller, err = rt.Auth.Authenticate(r.Request); err != nil && (!route.WhileLocked || !errors.Is(err, ErrSessionLocked)) {
 		return err
 	}
 	if r.Caller.Person.IsOutsider() && !isOpenToOutsiders(r.Pattern) {

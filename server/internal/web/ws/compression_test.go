@@ -39,7 +39,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 			t.Error(err)
 			return
 		}
-		c := newConn(ws, httpx.Caller{}, func() bool { return false })
+		c := newConn(ws, httpx.Caller{}, func() int { return 0 })
 		for _, f := range frames {
 			if err := c.writeFrame(f); err != nil {
 				t.Error(err)

@@ -55,7 +55,7 @@ type conn struct {
 	netConn           *writeMergingConn // the underlying connection
 	personID          string
 	sessionID         string
-	isSessionExpired  func() bool
+	sessionCloseCode  func() int // the close code if the session has expired or is locked, or 0
 	isOnServerHost    bool
 	clientID          string // set by the hello; guarded by the hub
 	userAgent         string
@@ -81,9 +81,9 @@ type conn struct {
 	writeDone chan struct{} // closed when writing has ended
 }
 
-func newConn(ws *websocket.Conn, caller httpx.Caller, isSessionExpired func() bool) *conn {
+func newConn(ws *websocket.Conn, caller httpx.Caller, sessionCloseCode func() int) *conn {
 	c := &conn{
-		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, isSessionExpired: isSessionExpired,
+		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, sessionCloseCode: sessionCloseCode,
 		writeDone: make(chan struct{}), removedFromHub: make(chan struct{}), readDone: make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
@@ -189,8 +189,8 @@ func (c *conn) startPings() {
 	defer c.mu.Unlock()
 	var timer *time.Timer
 	timer = time.AfterFunc(protocol.PingInterval, func() {
-		if c.isSessionExpired() {
-			c.closeWith(protocol.CloseSignInRequired)
+		if code := c.sessionCloseCode(); code != 0 {
+			c.closeWith(code)
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()

@@ -70,7 +70,12 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	}
 	p.writeCount.Store(0)
 	expiry := time.Now().Add(time.Hour)
-	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}}, func() bool { return time.Now().After(expiry) })
+	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}}, func() int {
+		if time.Now().After(expiry) {
+			return protocol.CloseSignInRequired
+		}
+		return 0
+	})
 	if code := h.addConn(p.conn); code != 0 {
 		t.Fatal(code)
 	}

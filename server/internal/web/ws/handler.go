@@ -128,9 +128,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		closeNow(ws, protocol.CloseSignInRequired)
 		return
 	}
-	c := newConn(ws, caller, func() bool {
-		return h.Auth.Accounts.IsExpired(caller.Session) || h.Auth.HasAccountExpired(caller.Person.ID)
-	})
+	c := newConn(ws, caller, func() int { return h.sessionCloseCode(r, caller) })
 	if code := h.Hub.addConn(c); code != 0 {
 		c.netConn.setCloseDeadline()
 		closeNow(ws, code)
@@ -151,6 +149,17 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Registry.UnsubscribeAll(c)
 	h.Notes.UnsubscribeAll(c)
 	<-c.writeDone
+}
+
+// sessionCloseCode returns the close code for a session that has expired or is locked, or 0.
+func (h *Handler) sessionCloseCode(r *http.Request, caller httpx.Caller) int {
+	if h.Auth.Accounts.IsExpired(caller.Session) || h.Auth.HasAccountExpired(caller.Person.ID) {
+		return protocol.CloseSignInRequired
+	}
+	if _, refused := errors.AsType[*httpx.Error](h.Auth.CheckIdleLock(r.Context(), caller)); refused { // not if the database failed
+		return protocol.CloseSessionLocked
+	}
+	return 0
 }
 
 // recordDisconnect updates the device's last-seen time.

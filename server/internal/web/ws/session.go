@@ -37,6 +37,11 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
+	if m.Type == protocol.TypeCommand || m.Type == protocol.TypeSubscribe { // otherwise the next ping checks it
+		if code := s.conn.sessionCloseCode(); code != 0 {
+			return closeError(code)
+		}
+	}
 	switch m.Type {
 	case protocol.TypeSubscribe:
 		return s.subscribe(ctx, m.StreamPositions)
@@ -81,8 +86,8 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	if !s.conn.isOnServerHost {
 		s.handler.Registry.Clock().Report(s.conn.personID, m.Now)
 	}
-	if s.conn.ctx.Err() == nil && s.conn.isSessionExpired() { // the report may have ended the doubt that kept it valid
-		return closeError(protocol.CloseSignInRequired)
+	if code := s.conn.sessionCloseCode(); code != 0 && s.conn.ctx.Err() == nil { // the report may have ended the doubt that kept it valid
+		return closeError(code)
 	}
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err

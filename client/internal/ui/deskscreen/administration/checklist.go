@@ -164,6 +164,8 @@ func (f facts) backupRows() (out []row) {
 		return append(out, healthRow(c))
 	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Folder != "" && f.backups.Last.IsZero():
 		return append(out, row{toDo, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
+	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Postgres:
+		return append(out, done("backups.title", c.Summary, "backups"))
 	case c.State == protocol.HealthCheckGood:
 		return append(out, row{good, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
 	}

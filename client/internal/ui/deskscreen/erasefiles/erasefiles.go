@@ -13,6 +13,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/section"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -79,7 +80,7 @@ func (p *pages) list() section.Listing {
 			backups = i18n.FormatNumber(len(e.Backups))
 		}
 		l.Rows = append(l.Rows, table.Row{ID: e.Hash, Cells: []table.Cell{{Text: fileName(e)}, {Text: p.nameOf(e.RequestedBy)},
-			section.TimeCell(e.RequestedAt), table.ChipCell(describeState(e)), {Text: backups}}})
+			section.TimeCell(e.RequestedAt), table.ChipCell(display.ErasureState(e)), {Text: backups}}})
 	}
 	return l
 }
@@ -88,16 +89,6 @@ func fileName(e protocol.Erasure) string { return cmp.Or(e.Name, i18n.T("erase.h
 
 func (p *pages) requestedBy(e protocol.Erasure) string {
 	return i18n.T("erase.requested_by", p.nameOf(e.RequestedBy), i18n.FormatDate(e.RequestedAt.Local()))
-}
-
-func describeState(e protocol.Erasure) (string, widget.ChipKind) {
-	switch e.State {
-	case protocol.ErasureWaiting:
-		return i18n.T("erase.waiting"), widget.ChipWaiting
-	case protocol.ErasureErasing:
-		return i18n.T("erase.running"), widget.ChipNeutral
-	}
-	return i18n.T("erase.done"), widget.ChipNeutral
 }
 
 func (p *pages) find(hash string) (protocol.Erasure, bool) {
@@ -113,7 +104,7 @@ func (p *pages) find(hash string) (protocol.Erasure, bool) {
 func (p *pages) openErasure(hash string) {
 	p.host.PushPanel(func() (any, bool) { _, ok := p.find(hash); return p.all.Revision, ok }, func() fyne.CanvasObject {
 		e, _ := p.find(hash)
-		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, widget.NewChip(describeState(e))),
+		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, widget.NewChip(display.ErasureState(e))),
 			widget.NewText(e.Reason, widget.StyleBody), section.Note(p.requestedBy(e))}
 		if e.State == protocol.ErasureWaiting {
 			return p.layout(i18n.T("erase.title"), p.reviewButtons(e), append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...)
@@ -124,7 +115,13 @@ func (p *pages) openErasure(hash string) {
 		if e.State == protocol.ErasureErasing {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
 		}
-		return p.layout(i18n.T("erase.title"), nil, append(objects, p.backupSection(e)...)...)
+		var buttons []fyne.CanvasObject
+		if e.MayAllowUpload {
+			buttons = append(buttons, widget.NewButton(i18n.T("erase.allow"), widget.ButtonTinted, func() {
+				p.host.Confirm(display.ConfirmNewUpload(fileName(e)), func() { p.all.Load(p.host, protocol.AllowErasedUpload.At(e.Hash), nil) })
+			}))
+		}
+		return p.layout(i18n.T("erase.title"), buttons, append(objects, p.backupSection(e)...)...)
 	})
 }
 
@@ -162,8 +159,7 @@ func placesWarning(places int) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("erase.places", places), "", nil)}
 }
 
-// openFileChoice lists the newest files, or those that match a search. Each search reads the server's whole log, so it
-// starts only when the user asks for it.
+// openFileChoice lists the newest files, or those that match a search.
 func (p *pages) openFileChoice() {
 	field := input.NewSearchField("erase.find")
 	search := func() {

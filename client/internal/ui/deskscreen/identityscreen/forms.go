@@ -67,15 +67,17 @@ func (p *Pages) openLDAPForm() {
 func (p *Pages) openOIDCForm() {
 	old, f := p.state.Value.Settings.OIDC, form.New(p.host, "identity-oidc")
 	issuer := addField(f, "identity.oidc_issuer", "https://sso.hailam.gov.vn", old.Issuer, "identity.bad_https_url")
-	client := addField(f, "identity.oidc_client", "", old.ClientID, "refusal.invalid")
+	client := addField(f, "identity.oidc_client", "phonghop", old.ClientID, "refusal.invalid")
 	secret := addSecretField(f, "identity.oidc_secret", old.Issuer != "")
 	room := addField(f, "identity.oidc_room", "https://hop.hailam.gov.vn", old.RoomURL, "identity.bad_https_url")
-	trust := form.NewOptionGroup(true, []string{i18n.T("identity.oidc_trust_email")})
-	trust.Set(0, old.TrustEmail)
-	f.NonTextControlValues = func() any { return trust.Selected[0] }
+	options := form.NewOptionGroup(true, []string{i18n.T("identity.oidc_trust_email"), i18n.T("identity.oidc_offline")})
+	options.Set(0, old.TrustEmail)
+	options.Set(1, old.OfflineAccess)
+	f.NonTextControlValues = func() any { return [2]bool{options.Selected[0], options.Selected[1]} }
 	f.Save = func() error {
 		in := p.state.Value.Settings
-		in.OIDC = protocol.OIDCSettings{Issuer: issuer.Value(), ClientID: client.Value(), ClientSecret: secret.Field.Text(), RoomURL: room.Value(), TrustEmail: trust.Selected[0]}
+		in.OIDC = protocol.OIDCSettings{Issuer: issuer.Value(), ClientID: client.Value(), ClientSecret: secret.Field.Text(), RoomURL: room.Value(),
+			TrustEmail: options.Selected[0], OfflineAccess: options.Selected[1]}
 		if in.OIDC.Issuer == old.Issuer {
 			in.OIDC.Certificate = old.Certificate
 		}
@@ -83,5 +85,6 @@ func (p *Pages) openOIDCForm() {
 		return nil
 	}
 	f.Open(i18n.T("identity.oidc"), i18n.T("common.save"), issuer.Field, client.Field, secret.Field, room.Field,
-		section.Note(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)), section.Row(trust.Buttons[0]), section.Note(i18n.T("identity.oidc_trust_help")))
+		section.Note(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)), section.Row(options.Buttons[0]), section.Note(i18n.T("identity.oidc_trust_help")),
+		section.Row(options.Buttons[1]), section.Note(i18n.T("identity.oidc_offline_help")))
 }

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -20,7 +19,7 @@ import (
 const minSearchLen = 2
 
 // otherRoomPeopleSearch suggests people from other rooms on this server while the user types a new person's name.
-// Tapping a suggestion adds that person to this room, with the details and PIN that the person already has.
+// Tapping a suggestion asks that person to join this room, with the details and PIN that the person already has.
 type otherRoomPeopleSearch struct {
 	pages          *Pages
 	fields         *personFields
@@ -71,15 +70,23 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinWithDots(p.Person.Position, p.Room)}
-		objects = append(objects, widget.NewCard(data, func() { d.addPersonToRoster(p.Person) }))
+		if p.Requested {
+			data.Chips, data.ChipsBelow = []*widget.Chip{widget.NewChip(i18n.T("join_room.waiting"), widget.ChipWaiting)}, true
+		}
+		objects = append(objects, widget.NewCard(data, func() { d.confirmRequest(p) }))
 	}
 	return widget.Column(8, objects...)
 }
 
-// addPersonToRoster adds a person from another room to this room's roster. The person's sort order and permissions are
-// taken from the form.
-func (d *otherRoomPeopleSearch) addPersonToRoster(p roster.Person) {
-	here := d.fields.readPerson(p.ID)
-	p.Order, p.Admin, p.Roles = here.Order, here.Admin, here.Roles
-	d.pages.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p}, d.fields.form.BeginRequest(nil))
+// confirmRequest asks a person to join with the order and permissions in the form, or withdraws a request that waits.
+func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
+	id := string(p.Person.ID)
+	call := protocol.RequestPerson.With(d.fields.readPerson(p.Person.ID), id).Call
+	question := widget.Confirmation{Title: i18n.T("join_room.request_ask", p.Person.Name), HelpText: i18n.T("join_room.request_help"),
+		YesLabel: i18n.T("join_room.request"), NoLabel: i18n.T("common.cancel")}
+	if p.Requested {
+		call = protocol.WithdrawPersonRequest.At(id).Call
+		question.Title, question.YesLabel, question.NoLabel = i18n.T("join_room.waiting"), i18n.T("erase.withdraw"), i18n.T("common.close")
+	}
+	d.pages.host.Confirm(question, func() { d.pages.host.Send(call, d.fields.form.BeginRequest(nil)) })
 }

@@ -2,6 +2,7 @@ package roomadmin
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"phonghop/client/internal/ui/deskscreen/desktest"
@@ -29,7 +30,6 @@ func typeNewPersonName(b harness, name string) {
 	first.SetText(name)
 }
 
-// A person from another room is added with one tap and keeps their PIN.
 func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.PeopleOfOtherRooms = samplePeopleOfOtherRooms()
@@ -43,7 +43,10 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 		}
 		b.TextFieldAt(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
-		b.AssertCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
+		b.PressButton(i18n.T("join_room.request"))
+		if calls := fmt.Sprint(b.Fake.RecordedCalls); !strings.Contains(calls, "PUT /v1/directory/lam/request") || !strings.Contains(calls, "Order:70") {
+			t.Fatalf("calls: %s", calls)
+		}
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")

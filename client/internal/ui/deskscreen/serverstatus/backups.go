@@ -42,6 +42,9 @@ func (b *Backups) View() *section.View {
 		if b.state.Value.Running || b.state.Value.Folder == "" {
 			start.Run = nil
 		}
+		if b.state.Value.Postgres {
+			return section.Actions{}
+		}
 		return section.Actions{Next: start, Buttons: []widget.MenuItem{section.Action("backups.restore", icons.RotateCcw, b.openRestoreSteps)}}
 	}
 	return view
@@ -79,7 +82,7 @@ func (b *Backups) build() []fyne.CanvasObject {
 	if rows := b.statusRows(); len(rows) > 0 {
 		objects = append(objects, section.StatusList(rows...))
 	}
-	if b.state.IsLoaded && state.Folder == "" {
+	if b.state.IsLoaded && state.Folder == "" && !state.Postgres {
 		return append(objects, widget.EmptyState(icons.CloudOff, i18n.T("backups.off"), i18n.T("backups.off_help"), nil))
 	}
 	if len(state.Backups) == 0 {
@@ -99,6 +102,9 @@ func (b *Backups) statusRows() (out []section.Status) {
 	if state.Folder != "" {
 		out = append(out, b.lastResult())
 	}
+	if state.Postgres {
+		out = append(out, postgresStatus(state.Last, b.Host.Now()))
+	}
 	if b.HasUnstoredKey() {
 		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.store_sheet"), Detail: i18n.T("backups.store_sheet_help"),
 			Button: i18n.T("backups.print_sheet"), Run: b.OpenRecoverySheet})
@@ -106,6 +112,18 @@ func (b *Backups) statusRows() (out []section.Status) {
 	if state.SameDisk {
 		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.same_disk"), Detail: i18n.T("backups.same_disk_help"),
 			Button: i18n.T("admin.advice"), Run: b.openOtherDiskSteps})
+	}
+	return out
+}
+
+func postgresStatus(last, now time.Time) section.Status {
+	const maxAge = 26 * time.Hour // a daily job
+	out := section.Status{Severity: section.ToDo, Title: i18n.T("backups.postgres_none"), Detail: i18n.T("backups.postgres_help")}
+	if !last.IsZero() {
+		out.Title = DescribeLastBackup(last)
+	}
+	if now.Sub(last) < maxAge {
+		out.Severity = section.Good
 	}
 	return out
 }

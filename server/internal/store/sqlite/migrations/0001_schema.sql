@@ -49,6 +49,9 @@ CREATE TABLE entry (
 CREATE INDEX entry_file ON entry (json_extract(CAST(body AS TEXT), '$.data.hash'))
 WHERE substr(body, 1, 18) = X'7B226B696E64223A22646F63756D656E742E';
 
+-- Finds all events that name a file. The hex string is "hash":"
+CREATE INDEX entry_with_file ON entry (id) WHERE instr(body, X'2268617368223A22') > 0;
+
 -- The result of each processed command, for idempotent retries. The key keeps the receipts of one
 -- device adjacent.
 CREATE TABLE receipt (

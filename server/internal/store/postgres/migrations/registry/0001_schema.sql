@@ -86,6 +86,17 @@ CREATE TABLE member (
 
 CREATE INDEX member_room ON member (room);
 
+-- The requests of rooms to add a person of another room. The room deletes an accepted request once it has added the person.
+CREATE TABLE room_request (
+    person       text COLLATE "C" NOT NULL REFERENCES person (id) ON DELETE CASCADE,
+    room         text COLLATE "C" NOT NULL,
+    body         text NOT NULL, -- the person's ID, and their order and roles in that room, as a roster entry in JSON
+    requested_by text COLLATE "C" NOT NULL,
+    accepted     boolean NOT NULL DEFAULT false,
+    at           timestamptz NOT NULL DEFAULT now(),
+    PRIMARY KEY (person, room)
+);
+
 -- Meetings and notes refer to people by ID permanently, but an imported room can bring the same ID for someone
 -- else. This table records which person each room knows under an ID, so that the room admits nobody else with it.
 CREATE TABLE id_binding (

@@ -68,6 +68,9 @@ CREATE TABLE entry (
 
 CREATE INDEX entry_file ON entry (file) WHERE file IS NOT NULL;
 
+-- Finds all events that name a file.
+CREATE INDEX entry_with_file ON entry (id) WHERE position('"hash":"'::bytea IN body) > 0;
+
 -- The result of each processed command, for idempotent retries. The key keeps the receipts of one
 -- device adjacent.
 CREATE TABLE receipt (

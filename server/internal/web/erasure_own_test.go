@@ -1,0 +1,177 @@
+package web_test
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/security"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+var anyErasure = protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 9}
+
+func (d *testDevice) uploadStatus(content []byte) int {
+	response := d.do("POST", "/v1/documents?name=a.pdf", bytes.NewReader(content), nil)
+	_ = response.Body.Close()
+	return response.StatusCode
+}
+
+func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
+	r := servertest.New(t)
+	secretary, officeHash, _ := prepareMeeting(t, r)
+	delegate, chair, shelf := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair), meeting.PrivateShelfID(servertest.Delegate)
+	hash, content := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, erasedMarker), servertest.PDF(erasedMarker, 3)
+	delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Bản sao", Hash: officeHash, Name: "b.pdf"})
+	var found protocol.ErasableFiles
+	if delegate.callJSON("GET", "/v1/erasable-files", nil, &found); len(found.Files) != 1 || found.Files[0].Hash != hash {
+		t.Errorf("erasable files: %+v", found)
+	}
+	delegate.expectError("PUT", "/v1/erasures/"+officeHash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
+	chair.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.erase(hash, 1)
+	delegate.erase(hash, 1)
+	if e := delegate.onlyErasure(r); e.State != protocol.ErasureErased || e.Name == "" || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+		t.Errorf("the uploader sees %+v", e)
+	}
+	if e := secretary.onlyErasure(r); e.Name != "" || !e.MayAllowUpload || strings.Contains(string(chair.rawGet("/v1/erasures")), hash) {
+		t.Errorf("the secretary sees %+v, or the chair sees the erasure", e)
+	}
+
+	permission := "/v1/erasures/" + hash + "/upload-permission"
+	chair.expectError("POST", permission, nil, http.StatusNotFound, protocol.CodeNotFound)
+	secretary.expectStatus("POST", permission, nil, http.StatusOK)
+	if r.AdvanceClock(25 * time.Hour); delegate.uploadStatus(content) != http.StatusGone {
+		t.Error("the permission lasts more than a day")
+	}
+	delegate.expectStatus("POST", permission, nil, http.StatusOK)
+	delegate.expectError("GET", filePath(shelf, "folder", hash)+"/info", nil, http.StatusGone, "document_erased")
+	delegate.upload("a.pdf", content)
+	r.Stop()
+	r.Start()
+	records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
+	if e := delegate.onlyErasure(r); e.State != protocol.ErasureRestored || !strings.Contains(fmt.Sprint(records), "erased_upload_allowed") {
+		t.Errorf("after the upload: %+v, or the permission is not logged (%v)", e, err)
+	}
+	delegate.expectStatus("GET", filePath(shelf, "folder", hash)+"/pages/1/text", nil, http.StatusOK)
+	if delegate.erase(hash, 1); delegate.uploadStatus(content) != http.StatusGone {
+		t.Error("the permission outlasts a second erasure")
+	}
+}
+
+func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61]
+	r := servertest.New(t)
+	reviewer := addPersonWithRole(t, r, roster.Secretary)
+	delegate, shelf := newSignedInDevice(t, r, servertest.Delegate), meeting.PrivateShelfID(servertest.Delegate)
+	first := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "first")
+	setSecurityProfile(t, r, security.Level2)
+	delegate.erase(first, 1)
+	delegate.expectError("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	delegate.expectStatus("GET", filePath(shelf, "folder", first)+"/info", nil, http.StatusOK)
+	reviewer.expectStatus("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusOK)
+	delegate.expectError("GET", filePath(shelf, "folder", first)+"/info", nil, http.StatusGone, "document_erased")
+	for n := 2; n <= 11; n++ {
+		id := fmt.Sprint("d", n)
+		hash := delegate.upload("a.pdf", servertest.PDF(id, 1)).Hash
+		delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: meeting.DocumentID(id), Title: id, Hash: hash, Name: "a.pdf"})
+		if status := delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil); (status == http.StatusOK) != (n <= 10) {
+			t.Errorf("request %d: status %d", n, status)
+		}
+	}
+}
+
+func TestRecordCannotBeErased(t *testing.T) { // [H60]
+	const id = "plan"
+	r := servertest.New(t)
+	secretary, votedHash, _ := prepareMeeting(t, r)
+	delegate, chair := newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
+	expectProtected := func(hash string, devices ...*testDevice) {
+		t.Helper()
+		for _, d := range append(devices, secretary) {
+			d.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+			if strings.Contains(string(d.rawGet("/v1/erasable-files")), hash) {
+				t.Error("a protected file is offered")
+			}
+		}
+	}
+	wrong, sent := secretary.upload("a.pdf", servertest.PDF("wrong", 1)).Hash, secretary.upload("a.pdf", servertest.PDF("sent", 1)).Hash
+	for _, c := range []meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
+		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
+		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "d", Title: "Dự thảo", Hash: wrong, Name: "a.pdf"},
+		meeting.ReplaceDocument{Item: meeting.ConsultationItem, Document: "d", Hash: sent, Name: "a.pdf"},
+		meeting.SubmitConsultation{},
+	} {
+		secretary.runCommand(id, c)
+	}
+	chair.runCommand(id, meeting.SendConsultation{Submission: 1})
+	expectProtected(sent)
+	secretary.erase(wrong, 1)
+
+	answerWith := func(content string) string {
+		hash := delegate.upload("a.pdf", servertest.PDF(content, 1)).Hash
+		delegate.runCommand(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}}, File: secretariat.AnswerFile{File: official.File{Hash: hash}, Name: "a.pdf"}})
+		return hash
+	}
+	replaced := answerWith("private")
+	expectProtected(replaced, delegate)
+	expectProtected(answerWith("opinion"), delegate)
+	delegate.erase(replaced, 1)
+
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
+	if !strings.Contains(string(secretary.rawGet("/v1/erasable-files")), votedHash) {
+		t.Error("a vote protects its text before it has opened")
+	}
+	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
+	expectProtected(votedHash)
+
+	progress, ref := addTaskWithFile(t, r, servertest.PDF("progress", 1)), task.Ref{Task: "t"}
+	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
+	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
+	expectProtected(result, delegate)
+	secretary.connect().taskCommand(servertest.Secretary, "k5", task.Confirm{Ref: ref, Result: "r"})
+	expectProtected(result, delegate)
+	delegate.erase(progress, 1)
+}
+
+func TestErasedFileIsNotPutToAVote(t *testing.T) { // [H60] [Q21]
+	r := servertest.New(t)
+	secretary, hash, _ := prepareMeeting(t, r)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
+	secretary.erase(hash, 1)
+	chair.expectRefusal(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"}, http.StatusNotFound, protocol.CodeNotFound)
+}
+
+func voteAboutFirstDocument() meeting.Command {
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	return meeting.PrepareVote{Item: "open", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody,
+		About: meeting.PageRef{Document: "d1", Page: 1},
+		Poll:  poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}}
+}
+
+func TestGradedFileCannotBeErased(t *testing.T) { // [H60]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
+	hash := secretary.attachMarked(meeting.Handling{Grade: meeting.GradeSecret})
+	secretary.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+}
