@@ -107,6 +107,14 @@ type postgresDB struct {
 // Close implements database.
 func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.unlockDir()) }
 
+// lastPostgresBackup returns postgres.DB.LastBackup, or nil with SQLite.
+func (f *DataDir) lastPostgresBackup() func(context.Context) (time.Time, error) {
+	if db, ok := f.db.(*postgresDB); ok {
+		return db.LastBackup
+	}
+	return nil
+}
+
 // openSQLite opens the SQLite database in the given data directory. It returns an error if the directory belongs to a
 // room that uses PostgreSQL, or if it has documents but no database.
 func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {

@@ -29,6 +29,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		OCRCapabilities:    s.dataDir.documentTools.ocr.Capabilities(),
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
+		LastPostgresBackup: s.dataDir.lastPostgresBackup(),
 		Mail:               s.mail,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
@@ -38,9 +39,6 @@ func (s *Server) doctorConfig() doctor.Config {
 	}
 	if i := s.certificateStore(); i != nil {
 		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }
-	}
-	if db, ok := s.dataDir.db.(*postgresDB); ok {
-		inner.LastPostgresBackup = db.LastBackup
 	}
 	if k := s.options.Backups; k != nil {
 		c.BackupDir, inner.BackupStatus = k.BackupDir, k.Status

@@ -35,6 +35,7 @@ import (
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/pages"
 	"phonghop/server/internal/webclient"
 	"phonghop/shared/discovery"
@@ -150,11 +151,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	}
-	if options.Backups != nil {
-		handler.Backups = options.Backups
-	} else if db, ok := dataDir.db.(*postgresDB); ok {
-		handler.LastPostgresBackup = db.LastBackup
-	}
+	handler.Backups, handler.LastPostgresBackup = s.backupsForAPI(), dataDir.lastPostgresBackup()
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
 	}
@@ -172,6 +169,14 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	return s, nil
+}
+
+// backupsForAPI returns nil if the server makes no backups.
+func (s *Server) backupsForAPI() api.BackupScheduler {
+	if s.options.Backups == nil {
+		return nil
+	}
+	return s.options.Backups
 }
 
 func (s *Server) newMetrics() *prometheus.Registry {

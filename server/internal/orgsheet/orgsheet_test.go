@@ -128,6 +128,7 @@ func TestUnitAdministratorImportsOnlyOwnUnits(t *testing.T) { // [U3] [U9]
 	o.Scope.Everything, o.Scope.Person, o.Contacts = false, "an", nil
 	checkRows(t, o,
 		[]any{"+unit +person +position ..", "Vũ Thị Chi", "", "Phòng Kinh tế > Tổ 2"},
+		[]any{"name_reserved", "Lê Văn An (Chủ tịch)", "", "Phòng Kinh tế"},
 		[]any{"not_allowed", "Đỗ Văn Em", "", "UBND xã"},
 		[]any{"not_allowed", "Đỗ Văn Em"},
 		[]any{"not_allowed", "", "", "Trạm y tế"},

@@ -199,8 +199,6 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	switch merged := (roster.Contact{Mail: cmp.Or(contact.Mail, old.Mail), Phone: cmp.Or(contact.Phone, old.Phone)}); {
 	case row.Person.ID == "" && p.personCount >= roster.MaxPeople:
 		return row, "too_many"
-	case row.Person.ID == "" && !p.Scope.Everything && p.Roster.IsNameReserved(written):
-		return row, protocol.CodeNameReserved
 	case row.Person.ID == "":
 		row.Person, row.NewPerson, row.Contact = written, true, contact
 	case onRoster && p.Scope.Everything && merged != old:
@@ -263,6 +261,8 @@ func (p *planner) findPerson(written roster.Person, id string, unit org.Unit) (r
 		return match.Person, ""
 	case slices.ContainsFunc(match.Candidates, isFree):
 		return roster.Person{}, "ambiguous_person"
+	case !p.Scope.Everything && p.Roster.IsNameReserved(written):
+		return roster.Person{}, protocol.CodeNameReserved
 	}
 	return roster.Person{}, ""
 }

@@ -283,6 +283,15 @@ func Apply(s State, e Event) State {
 		return s.withRestoredFile(e)
 	case FileErased:
 		return s.withErasedFile(e)
+	default:
+		return s.withCatalogChange(e)
+	}
+	return s
+}
+
+// withCatalogChange applies the events of the room's certificates, halls, groups, voting rules and days off.
+func (s State) withCatalogChange(e Event) State {
+	switch e := e.(type) {
 	case CertificateSet:
 		s.Certificates = withEntry(s.Certificates, e.Fingerprint, Certificate(e))
 	case HallSet:

@@ -122,12 +122,7 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	case hadInput:
 		lock.LastInput = now
 	}
-	// A sitting may have ended while the device slept, so only real input keeps the key.
-	if lock.Locked || now.Sub(lock.keyUsableFrom).Abs() >= limit {
-		lock.key = ""
-	} else if hadInput {
-		lock.keyUsableFrom = now
-	}
+	lock.expireKey(now, limit, hadInput)
 	if lock.Locked || lock.LastInput.Sub(lock.savedInput).Abs() >= idleLockSaveInterval {
 		d.login.saveIdleLock()
 	}
@@ -137,6 +132,16 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 		d.login.reportDeadline(now, limit)
 	}
 	return lock.Locked
+}
+
+// expireKey forgets the key after limit without input. A sitting does not count as input, because it may have ended while
+// the device slept.
+func (l *idleLock) expireKey(now time.Time, limit time.Duration, hadInput bool) {
+	if l.Locked || now.Sub(l.keyUsableFrom).Abs() >= limit {
+		l.key = ""
+	} else if hadInput {
+		l.keyUsableFrom = now
+	}
 }
 
 // reportDeadline tells the server when an unlocked device will lock, if the server's deadline is too early. It needs the
