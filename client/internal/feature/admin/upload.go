@@ -102,6 +102,9 @@ func newUploadJob(uploadID, meetingID string, item meeting.ItemID, f File) *uplo
 
 func (svc *MeetingService) enqueue(u *uploadJob) {
 	svc.mu.Lock()
+	svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { // the user has chosen a refused file again
+		return o.Stage == UploadFailed && o.meetingID == u.meetingID && o.Item == u.Item && o.Name == u.Name && o.TotalBytes == u.TotalBytes
+	})
 	svc.uploads = append(svc.uploads, u)
 	svc.startNextUpload()
 	svc.mu.Unlock()

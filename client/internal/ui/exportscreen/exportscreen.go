@@ -41,6 +41,7 @@ type Services struct {
 
 // AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
+	Meetings() agenda.MeetingsView
 	Meeting(meetingID string) agenda.MeetingView
 }
 
@@ -134,6 +135,9 @@ func (v *page) meetingSections(offersForms bool) (out []fyne.CanvasObject) {
 		options = append(options, checkbox("export.restricted", &v.request.Restricted))
 	}
 	out = append(out, v.section(protocol.ExportPack, "export.pack", "export.pack_help", "export.save_pack", options...))
+	if v.Agenda.Meetings().Me.IsOutsider {
+		return out
+	}
 	if offersForms {
 		out = append(out, v.section(protocol.ExportForms, "export.forms", "export.forms_help", "export.save_forms"))
 	}

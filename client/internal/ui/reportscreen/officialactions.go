@@ -74,7 +74,7 @@ func (v *document) isEnabled(a officialdocs.Action) bool {
 // fileActions returns the downloads of a draft, including all edits, or the action that files an issued document.
 func (v *document) fileActions() (out []widget.MenuItem) {
 	m := v.view
-	if m.State == official.Issued && !m.IsExternal {
+	if m.State == official.Issued && !m.IsExternal && !v.Agenda.Meetings().Me.IsOutsider {
 		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
 	}
 	if !m.Viewer.IsSecretary && !m.Viewer.IsChair || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {

@@ -42,3 +42,15 @@ func TestUserErasesAnOwnFileAndAllowsAnother(t *testing.T) {
 		t.Errorf("requests: %s", got)
 	}
 }
+
+func TestOutsidersMenuHasOnlyWhatTheServerAllows(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.MeetingsView.Me.IsOutsider = true
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	screensUnderTest(s).OpenAccountMenu()
+	for key, want := range map[string]bool{"signin.change_pin": true, "bindings.title": false, "export.all": false, "erase.own_title": false} {
+		if s.DialogShowsText(i18n.T(key)) != want {
+			t.Errorf("%s is shown: %t", key, !want)
+		}
+	}
+}

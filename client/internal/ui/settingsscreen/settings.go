@@ -135,10 +135,12 @@ func (a *Area) OpenAccountMenu() {
 	add(icons.Settings, "common.settings", a.Open)
 	add(icons.Info, "help.inside", a.OpenHelp)
 	add(icons.KeyRound, "signin.change_pin", func() { a.Shell.Push(newChangePINPage(a)) })
-	add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
-	add(icons.Download, "export.all", a.OpenExports)
-	if me := a.Agenda.Meetings().Me; !me.Has(roster.Secretary) && !me.IsOutsider {
-		add(icons.Trash2, "erase.own_title", a.openErasePage)
+	if me := a.Agenda.Meetings().Me; !me.IsOutsider {
+		add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
+		add(icons.Download, "export.all", a.OpenExports)
+		if !me.Has(roster.Secretary) {
+			add(icons.Trash2, "erase.own_title", a.openErasePage)
+		}
 	}
 	add(icons.MapPin, "join.other_room", a.Shell.LeaveRoomAction())
 	add(icons.LogOut, "signin.sign_out", a.confirmSignOut)

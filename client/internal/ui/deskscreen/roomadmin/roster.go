@@ -232,6 +232,11 @@ func (rp *Pages) addToRoster() {
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
 	x.form.Save = func() error {
 		p, code := x.readPerson(""), pin.Value()
+		if x.sortOrder.Value() == "" { // otherwise the person would come before the chairman
+			for _, other := range rp.roster().People {
+				p.Order = max(p.Order, min(other.Precedence+10, roster.MaxOrder))
+			}
+		}
 		rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()}, x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}

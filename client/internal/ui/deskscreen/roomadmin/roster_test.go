@@ -200,7 +200,7 @@ func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
 		}
 		b.TextFieldAt(6).SetText("30/11/2026")
 		b.PressButton(i18n.T("common.add"))
-		b.AssertCalls("add person Hà Minh Quân|||0|false|outsider2026-11-30 PIN 6 digits")
+		b.AssertCalls("add person Hà Minh Quân|||910|false|outsider2026-11-30 PIN 6 digits")
 	})
 }
 
