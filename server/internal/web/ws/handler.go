@@ -116,7 +116,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, err)
 		return
 	}
-	httpx.SetDeadlines(w, 0, 0)
+	r = r.WithContext(context.WithoutCancel(r.Context())) // the session checks must outlive the request's read deadline
 	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{})
 	ws, upgradeErr := upgrade(w, r)
