@@ -163,7 +163,7 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 		}
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		if !lock.isReporting { // unlocked anew meanwhile
+		if !lock.isReporting { // the user unlocked the app again during the request
 			return
 		}
 		if lock.isReporting, lock.isRefused = false, session.IsLocked(err); err == nil {
