@@ -1,6 +1,8 @@
 package browser
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -107,6 +109,20 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	}
 	b.tapAndWait(field, b.hasKeyboard)
 	b.dragUp(field) // now an HTML input covers it
+
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 400, DeviceScaleFactor: b.scale, Mobile: true})
+	inputMiddle := func() float64 {
+		return eval[float64](b, `(r => r.y + r.height / 2)(document.getElementById("keyboard").getBoundingClientRect())`)
+	}
+	for i := 0; i < 30 && inputMiddle() > 45; i++ {
+		b.touchPath(30*time.Millisecond, append(linePoints(point{8, 250}, point{8, 210}, 4), slices.Repeat([]point{{8, 210}}, 6)...)...)
+		b.waitFrames()
+	}
+	if y := inputMiddle(); y < 0 || y > 45 || !b.hasKeyboard() {
+		t.Fatalf("the focused field is not behind the header: its middle is at %.0f", y)
+	} else if eval[bool](b, fmt.Sprintf(`document.elementFromPoint(100, %f) === document.activeElement`, y)) {
+		t.Error("the HTML input covers the header")
+	}
 	b.assertNoConsoleErrors()
 }
 

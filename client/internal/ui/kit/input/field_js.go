@@ -263,23 +263,34 @@ func (k *htmlInput) hasBrowserFocus() bool {
 // browserCanvas returns the canvas of the only window.
 func browserCanvas() fyne.Canvas { return fyne.CurrentApp().Driver().AllWindows()[0].Canvas() }
 
-// locate returns an entry's position on the canvas, and whether it is shown. Fyne's AbsolutePositionForObject cannot
+// placement is an entry's position on the canvas, and the range of Y in which the scrolling containers around it show it.
+type placement struct {
+	fyne.Position
+	top, bottom float32
+}
+
+// locate returns an entry's placement, and whether it is shown. Fyne's AbsolutePositionForObject cannot
 // tell a removed object from one that has not been painted yet, which takes long on a slow tablet.
-func locate(entry *textEntry) (at fyne.Position, shown bool) {
+func locate(entry *textEntry) (at placement, shown bool) {
 	c := browserCanvas()
+	whole := placement{bottom: c.Size().Height}
 	tree, isPatched := c.(interface {
 		ChildrenOf(fyne.Widget) []fyne.CanvasObject
 	})
 	if !isPatched {
-		return fyne.CurrentApp().Driver().AbsolutePositionForObject(entry), true
+		whole.Position = fyne.CurrentApp().Driver().AbsolutePositionForObject(entry)
+		return whole, true
 	}
-	var search func(objects []fyne.CanvasObject, origin fyne.Position)
-	search = func(objects []fyne.CanvasObject, origin fyne.Position) {
+	var search func(objects []fyne.CanvasObject, parent placement)
+	search = func(objects []fyne.CanvasObject, parent placement) {
 		for _, o := range objects {
 			if shown || o == nil || !o.Visible() {
 				continue
 			}
-			at, shown = origin.Add(o.Position()), o == fyne.CanvasObject(entry)
+			at, shown = placement{parent.Add(o.Position()), parent.top, parent.bottom}, o == fyne.CanvasObject(entry)
+			if _, clips := o.(fyne.Scrollable); clips {
+				at.top, at.bottom = max(at.top, at.Y), min(at.bottom, at.Y+o.Size().Height)
+			}
 			switch o := o.(type) {
 			case *fyne.Container:
 				search(o.Objects, at)
@@ -288,7 +299,7 @@ func locate(entry *textEntry) (at fyne.Position, shown bool) {
 			}
 		}
 	}
-	search(append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...), fyne.Position{})
+	search(append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...), whole)
 	return at, shown
 }
 
@@ -317,8 +328,9 @@ func (k *htmlInput) detach(entry *textEntry) {
 	entry.CloseKeyboard()
 }
 
-// positionOverEntry positions the HTML input over the entry, inside its border and beside its button.
-func (k *htmlInput) positionOverEntry(at fyne.Position) {
+// positionOverEntry positions the HTML input over the entry, inside its border and beside its button. It clips the
+// part that is scrolled out of view, which would cover the page's header or footer.
+func (k *htmlInput) positionOverEntry(at placement) {
 	const border = 3
 	l := k.entry
 	size := l.Size()
@@ -339,6 +351,7 @@ func (k *htmlInput) positionOverEntry(at fyne.Position) {
 		at.X+border, at.Y+border, max(size.Width-2*border-button, 1), max(size.Height-2*border, 1),
 		max(above, 0), fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l), max(text, 16),
 		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)), pan)
+	where += fmt.Sprintf(";clip-path:inset(%.1fpx 0 %.1fpx)", max(at.top-at.Y-border, 0), max(at.Y+size.Height-border-at.bottom, 0))
 	if where == k.appliedStyle {
 		return
 	}
