@@ -82,7 +82,7 @@ type (
 	// SecretRegisterEntry is one file with the grade "Mật". Meeting, Title and Recipients are empty unless the caller may
 	// see its agenda item.
 	SecretRegisterEntry struct {
-		Number     int       `json:"number"` // 1-based
+		Number     string    `json:"number"` // such as "7", or "7/261231-1108" after a restore
 		At         time.Time `json:"at"`
 		By         string    `json:"by"` // name
 		Pages      int       `json:"pages"`

@@ -134,7 +134,8 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(deps.Ballots)
 	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Clock: clock, PrepareFrame: ws.PrepareMessage, Stats: stats,
-		IsIndependentLAN: lan.IsActive, LastSerial: restored.LastSerial, Observer: changes.Recorder{Log: auditLog}})
+		IsIndependentLAN: lan.IsActive, LastSerial: restored.LastSerial, SecretSeries: restored.SecretSeries(),
+		Observer: changes.Recorder{Log: auditLog}})
 	if err != nil {
 		box.Close()
 		lan.Close()

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -179,9 +180,19 @@ func (s *Service) registeredFiles() []engine.ConfidentialFile {
 	return files
 }
 
-// registerNumber returns the number of a state secret, or 0 for any other file.
-func (s *Service) registerNumber(at place) int {
-	return 1 + slices.IndexFunc(s.registeredFiles(), func(f engine.ConfidentialFile) bool { return place{f.Meeting, f.Item, f.Hash} == at })
+// numberAt returns the number of the file at a 0-based index of registeredFiles.
+func numberAt(index int, f engine.ConfidentialFile) string {
+	return strings.TrimSuffix(fmt.Sprint(index+1, "/", f.Secret.Series), "/")
+}
+
+// registerNumber returns the number of a state secret, or "" for any other file.
+func (s *Service) registerNumber(at place) string {
+	for i, f := range s.registeredFiles() {
+		if (place{f.Meeting, f.Item, f.Hash}) == at {
+			return numberAt(i, f)
+		}
+	}
+	return ""
 }
 
 // Register returns the register of state secrets, as the person may see it. Entries are never removed, so their numbers
@@ -194,7 +205,7 @@ func (s *Service) Register(ctx context.Context, person string) (protocol.SecretR
 			return out, err
 		}
 		by, _ := state.Person(f.Secret.By)
-		entry := protocol.SecretRegisterEntry{Number: i + 1, At: f.Secret.At, By: cmp.Or(by.Name, string(f.Secret.By)), Pages: f.Secret.Pages, Recalled: f.Recalled}
+		entry := protocol.SecretRegisterEntry{Number: numberAt(i, f), At: f.Secret.At, By: cmp.Or(by.Name, string(f.Secret.By)), Pages: f.Secret.Pages, Recalled: f.Recalled}
 		if state.MaySeeItem(meeting.PersonID(person), f.Item) {
 			entry.Meeting, entry.Title = state.Title, f.Secret.Title
 			for _, d := range s.Deliveries(f.Meeting, f.Item, f.Hash) {

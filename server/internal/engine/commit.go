@@ -120,7 +120,7 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 // addRoomFacts sets the facts of the room that must be current when a command is decided. Call eventTime first.
 func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
 	to.RoomName, to.IsClockInDoubt = a.options.roomName(), a.isInDoubt()
-	to.NextSecretOrder = int(a.options.highestSecretOrder.Load()) + 1
+	to.NextSecret = meeting.SecretPosition{Order: int(a.options.highestSecretOrder.Load()) + 1, Series: a.options.SecretSeries}
 }
 
 // retryWithReceiptLookup executes a batch again after its commit found a duplicate command. This time it looks up the

@@ -51,6 +51,8 @@ type Options struct {
 	IsIndependentLAN func() bool
 	// LastSerial is restorestate.State.LastSerial. It may be nil.
 	LastSerial func(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool)
+	// SecretSeries is the meeting.SecretPosition.Series of new state secrets.
+	SecretSeries string
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 	// Observer is told about committed changes. It may be nil.
@@ -70,7 +72,7 @@ type Options struct {
 	onPersonRemoved     func(roster.PersonID)
 	onEvicted           func(*MeetingActor) // called after an actor was evicted
 	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
-	highestSecretOrder  *atomic.Int64       // see meeting.SecretRecord.Order
+	highestSecretOrder  *atomic.Int64       // see meeting.SecretPosition.Order
 	revisionByMeeting   *sync.Map           // see Registry.Revision
 }
 

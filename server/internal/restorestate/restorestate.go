@@ -104,6 +104,16 @@ func (s *State) MinCalendarSequence() int {
 	return int(max(s.get().RestoredAt.Sub(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).Minutes(), 0))
 }
 
+// SecretSeries returns the suffix that keeps new numbers in the register of state secrets apart from lost ones: the restore's time
+// in Vietnam as YYMMDD-hhmm. It is empty if the room was never restored. The room does not ask for these numbers, because a
+// question would delay the protection of a document.
+func (s *State) SecretSeries() string {
+	if at := s.get().RestoredAt; !at.IsZero() {
+		return at.In(workday.VietnamTimeZone).Format("060102-1504")
+	}
+	return ""
+}
+
 func seriesKey(issuer org.UnitID, kind official.Kind, year int) string {
 	return fmt.Sprintf("%s/%s/%d", issuer, kind.Series(), year)
 }

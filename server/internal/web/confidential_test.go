@@ -309,7 +309,7 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 	for d, title := range map[*testDevice]string{secretary: "Báo cáo 12", newSignedInDevice(t, r, servertest.Delegate): ""} {
 		var register protocol.SecretRegister
 		d.callJSON("GET", "/v1/secret-register", nil, &register)
-		if e := register.Entries; len(e) != 1 || e[0].Number != 1 || e[0].Title != title || !e[0].Recalled || e[0].By != "Trần Thu Vân" || (len(e[0].Recipients) == 1) != (title != "") {
+		if e := register.Entries; len(e) != 1 || e[0].Number != "1" || e[0].Title != title || !e[0].Recalled || e[0].By != "Trần Thu Vân" || (len(e[0].Recipients) == 1) != (title != "") {
 			t.Errorf("register, want the title %q: %+v", title, e)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"io"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -36,8 +37,42 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	}
 	r.Stop()
 	r.Start()
-	if v := second.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1}); v.Number.Serial != 4 {
-		t.Errorf("the next number: %+v", v.Number)
+	if got := second.status(f.secretary, minutesRef); got.StatedSerial != (protocol.LastSerial{Year: year, Serial: 3}) || got.NextSerial != 4 {
+		t.Errorf("stated %+v, next %d", got.StatedSerial, got.NextSerial)
+	}
+	correction := protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 2}}
+	if v := second.step(f.secretary, minutesRef, "/number", correction); v.Number.Serial != 3 {
+		t.Errorf("the next number after a correction: %+v", v.Number)
+	}
+	if got := second.status(f.secretary, minutesRef).StatedSerial; got.Year != 0 {
+		t.Errorf("an answer that no longer decides the next number is offered: %+v", got)
+	}
+}
+
+func TestRestoredRoomRepeatsNoNumberOfAStateSecret(t *testing.T) { // [E17] [A27]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
+	register := func(id meeting.DocumentID, pages int) (numbers []string) {
+		file := secretary.upload("a.pdf", servertest.PDF(servertest.TitleSecretStamp, pages))
+		secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: id, Title: "Báo cáo", Hash: file.Hash, Name: "a.pdf",
+			Handling: meeting.Handling{Grade: meeting.GradeSecret}})
+		var register protocol.SecretRegister
+		secretary.callJSON("GET", "/v1/secret-register", nil, &register)
+		for _, e := range register.Entries {
+			numbers = append(numbers, e.Number)
+		}
+		return numbers
+	}
+	register("kept", 1)
+	backup := r.Backup()
+	if got := register("lost", 2); !slices.Equal(got, []string{"1", "2"}) {
+		t.Fatalf("before the restore: %q", got)
+	}
+	r.RestoreBackup(backup)
+	secretary.token = r.SignIn(servertest.Secretary)
+	if got := register("new", 3); len(got) != 2 || got[0] != "1" || !regexp.MustCompile(`^2/\d{6}-\d{4}$`).MatchString(got[1]) {
+		t.Errorf("after the restore: %q", got)
 	}
 }
 

@@ -19,8 +19,8 @@ type Actor struct {
 	IsOutsideIndependentLAN bool
 	// IsClockInDoubt is true if the time of the command may be wrong. Only the server sets it.
 	IsClockInDoubt bool
-	// NextSecretOrder is the Order of a new entry in the room's register of state secrets. Only the server sets it.
-	NextSecretOrder int
+	// NextSecret is the position of a new entry in the room's register of state secrets. Only the server sets it.
+	NextSecret SecretPosition
 	// RoomName is the room's current name, recorded with the result of a vote. Only the server sets it.
 	RoomName string
 	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.

@@ -135,12 +135,12 @@ type (
 	}
 	// DocumentReplaced adds a version. The presented page does not change.
 	DocumentReplaced struct {
-		Document    DocumentID `json:"document"`
-		Hash        string     `json:"hash"`
-		Name        string     `json:"name"`
-		Pages       int        `json:"pages"`
-		Bytes       int64      `json:"bytes"`
-		SecretOrder int        `json:"secret_order,omitempty"` // see SecretRecord.Order
+		Document DocumentID     `json:"document"`
+		Hash     string         `json:"hash"`
+		Name     string         `json:"name"`
+		Pages    int            `json:"pages"`
+		Bytes    int64          `json:"bytes"`
+		Secret   SecretPosition `json:"secret,omitzero"`
 	}
 	// DocumentRetitled changes a document's title and type.
 	DocumentRetitled struct {
@@ -325,7 +325,7 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	if doc.Handling.Grade != "" && d.actor.IsOutsideIndependentLAN {
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
-	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes, d.secretOrder(doc.Handling)})
+	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes, d.secretPosition(doc.Handling)})
 	return nil
 }
 
@@ -406,10 +406,10 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
-		return c.withSecretsRegistered(b.Document, b.SecretOrder, e), ok
+		return c.withSecretsRegistered(b.Document, b.Secret, e), ok
 	case DocumentHandlingSet:
 		c, ok := c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
-		return c.withSecretsRegistered(b.Document, b.SecretOrder, e), ok
+		return c.withSecretsRegistered(b.Document, b.Secret, e), ok
 	case DocumentRetitled:
 		return c.withDocument(b.Document, func(d *Document) { d.Title, d.Kind = b.Title, b.Type })
 	case DocumentMoved:

@@ -76,9 +76,17 @@ type SecretRecord struct {
 	Pages int       `json:"pages"`
 	At    time.Time `json:"at"`
 	By    PersonID  `json:"by"`
-	// Order is higher than that of all entries that the room had before. At cannot give the order, because the clock may
+	SecretPosition
+}
+
+// SecretPosition decides the number of an entry in the register of state secrets.
+type SecretPosition struct {
+	// Order is higher than that of all entries that the room had before. A time cannot give the order, because the clock may
 	// have been wrong.
 	Order int `json:"order,omitempty"`
+	// Series is empty until the room is restored, and then names the latest restore. It is part of the number, because the
+	// room may have given numbers that the backup lacks.
+	Series string `json:"series,omitempty"`
 }
 
 // SetDocumentHandling replaces a document's rules. A secretary may send it in any phase. A grade cannot be removed.
@@ -93,9 +101,9 @@ func (SetDocumentHandling) Kind() string { return "document.set_handling" }
 
 // DocumentHandlingSet replaces a document's rules.
 type DocumentHandlingSet struct {
-	Document    DocumentID `json:"document"`
-	Handling    Handling   `json:"handling,omitzero"`
-	SecretOrder int        `json:"secret_order,omitempty"` // see SecretRecord.Order
+	Document DocumentID     `json:"document"`
+	Handling Handling       `json:"handling,omitzero"`
+	Secret   SecretPosition `json:"secret,omitzero"`
 }
 
 // Kind implements Body.
@@ -139,24 +147,24 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 	case h.Grade != doc.Handling.Grade && d.actor.IsOutsideIndependentLAN:
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
-	d.emit(item, DocumentHandlingSet{doc.ID, h, d.secretOrder(h)})
+	d.emit(item, DocumentHandlingSet{doc.ID, h, d.secretPosition(h)})
 	return nil
 }
 
-// secretOrder returns the SecretRecord.Order for the new files of a document with these rules, or 0 if it has no grade.
-func (d *decision) secretOrder(h Handling) int {
+// secretPosition returns the position for the new files of a document with these rules. It is zero if they have no grade.
+func (d *decision) secretPosition(h Handling) SecretPosition {
 	if h.Grade == "" {
-		return 0
+		return SecretPosition{}
 	}
-	return d.actor.NextSecretOrder
+	return d.actor.NextSecret
 }
 
 // withSecretsRegistered adds the files of a graded document to the item's register, unless they are in it.
-func (c Content) withSecretsRegistered(id DocumentID, order int, e Event) Content {
+func (c Content) withSecretsRegistered(id DocumentID, position SecretPosition, e Event) Content {
 	doc, _ := c.Document(id)
 	for _, v := range doc.Versions {
 		if doc.Handling.Grade != "" && !slices.ContainsFunc(c.Secrets, func(r SecretRecord) bool { return r.Hash == v.Hash }) {
-			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{Title: doc.Title, Hash: v.Hash, Pages: v.Pages, At: e.At, By: e.By, Order: order})
+			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{Title: doc.Title, Hash: v.Hash, Pages: v.Pages, At: e.At, By: e.By, SecretPosition: position})
 		}
 	}
 	return c

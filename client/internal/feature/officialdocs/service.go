@@ -210,7 +210,7 @@ func (svc *Service) Approve(t Target, done func(error)) {
 }
 
 // SetNumber numbers an approved version. A serial of 0 keeps the version's number, or takes the next one from the
-// register. An empty date keeps the version's date, or is today. last is zero unless View.UnknownSerialYear asks for it.
+// register. An empty date keeps the version's date, or is today. last is zero unless the view asks for it, or offers to correct it.
 func (svc *Service) SetNumber(t Target, n official.Number, last protocol.LastSerial, done func(error)) {
 	svc.post(step(t, protocol.NumberDocument, protocol.NumberOfficial{Version: t.Version, Serial: n.Serial, Date: n.Date, LastSerial: last}), done)
 }

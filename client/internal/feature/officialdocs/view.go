@@ -106,6 +106,7 @@ type View struct {
 	ChangedSinceApproval bool
 	NextSerial           int
 	UnknownSerialYear    int
+	StatedSerial         protocol.LastSerial
 	Blanks               []string
 	HasTemplate          bool
 	Addressees           []protocol.Addressee
@@ -218,7 +219,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.Outdated = isOutdated && v.State == official.Submitted
 	canStillAct := v.State == official.Approved || v.State == official.Issued && c.State.AcceptsOfficialSubmission(ref)
 	out.ChangedSinceApproval = isOutdated && canStillAct
-	out.UnknownSerialYear = status.UnknownSerialYear
+	out.UnknownSerialYear, out.StatedSerial = status.UnknownSerialYear, status.StatedSerial
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
 	out.Addressees = status.Addressees
 	_, adopted, _ := c.State.AdoptedText(ref)

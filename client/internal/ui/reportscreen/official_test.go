@@ -427,6 +427,20 @@ func TestNumberNeedsTheLastOneAfterARestore(t *testing.T) { // [E17]
 	expectText(s, "12/BB-UBND")
 }
 
+func TestMistypedLastNumberCanBeCorrected(t *testing.T) { // [E17]
+	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
+	s.Fake.Official.StatedSerial = protocol.LastSerial{Year: 2026, Serial: 110}
+	s.Update()
+	press(s, "issuing.sign_on_paper")
+	last := screentest.FindAll[*input.TextField](s)[0]
+	if last.Text() != "110" {
+		t.Fatalf("the earlier answer is %q", last.Text())
+	}
+	last.SetText("11")
+	press(s, "issuing.number")
+	expectText(s, "12/BB-UBND")
+}
+
 func TestNumberNeedsADateWhileTheTimeIsInDoubt(t *testing.T) { // [O6]
 	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved))
 	s.Fake.MeetingsView.Maintenance.Clock.Problem = protocol.ClockUnverified

@@ -1,6 +1,7 @@
 package reportscreen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -208,8 +209,8 @@ func (v *document) openNumberForm() {
 	if needsDate {
 		f.help, now, serialHint, dateHint = i18n.T("issuing.number_help_in_doubt"), clock.Now(), "", ""
 	}
-	last := input.NewTextField(i18n.T("restored.last_serial", strconv.Itoa(m.UnknownSerialYear)), "")
-	if m.UnknownSerialYear != 0 {
+	last, lastYear := newLastSerialField(m)
+	if lastYear != 0 {
 		f.help, f.fields, serialHint = i18n.T("restored.number_help"), []*input.TextField{last}, m.Number
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
@@ -220,7 +221,7 @@ func (v *document) openNumberForm() {
 	}
 	f.send = func(done func(error)) bool {
 		var n official.Number
-		lastSerial := protocol.LastSerial{Year: m.UnknownSerialYear}
+		lastSerial := protocol.LastSerial{Year: lastYear}
 		if lastSerial.Year != 0 {
 			if lastSerial.Serial = parseSerial(last.Text()); !require(lastSerial.Serial >= 0, last, i18n.T("restored.last_serial_bad")) {
 				return false
@@ -242,6 +243,17 @@ func (v *document) openNumberForm() {
 		return true
 	}
 	f.open(v.Shell)
+}
+
+// newLastSerialField returns the field for a series' last number before a restore, and its year, which is 0 if no field is needed.
+// An earlier answer is filled in, so that a typing mistake can be corrected.
+func newLastSerialField(m officialdocs.View) (*input.TextField, int) {
+	year := cmp.Or(m.UnknownSerialYear, m.StatedSerial.Year)
+	field := input.NewTextField(i18n.T("restored.last_serial", strconv.Itoa(year)), "")
+	if year != 0 && year == m.StatedSerial.Year {
+		field.SetText(strconv.Itoa(m.StatedSerial.Serial))
+	}
+	return field, year
 }
 
 // parseSerial returns the number in a text such as "45/BB-UBND", or -1 if it has none from 0 to official.MaxSerial.

@@ -27,6 +27,7 @@ import (
 // so a test can take a document through all steps. The zero value has no documents.
 type FakeOfficial struct {
 	UnknownSerialYear int
+	StatedSerial      protocol.LastSerial
 	State             meeting.State
 	User              meeting.PersonID
 	Roster            roster.State
@@ -91,7 +92,7 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
 		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
 		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate,
-		Addressees: f.Addressees, UnknownSerialYear: f.UnknownSerialYear})
+		Addressees: f.Addressees, UnknownSerialYear: f.UnknownSerialYear, StatedSerial: f.StatedSerial})
 }
 
 func (f *FakeOfficial) Office() roster.State { return f.Roster }

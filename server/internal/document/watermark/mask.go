@@ -145,14 +145,14 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 
 // gradeMask draws the word "MẬT" in a frame of 20 by 8 mm, and the register number beside it. They are in the top
 // left margin, where they cover no text.
-func gradeMask(number int, page image.Point, region image.Rectangle) (*image.Alpha, error) {
+func gradeMask(number string, page image.Point, region image.Rectangle) (*image.Alpha, error) {
 	const sizePoints = 13
 	const left, top, width, height, line = 1.4, 1.2, 4.36, 1.75, 0.1 // ems
 	glyphs, textWidth, err := layOut(gradeFont, "MẬT")
 	if err != nil {
 		return nil, err
 	}
-	numberGlyphs, _, err := layOut(gradeFont, fmt.Sprint("Số đăng ký: ", number))
+	numberGlyphs, _, err := layOut(gradeFont, "Số đăng ký: "+number)
 	if err != nil {
 		return nil, err
 	}

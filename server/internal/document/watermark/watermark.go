@@ -21,9 +21,9 @@ import (
 type Mark struct {
 	Viewer string
 	At     time.Time
-	// SecretNumber is the number in the register of state secrets. Unless it is 0, it is drawn next to the red grade
+	// SecretNumber is the number in the register of state secrets. Unless it is empty, it is drawn next to the red grade
 	// mark "MẬT".
-	SecretNumber int
+	SecretNumber string
 }
 
 // Label returns the text that is repeated across the page.
@@ -81,7 +81,7 @@ func (m Mark) decodeAndDraw(data []byte, page, origin image.Point) (img image.Im
 		return nil, "", err
 	}
 	blend(img, label, labelInk)
-	if m.SecretNumber > 0 {
+	if m.SecretNumber != "" {
 		grade, err := gradeMask(m.SecretNumber, page, region)
 		if err != nil {
 			return nil, "", err

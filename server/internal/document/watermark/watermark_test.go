@@ -87,7 +87,7 @@ func TestLabelIsInEveryPartOfThePageAndFaint(t *testing.T) {
 }
 
 func TestTileEqualsThatPartOfThePage(t *testing.T) {
-	page, size, m := image.Pt(1000, 1400), image.Pt(512, 512), Mark{Viewer: "An", SecretNumber: 1}
+	page, size, m := image.Pt(1000, 1400), image.Pt(512, 512), Mark{Viewer: "An", SecretNumber: "1"}
 	whole := apply(t, m, plainPNG(t, page, 15), image.Point{}, image.Point{})
 	for _, origin := range []image.Point{{}, {60, 40}, {488, 888}} {
 		tile := apply(t, m, plainPNG(t, size, 15), page, origin)
@@ -104,7 +104,7 @@ func TestTileEqualsThatPartOfThePage(t *testing.T) {
 }
 
 func TestOnlySecretsHaveTheRedMark(t *testing.T) {
-	countRed := func(number int) (red int) {
+	countRed := func(number string) (red int) {
 		img := apply(t, Mark{Viewer: "An", SecretNumber: number}, plainPNG(t, image.Pt(800, 1132), 15), image.Point{}, image.Point{})
 		for i := range 300 * 80 {
 			if r, g, _, _ := img.At(i%300, i/300).RGBA(); r > 0xC000 && g < 0x4000 {
@@ -113,7 +113,7 @@ func TestOnlySecretsHaveTheRedMark(t *testing.T) {
 		}
 		return red
 	}
-	if none, short, long := countRed(0), countRed(1), countRed(128); none != 0 || short == 0 || short > 1200 || long <= short {
+	if none, short, long := countRed(""), countRed("1"), countRed("128"); none != 0 || short == 0 || short > 1200 || long <= short {
 		t.Errorf("red pixels in the corner: %d without a grade, %d with the number 1, %d with 128", none, short, long)
 	}
 }

@@ -20,7 +20,6 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/sqlcommon"
 )
 
@@ -137,7 +136,7 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 		return err
 	}
 	if withoutTimeline(previous) != withoutTimeline(instance) {
-		if err := db.recordRestore(ctx); err != nil {
+		if err := db.RecordRestore(ctx); err != nil {
 			return err
 		}
 	}
@@ -149,15 +148,6 @@ func withoutTimeline(fingerprint string) string {
 	system, rest, _ := strings.Cut(fingerprint, " ")
 	_, table, _ := strings.Cut(rest, " ")
 	return system + " " + table
-}
-
-// recordRestore makes the room ask what left it after its last event; see package restorestate.
-func (db *DB) recordRestore(ctx context.Context) error {
-	var lastEventAt int64
-	if err := db.reader.QueryRow(ctx, `SELECT coalesce((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0)`).Scan(&lastEventAt); err != nil {
-		return db.mapError(err)
-	}
-	return restorestate.Begin(ctx, db.KVStore(), time.UnixMilli(lastEventAt), time.Now())
 }
 
 // setReadOnly makes a pooled connection read-only. All queries of one transaction then see one consistent snapshot of

@@ -3,8 +3,10 @@ package sqlcommon
 import (
 	"context"
 	"crypto/rand"
+	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/codec"
 	"phonghop/shared/protocol"
 )
@@ -85,6 +87,15 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 		return "", wrapError("begin a new epoch", err)
 	}
 	return epoch, nil
+}
+
+// RecordRestore makes the room ask what left it after its last event; see package restorestate.
+func (s Stores) RecordRestore(ctx context.Context) error {
+	var lastEventAt int64
+	if _, err := scanOptional(s.db.Query(ctx, `SELECT at FROM entry ORDER BY id DESC LIMIT 1`), &lastEventAt); err != nil {
+		return wrapError("read the time of the last event", err)
+	}
+	return restorestate.Begin(ctx, s.KVStore(), time.UnixMilli(lastEventAt), time.Now())
 }
 
 // PreviousEpoch implements engine.Log.

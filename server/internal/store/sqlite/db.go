@@ -64,7 +64,8 @@ type DB struct {
 }
 
 // Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
-// not the one last used here (a copy, or a restored backup), a new epoch starts.
+// not the one last used here (a copy, or a restored backup), a new epoch starts. A copy of a whole data directory also counts
+// as a restore (SPEC [E17]).
 //
 // The error wraps ErrLocked if another server uses the directory, ErrForeignDatabase if the file is not a phonghop
 // database, ErrPreReleaseFormat or ErrNewerSchema if another version wrote it, ErrDamaged if it fails SQLite's
@@ -99,7 +100,11 @@ func lockAndOpen(ctx context.Context, dir string, durable bool) (*DB, error) {
 	}
 	db.lock = lock
 	if !sameFile {
-		if _, err := db.Log().RenewEpoch(ctx); err != nil {
+		_, err := db.Log().RenewEpoch(ctx)
+		if err == nil && lock.prevFingerprint != "" { // a new folder has no lock file, and the restore command records its restore
+			err = db.RecordRestore(ctx)
+		}
+		if err != nil {
 			return nil, errors.Join(err, db.Close())
 		}
 	}

@@ -1,12 +1,14 @@
 package sqlite_test
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"testing"
 
+	"phonghop/server/internal/restorestate"
 	"phonghop/server/internal/store/sqlite"
 )
 
@@ -27,8 +29,21 @@ func readEpoch(t *testing.T, dir string) string {
 	return epoch
 }
 
+func holdsMail(t *testing.T, dir string) bool {
+	t.Helper()
+	db, err := sqlite.Open(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	state, err := restorestate.Open(t.Context(), db.KVStore())
+	if err := errors.Join(err, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return state.HoldsMail()
+}
+
 // A restored copy of the database reuses sequence numbers that devices have already seen. It must therefore get a new
-// epoch (history ID), regardless of how it was copied.
+// epoch (history ID), regardless of how it was copied, and ask what left the room since ([E17]).
 func TestCopyStartsNewEpoch(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the test needs Unix tools")
@@ -56,6 +71,9 @@ func TestCopyStartsNewEpoch(t *testing.T) {
 			wantSameEpoch := name == "moved" || name == "permissions changed"
 			if after := readEpoch(t, openedDir); (after == before) != wantSameEpoch {
 				t.Errorf("epoch before = %s, after = %s", before, after)
+			}
+			if holds := holdsMail(t, openedDir); holds == wantSameEpoch {
+				t.Errorf("treated as a restore: %t", holds)
 			}
 			if after, again := readEpoch(t, openedDir), readEpoch(t, openedDir); after != again {
 				t.Errorf("a restart changed the epoch from %s to %s", after, again)

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -88,9 +87,7 @@ func (h *ReportHandler) serveOfficialStatus(r httpx.Request) (out protocol.Offic
 		return out, err
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
-		issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
-		out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
-		out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(latest.Approved.At, now))
+		h.addSerials(r, o, now, &out)
 	}
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
 		current, err := h.buildOfficialText(r, o)

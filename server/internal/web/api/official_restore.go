@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -11,6 +12,16 @@ import (
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
+
+// addSerials adds the next number to a secretary's status, and the question after a restore or its answer.
+func (h *ReportHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
+	issuer, year := h.issuingOf(o.state, o.ref).Issuer, now.In(workday.VietnamTimeZone).Year()
+	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
+	out.UnknownSerialYear = h.unknownSerialYear(issuer, o.ref.Type, now, cmp.Or(o.document.Latest().Approved.At, now))
+	if stated, _ := h.Restore.LastSerial(issuer, o.ref.Type, year); stated > 0 && stated+1 == out.NextSerial && r.Caller.Person.IsSecretary() {
+		out.StatedSerial = protocol.LastSerial{Year: year, Serial: stated}
+	}
+}
 
 // unknownSerialYear returns the year of the first of the times for which the room must ask for a series' last number, or 0.
 func (h *ReportHandler) unknownSerialYear(issuer org.UnitID, kind official.Kind, times ...time.Time) int {
