@@ -70,17 +70,18 @@ func (c sameResultConverter) Convert(_ context.Context, _, _ string, use func(Co
 	return errors.Join(os.WriteFile(c.pdf, []byte("3 pages"), 0o600), use(Conversion{PDF: c.pdf}))
 }
 
-func TestPurgeLeavesNoEarlierOriginal(t *testing.T) {
+func TestFilesWithTheSamePDFKeepTheirOwnOriginals(t *testing.T) {
 	t.Parallel()
 	s := newService(t, func(c *Config) { c.Converter = sameResultConverter{pdf: filepath.Join(t.TempDir(), "a.pdf")} })
 	originals := []string{"office first", "office second"}
-	for _, content := range originals {
-		s.upload(t, content)
-	}
-	if err := s.Purge(t.Context(), hashOf("3 pages")); err != nil {
-		t.Fatal(err)
-	}
-	for _, content := range originals {
+	pdfs := []string{s.upload(t, originals[0]).Hash, s.upload(t, originals[1]).Hash}
+	for i, content := range originals {
+		if got, err := s.OriginalHash(t.Context(), pdfs[i]); err != nil || got != hashOf(content) {
+			t.Errorf("the original of %q was replaced (%v)", content, err)
+		}
+		if err := s.Purge(t.Context(), pdfs[i]); err != nil {
+			t.Fatal(err)
+		}
 		if _, err := s.blobs.Stat(hashOf(content)); !errors.Is(err, fs.ErrNotExist) {
 			t.Errorf("the file %q is left: %v", content, err)
 		}

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path"
 	"strings"
@@ -20,7 +21,7 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Hash
 		if err != nil {
 			return Record{}, err
 		}
-		replaced, err := s.OriginalHash(ctx, record.Hash) // different files can convert to the same PDF
+		replaced, err := s.OriginalHash(ctx, record.Hash) // only if two conversions to the same PDF ran at once
 		if err != nil {
 			return Record{}, err
 		}
@@ -63,22 +64,36 @@ func (s *Service) findOrConvert(ctx context.Context, hash, name string) (Record,
 	}
 	var record Record
 	err = s.config.Converter.Convert(ctx, path, name, func(c Conversion) (err error) {
-		record, err = s.storeConverted(ctx, c)
+		record, err = s.storeConverted(ctx, hash, c)
 		return err
 	})
 	return record, err
 }
 
-// storeConverted stores and inspects a PDF produced by the Converter.
-func (s *Service) storeConverted(ctx context.Context, c Conversion) (Record, error) {
-	f, err := os.Open(c.PDF)
+// putFile stores the contents of a file, followed by suffix.
+func (s *Service) putFile(ctx context.Context, path, suffix string) (blob.HashAndSize, error) {
+	f, err := os.Open(path) //nolint:gosec // written by the Converter
+	if err != nil {
+		return blob.HashAndSize{}, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	info, err := s.config.Blobs.Put(ctx, io.MultiReader(f, strings.NewReader(suffix)), s.config.MaxUploadBytes)
+	return info, s.mapBlobError(err)
+}
+
+// storeConverted stores and inspects the PDF that the Converter made from the file with the hash original. Different files can
+// convert to the same PDF. A later one then gets a final comment, so that no upload replaces the original of another document.
+func (s *Service) storeConverted(ctx context.Context, original string, c Conversion) (Record, error) {
+	info, err := s.putFile(ctx, c.PDF, "")
 	if err != nil {
 		return Record{}, err
 	}
-	defer func() { _ = f.Close() }() // read-only
-	info, err := s.config.Blobs.Put(ctx, f, s.config.MaxUploadBytes)
+	other, err := s.OriginalHash(ctx, info.Hash)
+	if other != "" && other != original {
+		info, err = s.putFile(ctx, c.PDF, "\n%"+original+"\n")
+	}
 	if err != nil {
-		return Record{}, s.mapBlobError(err)
+		return Record{}, err
 	}
 	return s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
 		return s.inspectOnce(ctx, info, s.checkConversion(ctx, info.Hash, c))

@@ -122,7 +122,7 @@ func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, err
 		case use.IsRecord || slices.ContainsFunc(reg.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
-			t, err := reg.Tasks().loadTask(ctx, protocol.TasksStream(string(use.Stream.Person)), use.Task)
+			t, err := reg.Tasks().findTask(ctx, "", use.Task)
 			if err != nil || (t.State == task.Submitted || t.State == task.Confirmed) &&
 				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash }) {
 				return err == nil, err

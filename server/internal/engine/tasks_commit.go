@@ -86,10 +86,23 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 	return row, err
 }
 
+// findTask returns a task with its history, or the zero Task. Unless person is empty, that person must be involved in it.
+// It reads the root task's stream, because a person's list drops old tasks.
+func (t *Tasks) findTask(ctx context.Context, person string, id task.ID) (task.Task, error) {
+	if id == "" {
+		return task.Task{}, nil // the filter would select all tasks
+	}
+	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Task: string(id), Person: person})
+	if err != nil || len(rows) == 0 {
+		return task.Task{}, err
+	}
+	return t.loadTask(ctx, rootTaskStreamPrefix+rows[0].RootTaskID, id)
+}
+
 // MayReadFile reports whether person may read a task's file. The person must be involved in the task, and the file
 // must be attached to the task's result or to a stored progress step.
 func (t *Tasks) MayReadFile(ctx context.Context, person string, id task.ID, hash string) (name string, ok bool, err error) {
-	x, err := t.loadTask(ctx, protocol.TasksStream(person), id)
+	x, err := t.findTask(ctx, person, id)
 	for _, s := range append([]task.HistoryStep{x.Result}, x.Steps...) {
 		for _, file := range s.Files {
 			if file.Hash == hash {

@@ -165,8 +165,8 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	if err != nil || !ok {
 		return r, cmp.Or(err, refuse(protocol.CodeNotFound, "hash"))
 	}
-	if err := s.checkNotProtected(ctx, uses); err != nil {
-		return r, err
+	if isProtected, err := s.config.Registry.IsProtected(ctx, uses); err != nil || isProtected {
+		return r, cmp.Or(err, refuse(protocol.CodeOfficialRecord, "hash"))
 	}
 	if file.Places > confirmedPlaces {
 		return r, refuse(protocol.CodeUsedElsewhere, "places")
@@ -185,14 +185,6 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	}
 	r.Original, err = s.config.Documents.OriginalHash(ctx, hash)
 	return r, err
-}
-
-func (s *Service) checkNotProtected(ctx context.Context, uses []engine.FileUse) error {
-	isProtected, err := s.config.Registry.IsProtected(ctx, uses)
-	if isProtected {
-		return refuse(protocol.CodeOfficialRecord, "hash")
-	}
-	return err
 }
 
 func mayReview(p roster.Person) bool { return p.IsSecretary() || p.IsAdmin() }
@@ -262,8 +254,8 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 	return err
 }
 
-// commit sends the erasure's event. A vote may have opened since the file was checked, so it checks again before anything can be
-// deleted, and takes the erasure back if necessary. After the event, meetings refuse the file.
+// commit sends the erasure's event. The file may have been accepted or voted on since the request was checked, so it checks again
+// before anything can be deleted, and takes the erasure back if necessary. After the event, meetings decide nothing about the file.
 func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
@@ -271,8 +263,7 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 	if err := room.Do(ctx, actor, roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}); err != nil {
 		return err
 	}
-	usesByHash, err := s.usesByHash(ctx)
-	if err = cmp.Or(err, s.checkNotProtected(ctx, usesByHash[r.Hash])); err != nil {
+	if _, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places); err != nil {
 		return errors.Join(err, room.Do(ctx, actor, roster.RestoreFile{Hash: r.Hash}), room.Do(ctx, actor, roster.RestoreFile{Hash: r.Original}),
 			s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash))
 	}

@@ -175,3 +175,90 @@ func TestGradedFileCannotBeErased(t *testing.T) { // [H60]
 	hash := secretary.attachMarked(meeting.Handling{Grade: meeting.GradeSecret})
 	secretary.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
 }
+
+func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z7]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	delegate, ref := newSignedInDevice(t, r, servertest.Delegate), task.Ref{Task: "t"}
+	addTaskWithFile(t, r, servertest.PDF("progress", 1))
+	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
+	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
+	socket := secretary.connect()
+	socket.taskCommand(servertest.Secretary, "k5", task.Confirm{Ref: ref, Result: "r"})
+	r.AdvanceClock(time.Hour)
+	for i := range 200 { // as many finished tasks as a person's list keeps
+		later := task.Ref{Task: task.ID(fmt.Sprint("x", i))}
+		for j, c := range []task.Command{task.Assign{Ref: later, Description: "x", Assignee: task.Party{Person: servertest.Delegate}}, task.Confirm{Ref: later}} {
+			if m := socket.taskCommand(servertest.Secretary, fmt.Sprint("c", i, "-", j), c); m.Type != protocol.TypeCommandDone {
+				t.Fatalf("%+v", m)
+			}
+		}
+	}
+	secretary.expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusOK)
+	newSignedInDevice(t, r, servertest.Chair).expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusNotFound)
+	delegate.expectError("PUT", "/v1/erasures/"+result, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+}
+
+func TestUploadingAFileOfTheOfficeDoesNotMakeItOnesOwn(t *testing.T) { // [H60]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.upload("a.pdf", servertest.PDF("office", 3)).Hash
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "office", Title: "Báo cáo", Hash: hash, Name: "a.pdf"})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	delegate.upload("a.pdf", servertest.PDF("office", 3))
+	delegate.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
+}
+
+func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
+	for name, change := range map[string]func(secretary, delegate, chair *testDevice, hash string){
+		"unchanged": nil,
+		"in a second item": func(_, delegate, _ *testDevice, hash string) {
+			delegate.runCommand(testMeetingID, meeting.AddItem{ID: "second", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}})
+			delegate.runCommand(testMeetingID, meeting.AttachDocument{Item: "second", Document: "copy", Title: "Bản sao", Hash: hash, Name: "a.pdf"})
+		},
+		"no longer managed": func(secretary, _, _ *testDevice, _ string) {
+			secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+		},
+		"in a closed meeting": func(secretary, _, chair *testDevice, _ string) {
+			secretary.runCommand(testMeetingID, meeting.Publish{})
+			chair.runCommand(testMeetingID, meeting.OpenSitting{})
+			chair.runCommand(testMeetingID, meeting.Close{})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			secretary, _, _ := prepareMeeting(t, r)
+			delegate := newSignedInDevice(t, r, servertest.Delegate)
+			secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+			hash, want := delegate.upload("a.pdf", servertest.PDF("own", 1)).Hash, http.StatusOK
+			delegate.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "own", Title: "Báo cáo", Hash: hash, Name: "a.pdf"})
+			if change != nil {
+				change(secretary, delegate, newSignedInDevice(t, r, servertest.Chair), hash)
+				want = http.StatusNotFound
+			}
+			delegate.expectStatus("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 2}, want)
+		})
+	}
+}
+
+func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	delegate := newSignedInDevice(t, r, servertest.Delegate)
+	secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 20).Format(time.DateOnly)})
+	for i := range 18 {
+		r.AdvanceClock(5 * time.Hour) // stays within the daily limit of erasures
+		id := fmt.Sprint("s", i)
+		hash := delegate.upload("a.pdf", servertest.PDF(id, 1)).Hash
+		delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: secretariat.SubmissionID(id), Hash: hash, Name: "a.pdf"})
+		accept := encodeCommand(t, meeting.AcceptSubmission{Item: "open", Submission: secretariat.SubmissionID(id), Document: meeting.DocumentID(id)})
+		erased := make(chan int)
+		go func() { erased <- delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }()
+		time.Sleep(time.Duration(i) * 100 * time.Microsecond) // varies the order of the two requests
+		accepted := secretary.callJSON("POST", "/v1/meetings/"+testMeetingID+"/commands", protocol.CommandRequest{Client: "x", Command: id, Body: accept}, nil)
+		if <-erased == http.StatusOK && accepted == http.StatusOK {
+			t.Fatalf("round %d: the member erased an accepted submission", i)
+		}
+	}
+}

@@ -1,7 +1,12 @@
 package identity_test
 
 import (
+	"bytes"
 	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -59,6 +64,39 @@ func TestSessionWithoutRefreshTokenEndsUnlessTheProviderIsDown(t *testing.T) { /
 	}
 }
 
+func TestSessionEndsAfterAWeekOfServerErrors(t *testing.T) { // [G26]
+	r, p := newRoomWithFakeProvider(t)
+	p.answerRefreshesWith(http.StatusInternalServerError, "")
+	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
+	if !r.isSignedInAfter(6*24*time.Hour, device) || r.isSignedInAfter(24*time.Hour, device) {
+		t.Error("the session must last 7 days")
+	}
+}
+
+func TestRefreshTokenIsEncryptedAndGoesOnlyToItsClient(t *testing.T) { // [G26]
+	const firstToken = 918273645
+	r, p := newRoomWithFakeProvider(t)
+	p.lastToken = firstToken
+	p.answerRefreshesWith(http.StatusOK, "")
+	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
+	files, _ := filepath.Glob(filepath.Join(r.Dir(), "phonghop.db*"))
+	if len(files) == 0 || slices.ContainsFunc(files, func(file string) bool {
+		data, _ := os.ReadFile(file)
+		return bytes.Contains(data, []byte(strconv.Itoa(firstToken)))
+	}) {
+		t.Errorf("the token is readable in one of %q", files)
+	}
+	settings := r.provider("GET", "", nil).Settings
+	settings.OIDC.ClientID, settings.OIDC.ClientSecret = "another", "secret"
+	r.provider("PUT", "", settings)
+	r.isSignedInAfter(time.Hour, device)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.lastToken != firstToken {
+		t.Error("the token was used for another client")
+	}
+}
+
 func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	r, p := newRoomWithFakeProvider(t)
 	p.answerRefreshesWith(http.StatusBadRequest, "invalid_grant")
@@ -73,7 +111,10 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	run(r.client, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	run(r.client, meeting.Publish{})
 	run(device, meeting.OpenSitting{})
-	if !r.isSignedInAfter(3*time.Hour, device) {
+	if !r.isSignedInAfter(23*time.Hour, device) || r.isSignedInAfter(time.Hour, device) {
+		t.Fatal("in a sitting, the session must last 24 hours")
+	}
+	if device = r.signIn(servertest.Chair, p.visit(r, nil), ""); !r.isSignedInAfter(time.Hour, device) {
 		t.Fatal("the session ends during the sitting")
 	}
 	if run(device, meeting.Close{}); r.isSignedInAfter(0, device) {
