@@ -2,7 +2,6 @@ package browser
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 	"time"
 
@@ -114,14 +113,18 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	inputMiddle := func() float64 {
 		return eval[float64](b, `(r => r.y + r.height / 2)(document.getElementById("keyboard").getBoundingClientRect())`)
 	}
-	for i := 0; i < 30 && inputMiddle() > 45; i++ {
-		b.touchPath(30*time.Millisecond, append(linePoints(point{8, 250}, point{8, 210}, 4), slices.Repeat([]point{{8, 210}}, 6)...)...)
-		b.waitFrames()
+	b.waitUntilScreenIsStable()
+	b.tapAndWait(field, b.hasKeyboard)
+	const footerTop = 345
+	for i := 0; i < 20 && inputMiddle() < footerTop; i++ {
+		callCDP(b, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, X: 8, Y: 120, DeltaX: 0.01, DeltaY: -20}) // a zero would be omitted
+		b.waitUntilScreenIsStable()
 	}
-	if y := inputMiddle(); y < 0 || y > 45 || !b.hasKeyboard() {
-		t.Fatalf("the focused field is not behind the header: its middle is at %.0f", y)
+	b.saveScreenshot("field-behind-the-footer")
+	if y := inputMiddle(); y < footerTop || y >= 400 || !b.hasKeyboard() {
+		t.Fatalf("the focused field is not behind the footer: its middle is at %.0f", y)
 	} else if eval[bool](b, fmt.Sprintf(`document.elementFromPoint(100, %f) === document.activeElement`, y)) {
-		t.Error("the HTML input covers the header")
+		t.Error("the HTML input covers the footer")
 	}
 	b.assertNoConsoleErrors()
 }

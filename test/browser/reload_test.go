@@ -290,7 +290,9 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		b := newTab(t, startBrowser(t, h), portraitTablet)
 		callCDP(b, page.Enable, page.EnableParams{})
 		callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
-			Source: `IDBFactory.prototype.open = () => { throw new DOMException("no", "SecurityError") }; ServiceWorkerContainer.prototype.register = () => Promise.reject(new DOMException("no", "SecurityError"))`})
+			Source: `IDBFactory.prototype.open = () => { throw new DOMException("no", "SecurityError") }; ServiceWorkerContainer.prototype.register = () => Promise.reject(new DOMException("no", "SecurityError"));
+				Object.defineProperty(window, "localStorage", {configurable: true, value: null});
+				Object.defineProperty(window, "sessionStorage", {configurable: true, get() { throw new DOMException("no", "SecurityError") }})`})
 		try(t, b)
 	})
 	t.Run("quota exceeded", func(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 	"time"
 
@@ -160,5 +161,32 @@ func TestStartFollowsTheRulesOfTheShownDocument(t *testing.T) {
 	b.saveScreenshot("start-recalled")
 	if eval[bool](b, `!!`+inPages(".sheet")) {
 		t.Error("the recalled page is shown")
+	}
+}
+
+func TestErasedFileLeavesEveryScreen(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	members := h.peopleWithRole("delegate")
+	start, client := h.waitInHTML(t, landscapeTablet.lowDPI(), members[0]), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
+	start.waitForSheet(1)
+	client.visit(h.proxyURL + "/")
+	client.signIn(members[1])
+	client.followPresenter(h.renderReferencePages(), 1)
+
+	doc, _ := h.meetingState().Contents[h.item].Document(h.presentedPage.Document)
+	h.withSession(h.signInOverAPI(h.personWithRole("secretary")), func() {
+		h.call("PUT", "/v1/erasures/"+doc.LatestVersion().Hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 9}, nil)
+	})
+	const erased = "Tệp đã bị xóa vĩnh viễn"
+	if start.waitForHTML(".paper", erased); eval[bool](start, `!!`+inPages(".sheet")) {
+		t.Error("the start shows the erased page")
+	}
+	client.waitFor("the reader says that the file was erased", func() bool { return strings.Contains(client.text("#mirror"), erased) })
+	client.saveScreenshot("erased-while-reading")
+	if client.hide() {
+		t.Error("a picture of the erased page is stored")
 	}
 }

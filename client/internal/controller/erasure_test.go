@@ -5,6 +5,8 @@ package controller
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -25,11 +27,26 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 		})
 	}
 	offline.Device.Close()
+	screen := startDevice(t, t.TempDir())
+	screen.signIn(r, servertest.Screen, false)
+	screen.waitFor("the projected page", func() bool { return screen.Chair.Projector().DocumentHash != "" })
+	row := online.Agenda.Meeting(m.id).Items[0].Documents[0]
+	if err := online.Reader.OpenDocument(m.id, row.Item, row.ID, 0, 1); err != nil {
+		t.Fatal(err)
+	}
+	online.waitFor("the open document", func() bool { d, _ := online.Reader.Document(m.id, row.Item, row.Hash); return d != nil })
 
 	file := mustFetch(secretary, protocol.FindErasableFiles.At()).Files[0]
 	mustFetch(secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: file.Places}, file.Hash))
 	online.waitFor("an empty cache", func() bool {
 		return online.Agenda.Meeting(m.id).Items[0].Documents[0].IsErased && countCachedPages(t, onlineDir) == 0
 	})
+	if _, err := online.Reader.Document(m.id, row.Item, row.Hash); device.ErrorCode(err) != session.CodeErased {
+		t.Errorf("the document that was open: %v", err)
+	}
+	if v := online.Reader.View(m.id); v.DocumentHash != "" || !v.IsErased {
+		t.Errorf("the reader shows %q", v.DocumentHash)
+	}
+	screen.waitFor("a projector without the page", func() bool { return screen.Chair.Projector().DocumentHash == "" })
 	startDevice(t, offlineDir).waitFor("an empty cache after reconnecting", func() bool { return countCachedPages(t, offlineDir) == 0 })
 }

@@ -148,7 +148,10 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 		}
 	}
 	isFullForUploaders := own >= maxOwnErasures || waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
-	if r.IsOwnFile && isFullForUploaders || waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing {
+	switch {
+	case r.IsOwnFile && isFullForUploaders:
+		return refuse(protocol.CodeErasureLimit, "erasures")
+	case waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing:
 		return refuse(protocol.CodeTooMany, "erasures")
 	}
 	return err

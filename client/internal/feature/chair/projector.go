@@ -120,8 +120,8 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	c.fillSpeakers(&out)
 	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
-	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok && v.BlockedCode(meetingID, p.Position.Item, d.Handling) == "" {
-		shown, _ := d.Version(p.Position.Place.Version)
+	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
+	if shown, _ := d.Version(p.Position.Place.Version); ok && !v.Roster.ErasedFiles[shown.Hash] && v.BlockedCode(meetingID, p.Position.Item, d.Handling) == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
 		out.DocumentHash, out.Page, out.PageCount = shown.Hash, p.Position.Place.Page, shown.Pages
 	}

@@ -80,7 +80,7 @@ func (f File) View(page int) View {
 func (svc *Service) FileView(f File, page int) View {
 	c, out := newMeetingContext(svc.device.SessionView(), f.Meeting, svc.device.Now()), f.View(page)
 	if c.View.Roster.ErasedFiles[f.Hash] {
-		out = View{}
+		out = View{IsErased: true}
 	}
 	_, takesPart := c.State.People[c.Me]
 	out.Status, out.Phase, out.IsReadOnly = agenda.SyncStatusOf(c.View), c.State.Phase, !takesPart

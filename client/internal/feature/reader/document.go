@@ -71,10 +71,15 @@ func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err erro
 
 // getOrLoadDocument returns a new Document when the rules change, so that screens drop the pages that they hold.
 func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Handling, allowed bool) (d *Document, err error) {
+	isErased := svc.device.SessionView().Roster.ErasedFiles[ref.Hash]
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
-	if login == nil || !allowed {
+	switch {
+	case isErased:
+		delete(svc.documentLoads, key)
+		return nil, device.NewError(session.CodeErased)
+	case login == nil || !allowed:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)
 	}

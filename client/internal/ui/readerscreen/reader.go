@@ -1,6 +1,7 @@
 package readerscreen
 
 import (
+	"time"
 	"unicode"
 
 	"fyne.io/fyne/v2"
@@ -15,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
@@ -93,6 +95,7 @@ type Page struct {
 	documentRules      meeting.Handling // the rules under which doc was loaded
 	loadErr            error            // set if the document failed to load
 	failedDocumentHash string           // hash of the document that failed to load
+	retryAt            time.Time        // when that document is requested again
 	viewport           session.Viewport
 	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
 	meetingChanges     meetingChangeTracker
@@ -208,28 +211,34 @@ func (r *Page) Model() any {
 	return r.lastModel
 }
 
-// loadDocument loads the document of the page to show.
+// loadRetryDelay is the pause between attempts to load a document while its error is shown.
+const loadRetryDelay = 3 * time.Second
+
+// loadDocument loads the document of the page to show. After a failure it tries again, and shows the error until that succeeds.
 func (r *Page) loadDocument() {
 	want := r.readerView.DocumentHash
 	if rules := r.readerView.Document.Handling; rules != r.documentRules {
 		r.documentRules, r.documentHash, r.failedDocumentHash = rules, "", ""
 	}
-	switch {
+	switch wait := r.retryAt.Sub(clock.Now()); {
 	case want == "":
 		r.doc, r.documentHash, r.loadErr, r.failedDocumentHash = nil, "", nil, ""
 		return
-	case want == r.documentHash, want == r.failedDocumentHash && r.loadErr != nil:
+	case want == r.documentHash:
+		return
+	case want != r.failedDocumentHash:
+		r.loadErr, r.failedDocumentHash = nil, ""
+	case wait > 0 && wait <= loadRetryDelay: // longer only if the clock was set back
+		clock.UpdateAfter(wait)
 		return
 	}
-	r.doc, r.loadErr = nil, nil
 	doc, err := r.fetchDocument(want)
-	switch {
+	switch r.doc, r.documentHash = doc, ""; {
 	case doc != nil:
-		r.doc, r.documentHash, r.failedDocumentHash = doc, want, ""
+		r.documentHash, r.loadErr, r.failedDocumentHash = want, nil, ""
 	case err != nil:
-		r.documentHash, r.loadErr, r.failedDocumentHash = "", err, want
-	default:
-		r.documentHash = ""
+		r.loadErr, r.failedDocumentHash, r.retryAt = err, want, clock.Now().Add(loadRetryDelay)
+		clock.UpdateAfter(loadRetryDelay)
 	}
 }
 
@@ -346,6 +355,8 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	top, bottom = r.drawBars()
 	middle = r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
+	case r.readerView.IsErased:
+		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil))
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
 	case r.readerView.Document.BlockedCode != "":

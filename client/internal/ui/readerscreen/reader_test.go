@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/screentest"
@@ -62,6 +63,23 @@ func TestTapKeepsBars(t *testing.T) {
 	s.PressKey(fyne.KeyEscape)
 	if len(s.Views()) != 1 {
 		t.Error("Escape does not leave the reader")
+	}
+}
+
+func TestDocumentThatFailedToLoadAppearsByItself(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.Doc, f.DocumentLoadErr = nil, device.NewError("network")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.OpenReader("m")
+	frozen := clock.Now
+	defer func() { clock.Now = frozen }()
+	clock.Now, f.DocumentLoadErr = func() time.Time { return frozen().Add(loadRetryDelay) }, nil
+	if s.Update(); !s.ShowsText(i18n.Refusal("network")) {
+		t.Error("the error disappears while the next attempt runs")
+	}
+	f.Doc = &screentest.FakeDocument{PageCount: 27}
+	if s.Update(); s.ShowsText(i18n.Refusal("network")) {
+		t.Error("the reader waits for a tap")
 	}
 }
 

@@ -170,7 +170,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		content, known := state.Contents[i]
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
-			if v := d.LatestVersion(); v.Hash != "" && !state.IsRecalled(i, d.Handling) {
+			if v := d.LatestVersion(); v.Hash != "" && !state.IsRecalled(i, d.Handling) && !h.Registry.Roster().State().ErasedFiles[v.Hash] {
 				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
 			}
 		}
@@ -199,10 +199,14 @@ func (h *Handler) newDocumentPageData(r *http.Request, caller httpx.Caller, stat
 		Presenting: state.Current != "", CheckIn: h.checkInPromptFor(id, state, caller.Person.ID)}
 }
 
-// showPage fills in a page, and records that the caller has opened its document. If the document's rules forbid that, it
-// fills in the reason, because a browser that already has the image would not ask for it again.
+// showPage fills in a page, and records that the caller has opened its document. If the file was erased or its rules forbid
+// that, it fills in the reason, because a browser that already has the image would not ask for it again.
 func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Document, v meeting.Version, page int) {
 	data.Document, data.Hash, data.Version, data.Page, data.Pages = d, v.Hash, v.Number, max(1, min(page, v.Pages)), v.Pages
+	if h.Registry.Roster().State().ErasedFiles[v.Hash] {
+		data.Refusal = h.Translator.TextsFor(r.Header.Get("Accept-Language"))["erase.chip"]
+		return
+	}
 	rules, err := h.Confidential.Check(confidential.Request{
 		Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash, HasRules: d.Handling.IsConfidential(), Form: confidential.FormPages,
 	})

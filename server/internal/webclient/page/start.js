@@ -24,6 +24,18 @@
   var lastPage = null, pictureRequest = null;
   var colorScheme; // "light", "dark", or "" to follow the system
 
+  // Some web views have no storage, and blocked storage throws when it is named. Go cannot catch that, so it gets a substitute.
+  ["localStorage", "sessionStorage"].forEach(function (name) {
+    var values = new Map();
+    try { window[name].getItem(deviceKey); } catch (e) {
+      Object.defineProperty(window, name, { value: {
+        getItem: function (key) { return values.has(key) ? values.get(key) : null; },
+        setItem: function (key, value) { values.set(key, String(value)); },
+        removeItem: function (key) { values.delete(key); }
+      } });
+    }
+  });
+
   function read(key) {
     try { return JSON.parse(localStorage.getItem(key)); } catch (e) { return null; }
   }

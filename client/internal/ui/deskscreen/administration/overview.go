@@ -124,7 +124,9 @@ func (o *overview) buildJoinCard() fyne.CanvasObject {
 		card.Add(picture)
 	}
 	card.Add(widget.NewText(join.URL, widget.StyleStrong.Centered()))
-	card.Add(widget.NewText(i18n.T("admin.room_code", join.KeyCode), widget.StyleSecondary.Centered()))
+	if join.KeyCode != "" { // a browser does not learn it
+		card.Add(widget.NewText(i18n.T("admin.room_code", join.KeyCode), widget.StyleSecondary.Centered()))
+	}
 	if o.host.Print != nil || o.host.Save != nil {
 		card.Add(section.Button("admin.print_instructions", icons.QRCode, o.printInstructions))
 	}
