@@ -2,6 +2,7 @@ package browser
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -115,16 +116,17 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	}
 	b.waitUntilScreenIsStable()
 	b.tapAndWait(field, b.hasKeyboard)
-	const footerTop = 345
-	for i := 0; i < 20 && inputMiddle() < footerTop; i++ {
-		callCDP(b, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, X: 8, Y: 120, DeltaX: 0.01, DeltaY: -20}) // a zero would be omitted
+	const headerHeight = 56
+	for i := 0; i < 10 && inputMiddle() > headerHeight; i++ {
+		y := inputMiddle() + 20 // a finger that lifts beside the field would end the input
+		b.touchPath(30*time.Millisecond, append(linePoints(point{100, y}, point{100, y - 40}, 8), slices.Repeat([]point{{100, y - 40}}, 6)...)...)
 		b.waitUntilScreenIsStable()
 	}
-	b.saveScreenshot("field-behind-the-footer")
-	if y := inputMiddle(); y < footerTop || y >= 400 || !b.hasKeyboard() {
-		t.Fatalf("the focused field is not behind the footer: its middle is at %.0f", y)
-	} else if eval[bool](b, fmt.Sprintf(`document.elementFromPoint(100, %f) === document.activeElement`, y)) {
-		t.Error("the HTML input covers the footer")
+	b.saveScreenshot("field-behind-the-header")
+	if y := inputMiddle(); y < 0 || y > headerHeight || !b.hasKeyboard() {
+		t.Fatalf("the focused field is not behind the header: its middle is at %.0f", y)
+	} else if eval[bool](b, fmt.Sprintf(`document.elementFromPoint(100, %f) === document.activeElement`, y-1)) {
+		t.Error("the HTML input covers the header")
 	}
 	b.assertNoConsoleErrors()
 }
