@@ -61,7 +61,8 @@ type OfficialStatus struct {
 	Mail       bool `json:"mail,omitempty"`
 	// UnknownSerialYear is a year for which the room needs NumberOfficial.LastSerial of this series, or 0.
 	UnknownSerialYear int `json:"unknown_serial_year,omitempty"`
-	// StatedSerial is the earlier answer to that question while it decides NextSerial. It is reported only to those who may correct it.
+	// StatedSerial is the earlier answer to that question while it decides NextSerial or the document's number.
+	// It is reported only to those who may correct it.
 	StatedSerial LastSerial `json:"stated_serial,omitzero"`
 	// Blanks has the words around each dotted blank of an own or adopted text, in the order of official.Settings.Fills.
 	// HasTemplate is true if the office has a template for the kind. Both are reported only to secretaries, until approval.

@@ -133,10 +133,11 @@ func readableSnapshots(s, stored meeting.State, id string, who meeting.PersonID)
 	return out, nil
 }
 
-// History returns the events of a person's task stream, and the tasks that result from them.
+// History returns the events of a person's task stream, and all tasks that result from them.
 func (t *Tasks) History(ctx context.Context, person string) ([]LogEntry, []task.Task, error) {
 	saved, err := t.registry.options.Log.Load(ctx, protocol.TasksStream(person), noSnapshots)
 	replay := taskModel.replayer(protocol.TasksStream(person))
+	replay.state = replay.state.WithoutSizeLimit()
 	for i := 0; i < len(saved.Entries) && err == nil; i++ {
 		err = replay.Apply(saved.Entries[i])
 	}

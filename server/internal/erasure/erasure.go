@@ -147,11 +147,11 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 			}
 		}
 	}
-	isFullForUploaders := own >= maxOwnErasures || waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
+	isFullForUploaders := waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
 	switch {
-	case r.IsOwnFile && isFullForUploaders:
+	case r.IsOwnFile && own >= maxOwnErasures:
 		return refuse(protocol.CodeErasureLimit, "erasures")
-	case waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing:
+	case r.IsOwnFile && isFullForUploaders, waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing:
 		return refuse(protocol.CodeTooMany, "erasures")
 	}
 	return err

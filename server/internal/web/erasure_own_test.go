@@ -195,6 +195,9 @@ func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z
 		}
 	}
 	secretary.expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusOK)
+	if _, exported, err := r.Services().Registry.Tasks().History(t.Context(), servertest.Delegate); err != nil || len(exported) != 201 {
+		t.Errorf("the history for an export has %d tasks: %v", len(exported), err)
+	}
 	newSignedInDevice(t, r, servertest.Chair).expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusNotFound)
 	delegate.expectError("PUT", "/v1/erasures/"+result, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
 }

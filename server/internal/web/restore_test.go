@@ -44,8 +44,8 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	if v := second.step(f.secretary, minutesRef, "/number", correction); v.Number.Serial != 3 {
 		t.Errorf("the next number after a correction: %+v", v.Number)
 	}
-	if got := second.status(f.secretary, minutesRef).StatedSerial; got.Year != 0 {
-		t.Errorf("an answer that no longer decides the next number is offered: %+v", got)
+	if own, other := second.status(f.secretary, minutesRef).StatedSerial, f.status(f.secretary, minutesRef).StatedSerial; own.Serial != 2 || other.Year != 0 {
+		t.Errorf("only the document that got its number from the answer offers it: %+v, %+v", own, other)
 	}
 }
 

@@ -35,21 +35,21 @@ const windowSizeAtNormalScale = 560
 type Page struct {
 	shell.FullWindowView
 	*Area
-	projectorView     chair.ProjectorView
-	pageView          *pageview.PageView
-	inkView           *inkview.View
-	doc               display.Document
-	shownDoc          display.Document
-	documentHash      string
-	documentRules     meeting.Handling // the rules under which doc was loaded
-	lastLoadFailureAt time.Time
-	joinURL           string
-	qrImage           image.Image
-	emblemPNG         []byte
-	emblemImage       image.Image // decoded from emblemPNG, or nil
-	viewport          session.Viewport
-	speakerTime       *widget.Chip
-	voteTime          *widget.Text
+	projectorView chair.ProjectorView
+	pageView      *pageview.PageView
+	inkView       *inkview.View
+	doc           display.Document
+	shownDoc      display.Document
+	documentHash  string
+	documentRules meeting.Handling // the rules under which doc was loaded
+	load          display.LoadRetry
+	joinURL       string
+	qrImage       image.Image
+	emblemPNG     []byte
+	emblemImage   image.Image // decoded from emblemPNG, or nil
+	viewport      session.Viewport
+	speakerTime   *widget.Chip
+	voteTime      *widget.Text
 	// lastVoteWithShownResult is the most recent vote whose result the projector showed. presentedPageWhenResultShown
 	// is the document page that was being presented at that time. The result is hidden when the presenter moves to
 	// another page.
@@ -134,9 +134,8 @@ func (p *Page) followClocks() {
 }
 
 // loadDocument loads the presented document and retries a few seconds after a failure. The old page stays until the
-// new one is ready.
+// new one is ready or has failed.
 func (p *Page) loadDocument() {
-	const again = 3 * time.Second
 	want := p.projectorView.DocumentHash
 	if rules := p.projectorView.Document.Handling; rules != p.documentRules {
 		p.documentRules, p.doc, p.documentHash = rules, nil, ""
@@ -148,16 +147,13 @@ func (p *Page) loadDocument() {
 	if want == p.documentHash {
 		return
 	}
-	if waited := p.projectorView.Now.Sub(p.lastLoadFailureAt); waited < again && waited > 0 {
-		clock.UpdateAfter(again - waited)
-		return
-	}
-	doc, err := p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, want)
+	doc := p.load.Load(want, func(hash string) (display.Document, error) {
+		return p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, hash)
+	})
 	if doc != nil {
 		p.doc, p.documentHash = doc, want
-	} else if err != nil {
-		p.lastLoadFailureAt = p.projectorView.Now
-		clock.UpdateAfter(again)
+	} else if p.load.Err != nil {
+		p.doc, p.documentHash = nil, ""
 	}
 }
 

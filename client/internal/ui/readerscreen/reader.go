@@ -1,7 +1,6 @@
 package readerscreen
 
 import (
-	"time"
 	"unicode"
 
 	"fyne.io/fyne/v2"
@@ -16,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/changelist"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
-	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
@@ -90,15 +88,13 @@ type Page struct {
 	options                   display.ReaderOptions
 	isEmbedded, hidesMessages bool // see DrawParts
 
-	doc                display.Document
-	documentHash       string           // hash of doc
-	documentRules      meeting.Handling // the rules under which doc was loaded
-	loadErr            error            // set if the document failed to load
-	failedDocumentHash string           // hash of the document that failed to load
-	retryAt            time.Time        // when that document is requested again
-	viewport           session.Viewport
-	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
-	meetingChanges     meetingChangeTracker
+	doc              display.Document
+	documentHash     string           // hash of doc
+	documentRules    meeting.Handling // the rules under which doc was loaded
+	load             display.LoadRetry
+	viewport         session.Viewport
+	lastSentPosition agenda.Position // the presented position for which the viewport was last sent
+	meetingChanges   meetingChangeTracker
 
 	shownLayer      meeting.LayerID // the document in pageView
 	areaToShow      pageArea
@@ -195,7 +191,7 @@ func (r *Page) Model() any {
 	m.Document.Progress = session.DownloadProgress{}
 	r.followPresenterViewport()
 	announcements, floor := r.lastModel.Announcements, r.loadFloorControls()
-	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.loadErr),
+	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.load.Err),
 		Hash: r.documentHash, Panel: r.openSidePanel, FitMode: r.pageView.FitMode(), Bookmarks: r.bookmarks(),
 		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton, WindowSize: r.Shell.Window.Canvas().Size(),
 		Search: r.documentFinder.Model(), CurrentHitIndex: r.documentFinder.CurrentHitIndex, MaxListedHits: r.documentFinder.MaxListedHits,
@@ -211,39 +207,22 @@ func (r *Page) Model() any {
 	return r.lastModel
 }
 
-// loadRetryDelay is the pause between attempts to load a document while its error is shown.
-const loadRetryDelay = 3 * time.Second
-
-// loadDocument loads the document of the page to show. After a failure it tries again, and shows the error until that succeeds.
+// loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
-	want := r.readerView.DocumentHash
-	if rules := r.readerView.Document.Handling; rules != r.documentRules {
-		r.documentRules, r.documentHash, r.failedDocumentHash = rules, "", ""
+	want, rules := r.readerView.DocumentHash, r.readerView.Document.Handling
+	if want == "" || rules != r.documentRules {
+		r.documentRules, r.doc, r.documentHash, r.load = rules, nil, "", display.LoadRetry{}
 	}
-	switch wait := r.retryAt.Sub(clock.Now()); {
-	case want == "":
-		r.doc, r.documentHash, r.loadErr, r.failedDocumentHash = nil, "", nil, ""
-		return
-	case want == r.documentHash:
-		return
-	case want != r.failedDocumentHash:
-		r.loadErr, r.failedDocumentHash = nil, ""
-	case wait > 0 && wait <= loadRetryDelay: // longer only if the clock was set back
-		clock.UpdateAfter(wait)
+	if want == r.documentHash {
 		return
 	}
-	doc, err := r.fetchDocument(want)
-	switch r.doc, r.documentHash = doc, ""; {
-	case doc != nil:
-		r.documentHash, r.loadErr, r.failedDocumentHash = want, nil, ""
-	case err != nil:
-		r.loadErr, r.failedDocumentHash, r.retryAt = err, want, clock.Now().Add(loadRetryDelay)
-		clock.UpdateAfter(loadRetryDelay)
+	if r.doc, r.documentHash = r.load.Load(want, r.fetchDocument), ""; r.doc != nil {
+		r.documentHash = want
 	}
 }
 
 func (r *Page) retry() {
-	r.loadErr, r.failedDocumentHash = nil, ""
+	r.load = display.LoadRetry{}
 	r.Shell.Redraw()
 }
 
@@ -361,9 +340,9 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 		middle = r.emptyState()
 	case r.readerView.Document.BlockedCode != "":
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.BlockedCode), nil))
-	case r.loadErr != nil:
+	case r.load.Err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, r.retry).WithIcon(icons.RefreshCw)
-		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
+		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again))
 	case r.doc == nil:
 		middle = pane.FillScrollWithColumn(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
 	case r.reflow.Enabled:

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -73,7 +74,7 @@ func TestDocumentThatFailedToLoadAppearsByItself(t *testing.T) {
 	s.OpenReader("m")
 	frozen := clock.Now
 	defer func() { clock.Now = frozen }()
-	clock.Now, f.DocumentLoadErr = func() time.Time { return frozen().Add(loadRetryDelay) }, nil
+	clock.Now, f.DocumentLoadErr = func() time.Time { return frozen().Add(display.LoadRetryDelay) }, nil
 	if s.Update(); !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("the error disappears while the next attempt runs")
 	}

@@ -29,7 +29,7 @@ func (v *reflowView) source() reflowview.Source {
 
 // isShowing reports whether the reflowed text is shown instead of the page.
 func (v *reflowView) isShowing() bool {
-	return v.Enabled && v.reader.doc != nil && v.reader.loadErr == nil && v.HasText()
+	return v.Enabled && v.reader.doc != nil && v.reader.load.Err == nil && v.HasText()
 }
 
 // toggle switches between the page and its reflowed text.

@@ -82,6 +82,14 @@ func TestCopyStartsNewEpoch(t *testing.T) {
 	}
 }
 
+func TestBackupOfAStoppedServerIsNoRestore(t *testing.T) {
+	dir := t.TempDir()
+	readEpoch(t, dir)
+	if err := sqlite.Copy(t.Context(), dir, filepath.Join(t.TempDir(), "copy.db")); err != nil || holdsMail(t, dir) {
+		t.Errorf("the room counts as restored, or: %v", err)
+	}
+}
+
 func runShell(t *testing.T, script, data, old, other string) {
 	t.Helper()
 	cmd := exec.Command("sh", "-c", script) //nolint:gosec // a fixed test script

@@ -42,8 +42,8 @@ func showDeliveries(b harness) {
 }
 
 func showRegister(b harness) {
-	b.Fake.Handling.Register = []protocol.SecretRegisterEntry{{Number: 1, At: sampleTime, By: "Trần Thu Vân", Pages: 3, Recalled: true},
-		{Number: 2, At: sampleTime, By: "Trần Thu Vân", Pages: 14, Meeting: "Phiên họp tháng 11", Title: "Báo cáo 12/BC-CAX", Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"}}}
+	b.Fake.Handling.Register = []protocol.SecretRegisterEntry{{Number: "1", At: sampleTime, By: "Trần Thu Vân", Pages: 3, Recalled: true},
+		{Number: "2", At: sampleTime, By: "Trần Thu Vân", Pages: 14, Meeting: "Phiên họp tháng 11", Title: "Báo cáo 12/BC-CAX", Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"}}}
 	b.UI.OpenRegister()
 }
 
