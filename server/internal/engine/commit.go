@@ -119,7 +119,8 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 
 // addRoomFacts sets the facts of the room that must be current when a command is decided. Call eventTime first.
 func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
-	to.RoomName, to.IsClockInDoubt = a.options.roomName(), a.isInDoubt()
+	room := a.options.room()
+	to.RoomName, to.Roster.ErasedFiles, to.IsClockInDoubt = room.Name, room.ErasedFiles, a.isInDoubt()
 	to.NextSecret = meeting.SecretPosition{Order: int(a.options.highestSecretOrder.Load()) + 1, Series: a.options.SecretSeries}
 }
 
@@ -203,7 +204,7 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	if refusal == nil {
 		refusal = a.refuseSecretVoteWithoutKey(c.Payload)
 	}
-	if refusal == nil && !c.fileAccessProof.isValid(a.batch.state, c.Actor.Person) {
+	if proof := c.fileAccessProof; refusal == nil && proof != nil && (a.options.room().ErasedFiles[proof.hash] || !proof.isValid(a.batch.state, c.Actor.Person)) {
 		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
 	}
 	if refusal == nil {

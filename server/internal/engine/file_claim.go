@@ -20,10 +20,9 @@ type fileAccessProof struct {
 	itemsWithFile []meeting.ItemID
 }
 
-// isValid reports whether the proof allows the person to add the file to a meeting in state s. A nil proof is always
-// valid.
+// isValid reports whether the proof allows the person to add the file to a meeting in state s.
 func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool {
-	if c == nil || c.isUploadedOrReadableElsewhere {
+	if c.isUploadedOrReadableElsewhere {
 		return true
 	}
 	isSecretary := s.People[person].HasRole(meeting.Secretary)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -134,6 +135,21 @@ func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, err
 		}
 	}
 	return false, nil
+}
+
+// WaitForCommits returns when every meeting or task command that was decided before the call is committed or has failed. Commands
+// are decided against the current roster.State.ErasedFiles, so after an erasure's event and this call, FileUses and IsProtected
+// include every command that did not know of the erasure.
+func (reg *Registry) WaitForCommits(ctx context.Context) error {
+	reg.mu.Lock()
+	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
+	reg.mu.Unlock()
+	for _, id := range ids {
+		if err := reg.queryActor(ctx, id, func(*MeetingActor) {}); err != nil {
+			return err
+		}
+	}
+	return reg.tasks.store.exclusively(ctx, func() error { return nil })
 }
 
 // RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.

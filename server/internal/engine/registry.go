@@ -60,12 +60,10 @@ type Options struct {
 
 	onSummary     func(StoredMeetingSummary)
 	storedSummary func(id string) []byte // returns the stored summary body
-	// roomName returns the room's current name, and accounts its current accountLists.
-	// onAccountsChanged must not block.
-	roomName          func() string
+	// room returns the committed roster, and accounts its accountLists. onAccountsChanged must not block.
+	room              func() roster.State
 	accounts          func() accountLists
 	onAccountsChanged func()
-	removedPeople     func() map[roster.PersonID]bool
 	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
 	onOfficeChanged func(context.Context, roster.PersonID)
 	// onPersonRemoved is called when a person is removed from the roster.
@@ -126,8 +124,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
 	reg.confidentialByHash = map[string][]ConfidentialFile{}
 	options.onSummary = reg.onSummary
-	options.roomName = func() string { return reg.rosterActor.State().Name }
-	options.removedPeople = func() map[roster.PersonID]bool { return reg.rosterActor.State().RemovedPersonIDs }
+	options.room = func() roster.State { return reg.rosterActor.State() }
 	if options.LastSerial == nil {
 		options.LastSerial = func(org.UnitID, official.Kind, int) (int, bool) { return 0, true }
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -143,6 +144,9 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 		return r, err
 	}
 	cmd.actor.IsClockInDoubt = t.registry.Clock().IsInDoubt()
+	if erased := t.registry.rosterActor.State().ErasedFiles; slices.ContainsFunc(filesOf(cmd.commandAsReceived), func(f task.File) bool { return erased[f.Hash] }) {
+		cmd.refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
+	}
 	events, err := cmd.decide(family.state, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {

@@ -90,6 +90,21 @@ func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Pe
 	return c, nil
 }
 
+// filesOf returns the files that a command adds to a task.
+func filesOf(c task.Command) []task.File {
+	switch c := c.(type) {
+	case task.Report:
+		return c.Files
+	case task.Ask:
+		return c.Files
+	case task.Answer:
+		return c.Files
+	case task.Submit:
+		return c.Files
+	}
+	return nil
+}
+
 // fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector or an outsider.
 func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party) error {
 	room := reg.rosterActor.State()

@@ -266,7 +266,11 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 	if err := room.Do(ctx, actor, roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}); err != nil {
 		return err
 	}
-	if _, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places); err != nil {
+	err := s.config.Registry.WaitForCommits(ctx)
+	if err == nil {
+		_, err = s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
+	}
+	if err != nil {
 		return errors.Join(err, room.Do(ctx, actor, roster.RestoreFile{Hash: r.Hash}), room.Do(ctx, actor, roster.RestoreFile{Hash: r.Original}),
 			s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash))
 	}
