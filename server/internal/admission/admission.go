@@ -23,6 +23,7 @@ const (
 	PDFExport              // writing a meeting pack, likewise
 	ZIPExport              // writing an archive package or a data export
 	Workbook               // reading or writing the workbook of units and people
+	FileSearch             // reading every use of every file, to list those that may be erased
 	kindCount
 )
 
@@ -35,7 +36,7 @@ type limits struct {
 
 var limitsByKind = [kindCount]limits{
 	Upload: {8, 2, MaxTickets}, Generate: {1, 1, MaxTickets}, Invitation: {1, 1, MaxTickets}, Workbook: {1, 1, MaxTickets},
-	PDFExport: {1, 1, MaxTickets}, ZIPExport: {2, 1, MaxTickets},
+	PDFExport: {1, 1, MaxTickets}, ZIPExport: {2, 1, MaxTickets}, FileSearch: {1, 1, MaxTickets},
 	Rewrite: {1, 1, 3}, // each copy stays on the disk while it is sent
 }
 

@@ -20,7 +20,7 @@ func (s *Service) MarkErased(hashes ...string) {
 	}
 }
 
-// UnmarkErased undoes MarkErased for a file that has been purged.
+// UnmarkErased undoes MarkErased for a file that has been purged, or of which nothing was deleted.
 func (s *Service) UnmarkErased(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -54,18 +54,19 @@ func (s *Service) withoutErased(hashes []string) []string {
 // Purge deletes a file, whether it is a document or an original, and every document that was converted from it. It is
 // idempotent, and a repeated call completes an interrupted one. Deleted text may stay in the database until Scrub.
 func (s *Service) Purge(ctx context.Context, hash string) error {
-	for {
-		converted, err := s.config.Store.ConvertedFrom(ctx, hash)
-		if errors.Is(err, ErrNotFound) {
-			return s.Delete(ctx, hash)
-		}
+	converted, err := s.ConvertedFrom(ctx, hash)
+	for _, h := range append(converted, hash) {
 		if err == nil {
-			err = s.Delete(ctx, converted)
-		}
-		if err != nil {
-			return err
+			err = s.Delete(ctx, h)
 		}
 	}
+	return err
+}
+
+// ConvertedFrom returns the hashes of the documents that were converted from a file, newest first. A file is converted again if
+// it is uploaded while its document's data is missing.
+func (s *Service) ConvertedFrom(ctx context.Context, original string) ([]string, error) {
+	return s.config.Store.ConvertedFrom(ctx, original)
 }
 
 // TempDirName is the directory below Config.CacheDir in which MkdirTemp creates directories.
@@ -156,7 +157,7 @@ func (s *Service) deleteOriginalIfUnused(ctx context.Context, hash string) error
 	if hash == "" {
 		return nil
 	}
-	if _, err := s.config.Store.ConvertedFrom(ctx, hash); !errors.Is(err, ErrNotFound) {
+	if converted, err := s.ConvertedFrom(ctx, hash); err != nil || len(converted) > 0 {
 		return err
 	}
 	return s.config.Blobs.Delete(hash)

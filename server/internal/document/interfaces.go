@@ -49,9 +49,8 @@ type Store interface {
 	PutOriginal(ctx context.Context, hash string, o OriginalFile) error
 	// Original returns the file that a document was converted from, or ErrNotFound if it was uploaded as a PDF.
 	Original(ctx context.Context, hash string) (OriginalFile, error)
-	// ConvertedFrom returns the hash of the latest PDF that was converted from an uploaded file. The argument is the
-	// hash of the uploaded file. It returns ErrNotFound if there is no such PDF.
-	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
+	// ConvertedFrom returns the hashes of the PDFs that were converted from the uploaded file with the hash original, newest first.
+	ConvertedFrom(ctx context.Context, original string) (hashes []string, err error)
 	// DeleteDocument removes a record with its texts and uploaders, if it exists.
 	DeleteDocument(ctx context.Context, hash string) error
 	// ListHashes returns the hashes of all documents, sorted.

@@ -55,12 +55,14 @@ func (s *Service) findOrConvert(ctx context.Context, hash, name string) (Record,
 	if err != nil {
 		return Record{}, err
 	}
-	if pdfHash, err := s.config.Store.ConvertedFrom(ctx, hash); err == nil {
+	converted, err := s.ConvertedFrom(ctx, hash)
+	if err != nil {
+		return Record{}, err
+	}
+	for _, pdfHash := range converted {
 		if _, err := s.blobPath(pdfHash); err == nil {
 			return s.loadRecord(ctx, pdfHash)
 		}
-	} else if !errors.Is(err, ErrNotFound) {
-		return Record{}, err
 	}
 	var record Record
 	err = s.config.Converter.Convert(ctx, path, name, func(c Conversion) (err error) {

@@ -91,6 +91,8 @@ type request struct {
 	Original    string    `json:"original,omitempty"`
 	FirstUsedAt time.Time `json:"first_used_at"`
 	ErasedAt    time.Time `json:"erased_at,omitzero"`
+	// NeedsSecondCheck is true until checkAgain has passed. Nothing is deleted before that.
+	NeedsSecondCheck bool `json:"needs_second_check,omitempty"`
 	// IsOwnFile is true if the requester is no room secretary, and erases their own upload.
 	IsOwnFile       bool      `json:"is_own_file,omitempty"`
 	UploadAllowedAt time.Time `json:"upload_allowed_at,omitzero"`
@@ -186,7 +188,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 			r.Viewers = append(r.Viewers, p.ID)
 		}
 	}
-	r.Original, err = s.config.Documents.OriginalHash(ctx, hash)
+	r.Original, err = s.erasableOriginal(ctx, hash, usesByHash)
 	return r, err
 }
 
@@ -243,39 +245,57 @@ func (s *Service) requestOf(ctx context.Context, by roster.Person, hash string) 
 	return r, err
 }
 
-// erase commits an erasure. The request is saved first, so that every erased file has one.
 func (s *Service) erase(ctx context.Context, by roster.Person, r request) error {
-	ctx, r.ErasedAt = context.WithoutCancel(ctx), s.config.Now().UTC()
-	if err := s.save(ctx, r); err != nil {
-		return err
-	}
+	ctx = context.WithoutCancel(ctx)
 	if err := s.commit(ctx, by, r); err != nil {
 		return err
 	}
-	err := s.record(ctx, actionErased, by, r)
 	s.waitBrieflyForRun(ctx)
-	return err
+	return nil
 }
 
-// commit sends the erasure's event. The file may have been accepted or voted on since the request was checked, so it checks again
-// before anything can be deleted, and takes the erasure back if necessary. After the event, meetings decide nothing about the file.
+// commit sends the erasure's event. The request is saved first, so that every erased file has one.
 func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
-	room, actor := s.config.Registry.Roster(), roster.Actor{Person: by.ID, IsOwner: true}
-	if err := room.Do(ctx, actor, roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}); err != nil {
+	r.ErasedAt, r.NeedsSecondCheck = s.config.Now().UTC(), true
+	if err := s.save(ctx, r); err != nil {
 		return err
 	}
+	event := roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
+	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event); err != nil {
+		return err
+	}
+	return s.checkAgain(ctx, r)
+}
+
+// checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
+// was checked. No later command can make the file part of the record. The caller holds workMu.
+func (s *Service) checkAgain(ctx context.Context, r request) error {
 	err := s.config.Registry.WaitForCommits(ctx)
 	if err == nil {
 		_, err = s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
 	}
-	if err != nil {
-		return errors.Join(err, room.Do(ctx, actor, roster.RestoreFile{Hash: r.Hash}), room.Do(ctx, actor, roster.RestoreFile{Hash: r.Original}),
-			s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash))
+	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
+	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {
+		return cmp.Or(s.takeBack(ctx, by, r), err)
+	} else if err != nil {
+		return err
 	}
-	s.config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
-	return nil
+	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
+	r.NeedsSecondCheck = false
+	return errors.Join(s.record(ctx, actionErased, by, r), s.save(ctx, r))
+}
+
+// takeBack ends an erasure that has deleted nothing yet. The PDF comes last, so that an interrupted call is repeated.
+func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) error {
+	for _, hash := range []string{r.Original, r.Hash} {
+		if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, roster.RestoreFile{Hash: hash}); err != nil {
+			return err
+		}
+		s.config.Documents.UnmarkErased(hash)
+	}
+	return s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash)
 }
 
 func (s *Service) record(ctx context.Context, action string, by roster.Person, r request) error {

@@ -81,6 +81,20 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.
 	return s.config.Documents.UploadedBy(ctx, uses[0].Hash, string(p.ID))
 }
 
+// erasableOriginal returns the hash of the file that a document was converted from. It returns "" if there is none, or if another
+// conversion of it is in use, which erasing the original would delete.
+func (s *Service) erasableOriginal(ctx context.Context, hash string, usesByHash map[string][]engine.FileUse) (string, error) {
+	original, err := s.config.Documents.OriginalHash(ctx, hash)
+	if err != nil || original == "" {
+		return "", err
+	}
+	converted, err := s.config.Documents.ConvertedFrom(ctx, original)
+	if slices.ContainsFunc(converted, func(h string) bool { return h != hash && len(usesByHash[h]) > 0 && !s.room().ErasedFiles[h] }) {
+		return "", nil
+	}
+	return original, err
+}
+
 // FindFiles returns the files that a person may ask to erase, and whose names contain all words of query,
 // regardless of case and accents. It includes earlier versions and removed documents.
 func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query string) (protocol.ErasableFiles, error) {

@@ -261,6 +261,25 @@ func TestDatesAreNotJudgedInDoubt(t *testing.T) { // [E13]
 	}
 }
 
+func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
+	f := newClockFixture(t)
+	_, guest := addOutsider(f.secretary)
+	f.secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{Ref: task.Ref{Task: "t1"}, Description: "Báo cáo",
+		Assignee: task.Party{Person: servertest.Delegate}, Due: f.room.Now().Add(9 * oneDay).Format(time.DateOnly)})
+	f.room.SendReminders()
+	restartWithClockError(f.room, time.Hour, 21*oneDay)
+	if sent := f.room.SendReminders(); len(sent) > 0 || !guest.isSignedIn() {
+		t.Errorf("the guest is signed out, or reminders were sent: %q", sent)
+	}
+	if f.room.AdvanceClock(2 * oneDay); guest.isSignedIn() {
+		t.Error("the guest's account does not expire on the monotonic clock")
+	}
+	f.secretary.setClock(f.room.Now())
+	if f.room.AdvanceClock(19 * oneDay); f.room.SendReminders()[servertest.Delegate] == "" {
+		t.Error("no reminder follows once the day has really come")
+	}
+}
+
 func TestNumberingInDoubtAsksForTheDate(t *testing.T) { // [O6]
 	f := newClockFixture(t)
 	restartWithClockError(f.room, 15*time.Hour, 366*oneDay)

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -69,6 +71,16 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	if delegate.erase(hash, 1); delegate.uploadStatus(content) != http.StatusGone {
 		t.Error("the permission outlasts a second erasure")
 	}
+}
+
+func TestOnlyASecretaryOfTheFileAllowsItsUpload(t *testing.T) { // [H62a]
+	r := servertest.New(t)
+	secretary, hash, _ := prepareMeeting(t, r)
+	secretary.erase(hash, 1)
+	for _, role := range []roster.Role{roster.Secretary, roster.Administrator} {
+		addPersonWithRole(t, r, role).expectError("POST", "/v1/erasures/"+hash+"/upload-permission", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	}
+	secretary.expectStatus("POST", "/v1/erasures/"+hash+"/upload-permission", nil, http.StatusOK)
 }
 
 func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61]
@@ -245,23 +257,57 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 	}
 }
 
-func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60]
+// The acceptance is decided before the erasure's event, and committed after it.
+func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
+	for name, restoreErr := range map[string]error{"taken back at once": nil, "taken back after a restart": engine.ErrStorageFull} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			secretary, _, _ := prepareMeeting(t, r)
+			delegate, log := newSignedInDevice(t, r, servertest.Delegate), r.EventLog()
+			secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 20).Format(time.DateOnly)})
+			hash := delegate.upload("a.pdf", servertest.PDF("submitted", 1)).Hash
+			delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s", Hash: hash, Name: "a.pdf"})
+			r.StopBackgroundJobs()
+			status, erasing := make(chan int, 1), make(chan struct{})
+			log.BeforeAppend(func(b engine.LogWriteBatch) {
+				switch {
+				case b.Owner == protocol.MeetingStream(testMeetingID):
+					go func() { status <- delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }()
+					<-erasing
+					time.Sleep(100 * time.Millisecond) // a second check that does not wait would pass now
+				case bytes.Contains(b.Entries[0].Body, []byte(roster.FileErased{}.Kind())):
+					close(erasing)
+				default:
+					log.FailNext(restoreErr)
+				}
+			})
+			secretary.runCommand(testMeetingID, meeting.AcceptSubmission{Item: "open", Submission: "s", Document: "s"})
+			if <-status == http.StatusOK {
+				t.Error("the member erased an accepted submission")
+			}
+			log.BeforeAppend(func(engine.LogWriteBatch) {})
+			r.Stop()
+			r.Start()
+			if err := r.Services().Erasure.Finish(t.Context()); err != nil || len(r.Services().Registry.Roster().State().ErasedFiles) > 0 {
+				t.Errorf("the file stays erased: %v", err)
+			}
+			secretary.expectStatus("GET", filePath(testMeetingID, "open", hash)+"/pages/1/text", nil, http.StatusOK)
+		})
+	}
+}
+
+func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	r := servertest.New(t)
-	secretary, _, _ := prepareMeeting(t, r)
-	delegate := newSignedInDevice(t, r, servertest.Delegate)
-	secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 20).Format(time.DateOnly)})
-	for i := range 18 {
-		r.AdvanceClock(5 * time.Hour) // stays within the daily limit of erasures
-		id := fmt.Sprint("s", i)
-		hash := delegate.upload("a.pdf", servertest.PDF(id, 1)).Hash
-		delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: secretariat.SubmissionID(id), Hash: hash, Name: "a.pdf"})
-		accept := encodeCommand(t, meeting.AcceptSubmission{Item: "open", Submission: secretariat.SubmissionID(id), Document: meeting.DocumentID(id)})
-		erased := make(chan int)
-		go func() { erased <- delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }()
-		time.Sleep(time.Duration(i) * 100 * time.Microsecond) // varies the order of the two requests
-		accepted := secretary.callJSON("POST", "/v1/meetings/"+testMeetingID+"/commands", protocol.CommandRequest{Client: "x", Command: id, Body: accept}, nil)
-		if <-erased == http.StatusOK && accepted == http.StatusOK {
-			t.Fatalf("round %d: the member erased an accepted submission", i)
+	secretary, first, second := prepareMeeting(t, r)
+	original := document.OriginalFile{Hash: strings.Repeat("0", 64), Name: "a.docx", SizeBytes: 1}
+	for _, hash := range []string{first, second} {
+		if err := r.DocumentStore().PutOriginal(t.Context(), hash, original); err != nil {
+			t.Fatal(err)
 		}
+	}
+	secretary.erase(first, 1)
+	secretary.expectStatus("GET", filePath(testMeetingID, "closed", second)+"/pages/1/text", nil, http.StatusOK)
+	if secretary.erase(second, 1); !r.Services().Registry.Roster().State().ErasedFiles[original.Hash] {
+		t.Error("the original outlasts its last conversion")
 	}
 }

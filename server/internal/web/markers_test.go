@@ -14,8 +14,11 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/shared/textrun"
@@ -49,6 +52,7 @@ var readersByMarker = map[string][]string{
 	"shelf":      {servertest.Delegate},
 	"note":       {servertest.Delegate},
 	"task":       {servertest.Secretary, servertest.Delegate},
+	"answer":     {servertest.Secretary, servertest.Delegate},                                       // the remark and the file of an answer to an open written poll
 	"colleague":  append([]string{pureAdmin, servertest.Screen, nonParticipantProjector}, staff...), // a name on the roster
 	"contact":    {servertest.Secretary, nonParticipantAdmin, pureAdmin},
 }
@@ -86,6 +90,7 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 	s.targets = append(s.targets,
 		requestTarget{meeting.SharedShelfID, "folder", secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, marked("library"))},
 		requestTarget{shelf, "folder", delegate.fillShelf(shelf, meeting.ForPrivateLibrary, marked("shelf"))})
+	s.addAnsweredPoll()
 	secretary.runCommand(testMeetingID, meeting.SetScript{Item: "open", Text: marked("script")})
 	s.advanceMeetingToPhase(meeting.Published)
 	s.advanceMeetingToPhase(meeting.Open)
@@ -94,6 +99,15 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 	secretary.connect().taskCommand(servertest.Secretary, "k1",
 		task.Assign{Ref: task.Ref{Task: "t"}, Description: marked("task"), Assignee: task.Party{Person: servertest.Delegate}})
 	return s
+}
+
+func (s *markerSweep) addAnsweredPoll() {
+	chair, delegate := s.devices[servertest.Chair], s.devices[servertest.Delegate]
+	(&officialFixture{secretary: s.devices[servertest.Secretary]}).draftPoll("poll")
+	chair.runCommand("poll", meeting.SendConsultation{Submission: 1})
+	file := secretariat.AnswerFile{File: official.File{Hash: delegate.upload("a.pdf", servertest.PDF(marked("answer"), 2)).Hash}, Name: "a.pdf"}
+	delegate.runCommand("poll", meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}, Remark: marked("answer")}}, File: file})
+	s.targets = append(s.targets, requestTarget{"poll", string(meeting.ConsultationItem), file.Hash})
 }
 
 func (s *markerSweep) addAccounts() {
@@ -177,7 +191,7 @@ func (s *markerSweep) sweepRoutes(role string) {
 
 func (s *markerSweep) sweepExports(role string) {
 	requests := []protocol.ExportRequest{{Kind: protocol.ExportData}}
-	for _, id := range []string{testMeetingID, "m2", meeting.SharedShelfID, meeting.PrivateShelfID(servertest.Delegate)} {
+	for _, id := range []string{testMeetingID, "m2", "poll", meeting.SharedShelfID, meeting.PrivateShelfID(servertest.Delegate)} {
 		requests = append(requests, protocol.ExportRequest{Kind: protocol.ExportData, Meeting: id},
 			protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: id, Notes: true, Restricted: true})
 	}

@@ -51,7 +51,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	(&api.BackupHandler{Scheduler: c.Backups, LastPostgresBackup: c.LastPostgresBackup, Recovery: c.Recovery,
 		Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
-	(&api.ErasureHandler{Service: c.Erasure}).Register(router)
+	(&api.ErasureHandler{Service: c.Erasure, Admission: admit}).Register(router)
 	(&api.IntegrationHandler{
 		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,

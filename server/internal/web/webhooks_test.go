@@ -144,3 +144,23 @@ func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
 		}
 	}
 }
+
+// The receiver drops repeated ids, so it must see nothing of the backup again, and must see the step that was done again.
+func TestWebhookIDsAcrossARestore(t *testing.T) { // [E17]
+	r := servertest.New(t)
+	w := newWebhookReceiver(t, newSignedInDevice(t, r, servertest.Secretary))
+	w.setDown(true)
+	secretary, _, _ := prepareMeeting(t, r)
+	backup := r.Backup()
+	r.Stop()
+	w.setDown(false)
+	r.Start()
+	w.next(protocol.EventMeetingPublished)
+	secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Hoãn"})
+	w.next(protocol.EventMeetingCancelled)
+
+	r.RestoreBackup(backup)
+	secretary.token = r.SignIn(servertest.Secretary)
+	secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Hoãn"})
+	w.next(protocol.EventMeetingCancelled)
+}

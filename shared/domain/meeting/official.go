@@ -182,6 +182,14 @@ func (o officialDecision) record(e official.Event) { o.emit(o.ref.Item, e) }
 
 func (o officialDecision) badState() error { return newRefusal(BadState, string(o.version.State)) }
 
+// checkNotErased refuses a file that was erased while the server prepared the command.
+func (d *decision) checkNotErased(f official.File) error {
+	if d.actor.Roster.ErasedFiles[f.Hash] {
+		return newRefusal(NotFound, "hash")
+	}
+	return nil
+}
+
 func checkOfficialFile(f official.File) error {
 	_, err := checkFile(f.Hash, "file", f.Pages, f.Bytes)
 	return err

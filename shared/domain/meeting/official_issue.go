@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -122,7 +123,7 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 	case o.state.hasOfficialFile(c.File):
 		return newRefusal(Invalid, "scan") // it is not a scan, or it shows another version or document
 	}
-	if err := checkOfficialFile(c.File); err != nil {
+	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
 	o.record(official.VersionScanned{Target: o.target, File: c.File})

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -133,7 +134,7 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	case !validHash(c.TextDigest):
 		return newRefusal(Invalid, "text_digest")
 	}
-	if err := checkOfficialFile(c.File); err != nil {
+	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File), o.checkNotErased(c.Source)); err != nil {
 		return err
 	}
 	if o.version.State != official.Submitted || !unchanged {

@@ -254,6 +254,17 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 	want(meeting.BadState, secretary, submitCommand(meeting.OfficialRef{Type: official.Invitation}, 1))
 	want(meeting.NotFound, secretary, submitCommand(meeting.OfficialRef{Type: official.Minutes, Item: "alpha"}, 1))
 	want(meeting.NotFound, secondSecretary, submitCommand(restrictedMinutesRef, 1))
+	wantErasedFileRefused := func(c meeting.Command, file official.File) {
+		t.Helper()
+		actor := meeting.Actor{Person: secretary, IsServer: true, Roster: issuingRoster}
+		actor.Roster.ErasedFiles = map[string]bool{file.Hash: true}
+		if _, err := meeting.Decide(w.state, actor, c, w.now); err == nil || refusalCode(err) != meeting.NotFound {
+			t.Errorf("%s with an erased file: %v", c.Kind(), err)
+		}
+	}
+	ownText := submitCommand(minutesRef, 1)
+	ownText.Source = fakeFile("2", 100)
+	wantErasedFileRefused(ownText, ownText.Source)
 	submitSampleDocuments(t, w)
 	want(meeting.NotAllowed, secondSecretary, approveCommand(minutesRef, 1)) // although she may act for the chair
 	w.now = commentDeadline
@@ -272,7 +283,9 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 	seal := step(secretary, official.StepSeal)
 	w.mustDoTrusted(t, secretary, step(secretary, official.StepNumber))
 	want(meeting.ChangedSinceRead, secretary, seal) // it has drawn the previous number
-	w.mustDoTrusted(t, secretary, step(secretary, official.StepScan))
+	scan := step(secretary, official.StepScan).(meeting.AttachOfficialScan)
+	wantErasedFileRefused(scan, scan.File)
+	w.mustDoTrusted(t, secretary, scan)
 	w.mustDoTrusted(t, secretary, step(secretary, official.StepNumber))
 	want(meeting.BadState, secretary, step(secretary, official.StepIssue)) // the scan shows the previous number
 }

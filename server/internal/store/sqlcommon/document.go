@@ -74,12 +74,10 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 }
 
 // ConvertedFrom implements document.Store.
-func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
-	rows := d.db.Query(ctx, `SELECT d.hash FROM original_file o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
-	if err := scanRequiredRow(rows, document.ErrNotFound, &hash); err != nil {
-		return "", wrapError("look up document converted from "+original, err)
-	}
-	return hash, nil
+func (d Documents) ConvertedFrom(ctx context.Context, original string) ([]string, error) {
+	rows := d.db.Query(ctx, `SELECT d.hash FROM original_file o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC`, original)
+	hashes, err := Collect(rows, func(hash *string) []any { return []any{hash} })
+	return hashes, wrapError("look up documents converted from "+original, err)
 }
 
 // DeleteDocument implements document.Store. The deletion cascades to the document's pages.

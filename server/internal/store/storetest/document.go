@@ -249,7 +249,7 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != want {
 			t.Errorf("Original: %v, %v, want %v", got, err, want)
 		}
-		if got, err := s.ConvertedFrom(t.Context(), want.Hash); err != nil || got != fakeHash(wantDigit) {
+		if got, err := s.ConvertedFrom(t.Context(), want.Hash); err != nil || len(got) == 0 || got[0] != fakeHash(wantDigit) {
 			t.Errorf("ConvertedFrom: %s, %v, want %s", got, err, wantDigit)
 		}
 	}
@@ -268,8 +268,8 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 	if err := s.DeleteDocument(t.Context(), fakeHash("b")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrNotFound) {
-		t.Errorf("ConvertedFrom after the document is gone: %v, want ErrNotFound", err)
+	if got, err := s.ConvertedFrom(t.Context(), first.Hash); err != nil || len(got) > 0 {
+		t.Errorf("ConvertedFrom after the document is gone: %q, %v", got, err)
 	}
 }
 

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/erasure"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
@@ -11,7 +12,10 @@ import (
 )
 
 // ErasureHandler serves the requests to erase files. The service checks all permissions.
-type ErasureHandler struct{ Service *erasure.Service }
+type ErasureHandler struct {
+	Service   *erasure.Service
+	Admission *admission.Controller
+}
 
 // Register adds h's routes.
 func (h *ErasureHandler) Register(r *httpx.Router) {
@@ -30,6 +34,11 @@ func (h *ErasureHandler) findFiles(r httpx.Request) (out protocol.ErasableFiles,
 	if len(query) > maxQueryBytes {
 		return out, httpx.NewBadRequestError("q")
 	}
+	ticket, err := h.Admission.Enter(r.Context(), admission.FileSearch, r.Caller.ID())
+	if err != nil {
+		return out, err
+	}
+	defer ticket.Close()
 	return h.Service.FindFiles(r.Context(), r.Caller.Person, query)
 }
 

@@ -37,11 +37,18 @@ func (f *failures) next() (err error) {
 type FaultyLog struct {
 	engine.Log
 	failures
-	appendCount atomic.Int64
+	appendCount  atomic.Int64
+	beforeAppend atomic.Value
 }
+
+// BeforeAppend sets a function that every later Append calls first. It may block.
+func (l *FaultyLog) BeforeAppend(f func(engine.LogWriteBatch)) { l.beforeAppend.Store(f) }
 
 // Append implements engine.Log.
 func (l *FaultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
+	if f, ok := l.beforeAppend.Load().(func(engine.LogWriteBatch)); ok {
+		f(b)
+	}
 	if err := l.next(); err != nil {
 		return err
 	}
