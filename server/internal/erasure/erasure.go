@@ -109,19 +109,22 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if !ok {
 		return refuse(protocol.CodeInvalid, "reason")
 	}
-	if _, err := s.requestOf(ctx, by, hash); err == nil && s.room().ErasedFiles[hash] {
-		return nil // repeated; the server no longer knows the file's uploaders
+	if s.room().ErasedFiles[hash] {
+		return s.answerRepeat(ctx, by, hash) // the server may no longer know the file's uploaders
 	}
 	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || !isUploader && !by.IsSecretary() {
 		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
 	}
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+	if s.room().ErasedFiles[hash] {
+		return s.answerRepeat(ctx, by, hash)
+	}
 	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
 	if err == nil {
 		err = s.checkLimits(ctx, r)
 	}
-	if err != nil || s.room().ErasedFiles[hash] {
+	if err != nil {
 		return err
 	}
 	r.Reason = reason
@@ -132,6 +135,17 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 		return err
 	}
 	return s.record(ctx, actionRequested, by, r)
+}
+
+// answerRepeat answers a request or an approval that comes after the erasure's event. It succeeds only if the erasure is final.
+func (s *Service) answerRepeat(ctx context.Context, by roster.Person, hash string) error {
+	s.workMu.Lock()
+	defer s.workMu.Unlock()
+	r, err := s.requestOf(ctx, by, hash)
+	if err != nil || !r.NeedsSecondCheck {
+		return err
+	}
+	return s.checkAgain(context.WithoutCancel(ctx), r)
 }
 
 // checkLimits bounds the waiting requests, and keeps uploaders from using up the room's list of erased files.
@@ -203,15 +217,18 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 	switch {
 	case !mayReview(by):
 		return refuse(protocol.CodeNotAllowed, "")
-	case err != nil || r.State != protocol.ErasureWaiting:
+	case err != nil:
 		return err
+	case r.State != protocol.ErasureWaiting:
+		return s.answerRepeat(ctx, by, hash)
 	case r.RequestedBy == string(by.ID):
 		return refuse(protocol.CodeSecondPerson, "")
 	}
-	if _, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places); err != nil {
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places)
+	if err != nil {
 		return err
 	}
-	r.ApprovedBy = string(by.ID)
+	r.ApprovedBy, r.Original = string(by.ID), current.Original
 	return s.erase(ctx, by, r)
 }
 
@@ -272,9 +289,12 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 // checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
 // was checked. No later command can make the file part of the record. The caller holds workMu.
 func (s *Service) checkAgain(ctx context.Context, r request) error {
-	err := s.config.Registry.WaitForCommits(ctx)
-	if err == nil {
-		_, err = s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
+	if err := s.config.Registry.WaitForCommits(ctx); err != nil {
+		return err
+	}
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
+	if err == nil && r.Original != "" && current.Original == "" {
+		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use
 	}
 	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
 	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {

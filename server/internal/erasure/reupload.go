@@ -21,6 +21,9 @@ func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string
 	defer s.requestMu.Unlock()
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+	if err := s.repeatInterruptedChecks(ctx); err != nil { // they change the request
+		return err
+	}
 	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case err != nil:

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -269,21 +270,25 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 			delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s", Hash: hash, Name: "a.pdf"})
 			r.StopBackgroundJobs()
 			status, erasing := make(chan int, 1), make(chan struct{})
+			started, erase := sync.OnceFunc(func() { close(erasing) }), func() int { return delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }
 			log.BeforeAppend(func(b engine.LogWriteBatch) {
 				switch {
 				case b.Owner == protocol.MeetingStream(testMeetingID):
-					go func() { status <- delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }()
+					go func() { status <- erase(); started() }()
 					<-erasing
 					time.Sleep(100 * time.Millisecond) // a second check that does not wait would pass now
 				case bytes.Contains(b.Entries[0].Body, []byte(roster.FileErased{}.Kind())):
-					close(erasing)
+					started()
 				default:
 					log.FailNext(restoreErr)
 				}
 			})
 			secretary.runCommand(testMeetingID, meeting.AcceptSubmission{Item: "open", Submission: "s", Document: "s"})
-			if <-status == http.StatusOK {
-				t.Error("the member erased an accepted submission")
+			if <-status == http.StatusOK || r.Services().Registry.Roster().State().ErasedFiles[hash] != (restoreErr != nil) {
+				t.Error("the member erased an accepted submission, or the erasure was not taken back")
+			}
+			if erase() == http.StatusOK {
+				t.Error("a repeated request succeeds")
 			}
 			log.BeforeAppend(func(engine.LogWriteBatch) {})
 			r.Stop()
@@ -298,16 +303,25 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 
 func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	r := servertest.New(t)
-	secretary, first, second := prepareMeeting(t, r)
+	_, first, _ := prepareMeeting(t, r)
+	if err := r.Services().AddPerson(t.Context(), roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary), servertest.PIN); err != nil {
+		t.Fatal(err)
+	}
+	secretary, reviewer := addPersonWithRole(t, r, roster.Secretary), newSignedInDevice(t, r, "reviewer")
+	second := secretary.upload("b.pdf", servertest.PDF("second", 1)).Hash
+	secretary.runCommand(testMeetingID, meeting.TakeOver{})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "second", Title: "Bản hai", Hash: second, Name: "b.pdf"})
+	setSecurityProfile(t, r, security.Level2)
 	original := document.OriginalFile{Hash: strings.Repeat("0", 64), Name: "a.docx", SizeBytes: 1}
-	for _, hash := range []string{first, second} {
+	for _, hash := range []string{first, second} { // the second conversion appears while the first request waits
 		if err := r.DocumentStore().PutOriginal(t.Context(), hash, original); err != nil {
 			t.Fatal(err)
 		}
+		secretary.erase(hash, 1)
 	}
-	secretary.erase(first, 1)
-	secretary.expectStatus("GET", filePath(testMeetingID, "closed", second)+"/pages/1/text", nil, http.StatusOK)
-	if secretary.erase(second, 1); !r.Services().Registry.Roster().State().ErasedFiles[original.Hash] {
+	reviewer.expectStatus("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusOK)
+	secretary.expectStatus("GET", filePath(testMeetingID, "open", second)+"/pages/1/text", nil, http.StatusOK)
+	if reviewer.expectStatus("POST", "/v1/erasures/"+second+"/approval", nil, http.StatusOK); !r.Services().Registry.Roster().State().ErasedFiles[original.Hash] {
 		t.Error("the original outlasts its last conversion")
 	}
 }

@@ -47,10 +47,6 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	if own, other := second.status(f.secretary, minutesRef).StatedSerial, f.status(f.secretary, minutesRef).StatedSerial; own.Serial != 2 || other.Year != 0 {
 		t.Errorf("only the document that got its number from the answer offers it: %+v, %+v", own, other)
 	}
-	correction.LastSerial.Serial = 1
-	if v := second.step(f.secretary, minutesRef, "/number", correction); v.Number.Serial != 2 {
-		t.Errorf("a number that came from the mistyped answer: %+v", v.Number)
-	}
 }
 
 func TestRestoredRoomRepeatsNoNumberOfAStateSecret(t *testing.T) { // [E17] [A27]

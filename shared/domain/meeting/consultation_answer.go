@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -181,7 +182,7 @@ func (d *decision) attachAnswerForm(c AttachAnswerForm) error {
 	}
 	a.Form = secretariat.AnswerForm{File: c.Form.File, Anchor: c.Form.Anchor}
 	d.recordAnswer(a)
-	return checkOfficialFile(a.Form.File)
+	return cmp.Or(checkOfficialFile(a.Form.File), d.checkNotErased(a.Form.File))
 }
 
 func (d *decision) signAnswer(c SignOfficial) error {
@@ -199,7 +200,7 @@ func (d *decision) signAnswer(c SignOfficial) error {
 	a.Form.Signed, a.Form.Signature = c.File, c.Signatures[0]
 	a.Form.Signature.Name, a.Form.Signature.Issuer = cleanSignerName(a.Form.Signature.Name), cleanSignerName(a.Form.Signature.Issuer)
 	d.recordAnswer(a)
-	return checkOfficialFile(c.File)
+	return cmp.Or(checkOfficialFile(c.File), d.checkNotErased(c.File))
 }
 
 // publishAnswerFiles attaches the files and signed forms of the counted answers to the item, so that all participants

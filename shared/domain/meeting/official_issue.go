@@ -85,7 +85,7 @@ func (c SignOfficial) decide(o officialDecision) error {
 	case len(c.Signatures) == 0 || c.File.Bytes <= o.version.LatestFile().Bytes:
 		return newRefusal(Invalid, "signatures")
 	}
-	if err := checkOfficialFile(c.File); err != nil {
+	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
 	missing, signatures := o.version.MissingSignatures(c.Type), slices.Clone(c.Signatures)

@@ -439,6 +439,13 @@ func TestMistypedLastNumberCanBeCorrected(t *testing.T) { // [E17]
 	last.SetText("11")
 	press(s, "issuing.number")
 	expectText(s, "12/BB-UBND")
+
+	s.Fake.Official.StatedSerial.Serial = 11
+	s.Update()
+	press(s, "issuing.change_number")
+	screentest.FindAll[*input.TextField](s)[0].SetText("10")
+	press(s, "common.save")
+	expectText(s, i18n.T("issuing.number_bad", official.MaxSerial)) // the document's own number must be typed too
 }
 
 func TestNumberNeedsADateWhileTheTimeIsInDoubt(t *testing.T) { // [O6]

@@ -211,7 +211,9 @@ func (v *document) openNumberForm() {
 	}
 	last, lastYear := newLastSerialField(m)
 	if lastYear != 0 {
-		f.help, f.fields, serialHint = i18n.T("restored.number_help"), []*input.TextField{last}, m.Number
+		if f.fields, serialHint = []*input.TextField{last}, m.Number; m.Number == "" {
+			f.help = i18n.T("restored.number_help")
+		}
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = append(f.fields, serial, date)
@@ -227,7 +229,9 @@ func (v *document) openNumberForm() {
 				return false
 			}
 		}
-		if strings.TrimSpace(serial.Text()) != "" {
+		// An empty field would keep the number that came from the mistyped answer.
+		isCorrection := m.Number != "" && lastYear == m.StatedSerial.Year && lastSerial != m.StatedSerial
+		if strings.TrimSpace(serial.Text()) != "" || isCorrection {
 			if n.Serial = parseSerial(serial.Text()); !require(n.Serial >= 1, serial, i18n.T("issuing.number_bad", official.MaxSerial)) {
 				return false
 			}

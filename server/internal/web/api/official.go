@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -177,13 +176,8 @@ func (h *ReportHandler) approveOfficial(r httpx.Request, o officialRequest, body
 
 func (h *ReportHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
 	if version, _ := o.document.Version(body.Version); body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
-		old, _ := h.Restore.LastSerial(version.Issuing.Issuer, o.ref.Type, body.LastSerial.Year)
 		if err := h.saveLastSerial(r, version.Issuing.Issuer, o.ref.Type, body.LastSerial); err != nil {
 			return err
-		}
-		// A number that came from the mistyped answer follows its correction.
-		if stated, _ := h.Restore.LastSerial(version.Issuing.Issuer, o.ref.Type, body.LastSerial.Year); stated != old && old > 0 && version.Number.Serial == old+1 {
-			body.Serial = cmp.Or(body.Serial, stated+1)
 		}
 	}
 	return h.Registry.NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
