@@ -283,18 +283,19 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event); err != nil {
 		return err
 	}
+	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
 	return s.checkAgain(ctx, r)
 }
 
 // checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
-// was checked. No later command can make the file part of the record. The caller holds workMu.
+// was checked. Later commands cannot add the file anywhere, or put it to a vote. The caller holds workMu.
 func (s *Service) checkAgain(ctx context.Context, r request) error {
 	if err := s.config.Registry.WaitForCommits(ctx); err != nil {
 		return err
 	}
 	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
-	if err == nil && r.Original != "" && current.Original == "" {
-		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use
+	if err == nil && r.Original != "" && (current.Original == "" || !s.room().ErasedFiles[r.Original]) {
+		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use, or takeBack was interrupted
 	}
 	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
 	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {
@@ -302,7 +303,6 @@ func (s *Service) checkAgain(ctx context.Context, r request) error {
 	} else if err != nil {
 		return err
 	}
-	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
 	r.NeedsSecondCheck = false
 	return errors.Join(s.record(ctx, actionErased, by, r), s.save(ctx, r))
 }

@@ -21,16 +21,13 @@ func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string
 	defer s.requestMu.Unlock()
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
-	if err := s.repeatInterruptedChecks(ctx); err != nil { // they change the request
-		return err
-	}
 	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case err != nil:
 		return err
 	case !r.mayAllowUpload(by):
 		return refuse(protocol.CodeNotAllowed, "")
-	case !s.isErased(r):
+	case !s.isErased(r) || r.NeedsSecondCheck:
 		return refuse(string(meeting.BadState), "erasure")
 	}
 	if err := s.purge(ctx); err != nil { // or the old data would be served again

@@ -92,33 +92,29 @@ func (s *Service) Finish(ctx context.Context) error {
 
 // purge deletes the data of the erased files that it has not deleted since the start. The caller holds workMu.
 func (s *Service) purge(ctx context.Context) error {
-	if err := s.repeatInterruptedChecks(ctx); err != nil {
+	all, err := s.loadRequests(ctx)
+	if err != nil {
 		return err
 	}
 	var errs []error
+	mustWait := map[string]bool{}
+	for _, r := range all {
+		if !r.NeedsSecondCheck || r.State != protocol.ErasureErasing {
+			continue
+		}
+		err := s.checkAgain(ctx, r) // a crash or a failure of the storage has interrupted it
+		if _, isTakenBack := errors.AsType[*roster.Refusal](err); err != nil && !isTakenBack {
+			mustWait[r.Hash], mustWait[r.Original], errs = true, true, append(errs, err)
+		}
+	}
 	for hash := range s.room().ErasedFiles {
-		if !s.purgedHashes[hash] {
+		if !s.purgedHashes[hash] && !mustWait[hash] {
 			s.config.Documents.MarkErased(hash)
 			err := s.config.Documents.Purge(ctx, hash)
 			s.purgedHashes[hash], errs = err == nil, append(errs, err)
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// repeatInterruptedChecks calls checkAgain where a crash or a failure of the storage has prevented it.
-func (s *Service) repeatInterruptedChecks(ctx context.Context) error {
-	all, err := s.loadRequests(ctx)
-	for _, r := range all {
-		if !r.NeedsSecondCheck || r.State != protocol.ErasureErasing {
-			continue
-		}
-		err := s.checkAgain(ctx, r)
-		if _, isTakenBack := errors.AsType[*roster.Refusal](err); err != nil && !isTakenBack {
-			return err
-		}
-	}
-	return err
 }
 
 // scrub removes purged files' remaining data from the database, and marks their erasures as finished.

@@ -211,9 +211,11 @@ func (v *document) openNumberForm() {
 	}
 	last, lastYear := newLastSerialField(m)
 	if lastYear != 0 {
-		if f.fields, serialHint = []*input.TextField{last}, m.Number; m.Number == "" {
-			f.help = i18n.T("restored.number_help")
+		advice := i18n.T("restored.number_next")
+		if m.Number != "" {
+			advice = i18n.T("restored.number_own")
 		}
+		f.help, f.fields, serialHint = i18n.T("restored.number_help")+" "+advice, []*input.TextField{last}, m.Number
 	}
 	serial, date := input.NewTextField(i18n.T("issuing.number_serial"), serialHint), input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = append(f.fields, serial, date)
