@@ -14,6 +14,10 @@ import (
 	"phonghop/shared/text"
 )
 
+// A use is examined by loading its meeting, and a standing document may be in hundreds. So a file is described by the newest
+// maxDescribedUses that the person manages, and FindFiles looks for protection in its newest maxCheckedUses. A request checks all.
+const maxDescribedUses, maxCheckedUses = 5, 20
+
 // usesByHash returns the uses of each file, oldest first.
 func (s *Service) usesByHash(ctx context.Context) (map[string][]engine.FileUse, error) {
 	uses, err := s.config.Registry.FileUses(ctx)
@@ -31,20 +35,24 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 	if err != nil || !isOwn && !p.IsSecretary() {
 		return file, false, err
 	}
-	for _, use := range uses {
+	described := 0
+	for _, use := range slices.Backward(uses) {
 		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
-		switch {
-		case err != nil:
+		if err != nil {
 			return file, false, err
-		case manages || isOwn:
-			ok, file.Hash, file.Name, file.At = true, use.Hash, cmp.Or(use.Name, file.Name), use.At
+		} else if !manages && !isOwn {
+			continue
 		}
+		file.Hash, file.Name, file.At = use.Hash, cmp.Or(file.Name, use.Name), cmp.Or(file.At, use.At)
 		if manages && title != "" && !slices.Contains(file.Meetings, title) {
-			file.Meetings = append(file.Meetings, title)
+			file.Meetings = slices.Insert(file.Meetings, 0, title)
+		}
+		if described++; described >= maxDescribedUses && file.Name != "" {
+			break
 		}
 	}
 	file.Places = max(countPlaces(uses, ""), 1)
-	return file, ok, nil
+	return file, described > 0, nil
 }
 
 // countPlaces counts the items and folders outside the meeting or shelf except. All tasks count as one place.
@@ -125,7 +133,7 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 		if !ok || !matches(file.Name) {
 			continue
 		}
-		if isProtected, err := s.config.Registry.IsProtected(ctx, uses); err != nil {
+		if isProtected, err := s.config.Registry.IsProtected(ctx, uses[max(0, len(uses)-maxCheckedUses):]); err != nil {
 			return out, err
 		} else if !isProtected {
 			out.Files = append(out.Files, file)

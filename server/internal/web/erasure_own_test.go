@@ -163,6 +163,28 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	delegate.erase(progress, 1)
 }
 
+func TestStandingDocumentIsListedBrieflyAndCheckedInFull(t *testing.T) { // [H60]
+	r := servertest.New(t)
+	secretary, hash, _ := prepareMeeting(t, r)
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
+	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
+	for i := range 21 {
+		id := fmt.Sprint("later", i)
+		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: id}})
+		secretary.runCommand(id, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
+		secretary.runCommand(id, meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "quy-che.pdf"})
+	}
+	var found protocol.ErasableFiles
+	secretary.callJSON("GET", "/v1/erasable-files?q=quy-che", nil, &found)
+	if len(found.Files) != 1 || found.Files[0].Places != 22 || fmt.Sprint(found.Files[0].Meetings) != "[later16 later17 later18 later19 later20]" {
+		t.Errorf("erasable files: %+v", found)
+	}
+	secretary.expectError("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 22}, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+}
+
 func TestErasedFileIsNotPutToAVote(t *testing.T) { // [H60] [Q21]
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
