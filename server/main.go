@@ -65,7 +65,7 @@ func (versionCommand) Run(out io.Writer) error {
 
 func main() {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, signing.OverlayJob, orgsheet.ReadJob))
+		os.Exit(pdf.WorkerMain(append(signing.Jobs, orgsheet.ReadJob)...))
 	}
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())

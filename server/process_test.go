@@ -34,7 +34,7 @@ const envRunAsServer = "PHONGHOP_TEST_AS_PROGRAM"
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, signing.OverlayJob, orgsheet.ReadJob))
+		os.Exit(pdf.WorkerMain(append(signing.Jobs, orgsheet.ReadJob)...))
 	}
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())

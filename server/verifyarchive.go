@@ -1,20 +1,31 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"strings"
 
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/export"
 )
 
 type verifyArchiveCommand struct {
 	File string `name:"file" arg:"" help:"A data export or an archive package, as saved from the client." type:"existingfile"`
+
+	DataDir       string `name:"data" help:"Also compare it with the log in this data folder, also of a running server." type:"path" placeholder:"DIR"`
+	DatabaseURL   string `name:"database" help:"Also compare it with the log in this PostgreSQL database." placeholder:"URL"`
+	RoomShortName string `name:"room" help:"The short name of a cluster room, as given to add-room." placeholder:"NAME"`
 }
 
 // Run checks an exported ZIP file. It needs no server and no network.
-func (c verifyArchiveCommand) Run(out io.Writer) error {
-	report, err := export.Verify(c.File)
+func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error) {
+	var report export.Report
+	if c.DataDir == "" && c.DatabaseURL == "" {
+		report, err = export.Verify(c.File, nil)
+	} else {
+		report, err = app.VerifyExport(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL}, c.RoomShortName, c.File)
+	}
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ import (
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, signing.OverlayJob))
+		os.Exit(pdf.WorkerMain(signing.Jobs...))
 	}
 	os.Exit(m.Run())
 }

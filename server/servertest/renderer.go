@@ -12,6 +12,7 @@ import (
 	"image/png"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -21,8 +22,10 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pdfjoin"
+	"phonghop/server/internal/document/signature"
 	"phonghop/server/internal/document/signature/signaturetest"
 	"phonghop/server/internal/signing"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 	"phonghop/shared/typeset"
 )
@@ -113,6 +116,15 @@ func (r Renderer) RunJob(_ context.Context, job document.Job, file []byte, args 
 	return job.Do(file, encoded)
 }
 
+// VerifyAdded implements signing.Worker in the test's process. No appearance hides words.
+func (r Renderer) VerifyAdded(_ context.Context, file []byte, knownSize int) ([]signature.Added, error) {
+	added, err := signature.VerifyAdded(bytes.NewReader(file), int64(knownSize), int64(len(file)), r)
+	return added, signature.Refusal(err)
+}
+
+// FindHiddenWords implements signature.Renderer, and finds none.
+func (Renderer) FindHiddenWords([]signature.Widget, int) ([]signature.Widget, error) { return nil, nil }
+
 // Inspect implements document.Renderer.
 func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	title, pages, err := parseFakePDF(file)
@@ -180,6 +192,21 @@ func (Renderer) WriteFragment(_ context.Context, file, out string, part pdfjoin.
 	var objects bytes.Buffer
 	fragment, err := pdfjoin.WriteFragment(bytes.NewReader(data), &objects, 0, part)
 	return fragment, errors.Join(err, os.WriteFile(out, objects.Bytes(), 0o600)) //nolint:gosec // a test file
+}
+
+// ReadMarks implements api.Annotator. It returns the strokes that Annotate has appended.
+func (Renderer) ReadMarks(_ context.Context, file, annotated string) (out protocol.ImportedNotes, err error) {
+	original, err := os.ReadFile(file) //nolint:gosec // a test file
+	if err != nil {
+		return out, err
+	}
+	data, err := os.ReadFile(annotated) //nolint:gosec // a test file
+	strokes, isCopy := bytes.CutPrefix(data, original)
+	if err != nil || !isCopy || json.Unmarshal(strokes, &out.Strokes) != nil {
+		return out, document.Refuse(protocol.CodeNotACopy, "%v", err)
+	}
+	out.Strokes = slices.DeleteFunc(out.Strokes, func(s ink.Stroke) bool { return s.ID == annotate.CopyLabelID })
+	return out, nil
 }
 
 // Rotate implements api.Annotator. The output is the input file followed by a comment that describes the rotation.

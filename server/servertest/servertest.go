@@ -147,11 +147,11 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 	return r
 }
 
-// OpenWithTools is like OpenSQLite, but opens documents with the real tools. seed fills a new room.
+// OpenWithTools is like OpenSQLite, but opens documents with the real tools, except for text recognition. seed fills a new room.
 func OpenWithTools(t testing.TB, dir string, now time.Time, pool *pdf.Pool, converter document.Converter, seed func(*app.Services)) *Room {
 	t.Helper()
 	deps := sqliteStores(sqlitetest.Open(t, dir))
-	deps.Renderer, deps.Converter = pool, converter
+	deps.Renderer, deps.Converter, deps.Recognizer = pool, converter, recognizer{RecognizedText}
 	r := startRoom(t, dir, now, deps)
 	if !r.services.HasRoom() {
 		seed(r.services)

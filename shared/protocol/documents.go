@@ -3,6 +3,7 @@ package protocol
 import (
 	"time"
 
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/reanchor"
 )
 
@@ -11,11 +12,12 @@ const (
 	Upload            Endpoint[File, UploadResponse]               = "POST /v1/documents{?name,upload,from,size}"
 	GetUploadProgress Endpoint[None, UploadProgress]               = "GET /v1/uploads/{upload}"
 	CancelUpload      Endpoint[None, None]                         = "DELETE /v1/uploads/{upload}"
-	GetDocument       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}{?handling,prefetch}"
+	GetDocument       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}{?handling,prefetch,signature}"
 	GetDocumentInfo   Endpoint[None, DocumentInfo]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/info{?handling,render_version}"
 	GetRecognition    Endpoint[None, Recognition]                  = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/recognition{?handling}"
 	GetOriginal       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/original"
 	GetAnnotatedCopy  Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/annotated{?layer,handling}"
+	ReadAnnotatedCopy Endpoint[File, ImportedNotes]                = "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/annotated"
 	GetPositionMap    Endpoint[None, reanchor.Map]                 = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/position-map{?from,handling,render_version}"
 	GetPageImage      Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}{?width,handling,render_version}"
 	GetPageTile       Endpoint[None, File]                         = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}/pages/{page}/tile{?width,x,y,handling,render_version}"
@@ -30,6 +32,42 @@ const (
 	TextRunPages = 32
 	// TextRunBytes is the size after which no further page is added to a run.
 	TextRunBytes = 4 << 20
+)
+
+// Limits of ReadAnnotatedCopy. Further marks count as skipped.
+const (
+	MaxAnnotatedCopy   = 64 << 20 // bytes
+	MaxImportedStrokes = 5_000
+)
+
+// CodeNotACopy refuses an annotated copy that has other pages or words than the document.
+const CodeNotACopy = "not_a_copy"
+
+// OmissionKind is something in an office file that a PDF does not show.
+type OmissionKind string
+
+// Kinds of Omission. The comments say what is counted, and what the places are.
+const (
+	OmittedComments   OmissionKind = "comments"   // no places
+	OmittedChanges    OmissionKind = "changes"    // marks of tracked changes, which are shown as accepted; no places
+	OmittedAnimations OmissionKind = "animations" // slides, by number, whose steps are all drawn at once
+	OmittedSlides     OmissionKind = "slides"     // hidden slides, by number
+	OmittedSheets     OmissionKind = "sheets"     // hidden sheets with content, by name
+	OmittedMedia      OmissionKind = "media"      // slides, by number, with a video or a sound; or videos in a text
+	OmittedValues     OmissionKind = "values"     // cells, such as "B4", whose formula cannot be computed
+)
+
+// Limits of Omission.Places.
+const (
+	MaxOmissionPlaces     = 10
+	MaxOmissionPlaceRunes = 40
+)
+
+// States of a Timestamp.
+const (
+	TimestampTrusted   = "trusted"
+	TimestampUntrusted = "untrusted" // it verifies, but the room does not trust its authority
+	TimestampInvalid   = "invalid"   // it is damaged, or is for another signature
 )
 
 type (
@@ -49,6 +87,8 @@ type (
 		// document. MissingTextCount is the number of all such places.
 		MissingText      []MissingText `json:"missing_text,omitempty"`
 		MissingTextCount int           `json:"missing_text_count,omitempty"`
+		// Omissions lists what the uploaded file has and the converted document lacks, with one entry for each kind.
+		Omissions []Omission `json:"omissions,omitempty"`
 		// SecrecyStamp is the meeting.Grade of a stamp such as "MẬT" in the text of the first pages, or empty.
 		SecrecyStamp string `json:"secrecy_stamp,omitempty"`
 		// StampPending means that these pages are scans. Recognition.SecrecyStamp has the result once they are recognised.
@@ -61,6 +101,13 @@ type (
 		Ref   string `json:"ref,omitempty"` // the number of the table or slide, or a cell such as "Dự toán!B4"
 		Start string `json:"start"`         // the beginning of the paragraph or cell
 		Words string `json:"words"`         // the missing words and numbers
+	}
+
+	// Omission counts the things of one kind that conversion left out. Places names the first MaxOmissionPlaces of them.
+	Omission struct {
+		Kind   OmissionKind `json:"kind"`
+		Count  int          `json:"count"`
+		Places []string     `json:"places,omitempty"`
 	}
 
 	// RotatePagesRequest is the body of POST …/documents/{hash}/rotated. Degrees is the clockwise rotation: 90, 180, 270
@@ -88,6 +135,27 @@ type (
 		NoCopy bool `json:"no_copy,omitempty"`
 		// Signatures lists up to 32 digital signatures, earliest first.
 		Signatures []Signature `json:"signatures,omitempty"`
+		// Comments lists up to 300 of the file's CommentCount comments, in page order.
+		Comments     []Comment `json:"comments,omitempty"`
+		CommentCount int       `json:"comment_count,omitempty"`
+	}
+
+	// Comment is the text of an annotation that came with a file, such as a sticky note. The file states its author.
+	Comment struct {
+		Page   int        `json:"page"` // 1-based
+		Box    [4]float64 `json:"box"`  // as in TextWord
+		Author string     `json:"author,omitempty"`
+		Text   string     `json:"text"`
+	}
+
+	// ImportedNotes is the response of POST …/documents/{hash}/annotated: the marks that a copy has and the document lacks.
+	ImportedNotes struct {
+		// Strokes have version 1. An annotation gives the same ID each time, and an exported stroke keeps its own.
+		Strokes []ink.Stroke `json:"strokes,omitempty"`
+		// SpeakingNote is the one that an exported copy holds.
+		SpeakingNote string `json:"speaking_note,omitempty"`
+		// Skipped counts the marks that no stroke can stand for, such as pictures.
+		Skipped int `json:"skipped,omitempty"`
 	}
 
 	// Signature is a digital signature as verified offline. The names come from the certificate and may be missing.
@@ -98,6 +166,8 @@ type (
 		Issuer string `json:"issuer,omitempty"`
 		// At is the signing time according to the signer's clock.
 		At time.Time `json:"at,omitzero"`
+		// Timestamp is zero if the time is only the signer's claim. If it is trusted, expiry and revocation are judged at its time.
+		Timestamp Timestamp `json:"timestamp,omitzero"`
 		// Trusted is true if the certificate was issued by a CA that the room trusts, and no revocation affects the
 		// signature.
 		Trusted bool `json:"trusted,omitempty"`
@@ -107,6 +177,19 @@ type (
 		RevokedAt time.Time `json:"revoked_at,omitzero"`
 		// RevocationListDate is when the list that the certificate was checked against was issued, or zero if the room has none.
 		RevocationListDate time.Time `json:"revocation_list_date,omitzero"`
+		// HiddenOnPage is the 1-based page on which the appearance of a later signature hides words, or 0.
+		HiddenOnPage int `json:"hidden_on_page,omitempty"`
+		// HasSignedVersion is true if the file has changed since, and GetDocument with "signature" returns it as it was signed.
+		HasSignedVersion bool `json:"has_signed_version,omitempty"`
+	}
+
+	// Timestamp is what a timestamp authority says about a signature (RFC 3161). An invalid one has only a state.
+	Timestamp struct {
+		State     string    `json:"state"`
+		At        time.Time `json:"at,omitzero"`
+		Authority string    `json:"authority,omitempty"`
+		// Later is true if it was added to the file after signing, so the signature may be older than At.
+		Later bool `json:"later,omitempty"`
 	}
 
 	// OutlineEntry is an entry in the document's own table of contents, or a heading in its text.
@@ -125,12 +208,17 @@ type (
 		Pending bool `json:"pending,omitempty"`
 		// Recognized is true if the words were read from a scan by a machine (OCR), and may be wrong.
 		Recognized bool `json:"recognized,omitempty"`
+		// Unreadable is true for a scan whose writing the machine could not read, such as handwriting.
+		Unreadable bool `json:"unreadable,omitempty"`
+		// Comments has those of the page's comments whose words are not in Lines. Searches include them.
+		Comments []Comment `json:"comments,omitempty"`
 	}
 
 	// Recognition is the response of …/documents/{hash}/recognition: the progress of reading a document's scanned pages.
 	Recognition struct {
-		Pending    []int `json:"pending,omitempty"` // the pages whose PageText is pending, ascending
-		Recognized int   `json:"recognized"`        // the number of pages whose PageText is recognised
+		Pending    []int `json:"pending,omitempty"`    // the pages whose PageText is pending, ascending
+		Recognized int   `json:"recognized"`           // the number of pages whose PageText is recognised
+		Unreadable []int `json:"unreadable,omitempty"` // the pages whose PageText is unreadable, ascending
 		// Running is true while the server works on the document. Otherwise nothing changes until the server restarts.
 		Running bool `json:"running,omitempty"`
 		// SecrecyStamp is as in UploadResponse. It is set only if a page has been recognised.

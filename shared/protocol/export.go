@@ -3,14 +3,17 @@ package protocol
 import (
 	"strings"
 	"time"
+
+	"phonghop/shared/text"
 )
 
 // Endpoints for exports. See [X1], [X2] and [X10].
 const (
-	CreateExport     Endpoint[ExportRequest, ExportStatus] = "POST /v1/exports"
-	GetExportStatus  Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
-	DownloadExport   Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
-	GetArchiveStatus Endpoint[None, ArchiveStatus]         = "GET /v1/meetings/{meeting}/archive"
+	CreateExport       Endpoint[ExportRequest, ExportStatus] = "POST /v1/exports"
+	GetExportStatus    Endpoint[None, ExportStatus]          = "GET /v1/exports/{export}"
+	DownloadExport     Endpoint[None, File]                  = "GET /v1/exports/{export}/file"
+	GetArchiveStatus   Endpoint[None, ArchiveStatus]         = "GET /v1/meetings/{meeting}/archive"
+	GetArchiveContents Endpoint[None, ArchiveContents]       = "GET /v1/meetings/{meeting}/archive/contents"
 )
 
 // Endpoints for the approval of an ExportOffice by a second person. See [X9].
@@ -60,6 +63,35 @@ type ExportRequest struct {
 	// other people, so they omit these items by default. ExportData always includes them.
 	Restricted bool    `json:"restricted,omitempty"`
 	Dossier    Dossier `json:"dossier,omitzero"`
+	// Documents holds what the caller has confirmed about the incoming documents of an archive package. Nothing else is
+	// written as their number, date or issuer.
+	Documents []DossierDocument `json:"documents,omitempty"`
+}
+
+// DossierDocument describes an incoming document of an archive package. Fields that are not known are empty.
+type DossierDocument struct {
+	Hash   string `json:"hash"`
+	Title  string `json:"title,omitempty"`  // ignored in a request
+	Number string `json:"number,omitempty"` // with its symbol, such as "12/TTr-STC"
+	Date   string `json:"date,omitempty"`   // as 2006-01-02
+	Issuer string `json:"issuer,omitempty"`
+	// Confirmed is true if the fields are those of an earlier package, and false if they were read from the letterhead.
+	Confirmed bool `json:"confirmed,omitempty"`
+}
+
+// IsValid reports whether the fields are single lines within their limits, and the date is between 1945 and 2200.
+func (d DossierDocument) IsValid() bool {
+	_, isNumber := text.CleanLine(d.Number, 0, MaxDossierNumber)
+	_, isIssuer := text.CleanLine(d.Issuer, 0, MaxDossierIssuer)
+	day, _ := time.Parse(time.DateOnly, d.Date)
+	return len(d.Hash) == 64 && isNumber && isIssuer && (d.Date == "" || day.Year() >= 1945 && day.Year() <= 2200)
+}
+
+// ArchiveContents is what the caller checks before an archive package is made. It includes the restricted items that they may see.
+type ArchiveContents struct {
+	Documents []DossierDocument `json:"documents,omitempty"`
+	// Warnings says what the package would lack. It has at most MaxDossierDocuments entries.
+	Warnings []ExportWarning `json:"warnings,omitempty"`
 }
 
 // Dossier holds the facts about an archive package that only the office knows.
@@ -84,8 +116,11 @@ type ArchiveStatus struct {
 
 // Limits of a Dossier.
 const (
-	MaxDossierCode = 30 // bytes
-	MaxRetention   = 6
+	MaxDossierCode      = 30 // bytes
+	MaxRetention        = 6
+	MaxDossierDocuments = 300
+	MaxDossierNumber    = 50  // runes
+	MaxDossierIssuer    = 200 // runes
 )
 
 // ValidDossierCode reports whether s is 1 to MaxDossierCode ASCII letters, digits, dots and hyphens.
@@ -135,5 +170,8 @@ const (
 	WarningNotesOmitted        = "notes_omitted"        // a document is included without the caller's annotations
 	WarningBallotsOmitted      = "ballots_omitted"      // the server no longer has the ballots of a secret vote
 	WarningNotPDFA             = "not_pdfa"             // an archived document does not declare itself as PDF/A
+	WarningScanNotSearchable   = "scan_not_searchable"  // an archived scan has no copy with its words
+	WarningNoTimestamp         = "no_timestamp"         // an issued document could not get a document timestamp
+	WarningNoValidationData    = "no_validation_data"   // the room lacks a CA certificate or a revocation list for its signatures
 	WarningMinutesNotIssued    = "minutes_not_issued"   // the archive package has no minutes
 )

@@ -19,6 +19,7 @@ const (
 	NumberDocument    Endpoint[NumberOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/number{?item,key}"
 	AttachScan        Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/scan{?item,key}"
 	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]     = "POST /v1/meetings/{meeting}/official/{kind}/issue{?item,key}"
+	TimestampDocument Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/timestamp{?item,key}"
 	GetNumberRegister Endpoint[None, NumberRegister]              = "GET /v1/register{?year,kind}"
 )
 

@@ -83,8 +83,22 @@ func (p PageText) HasLegibleText() bool {
 	return b.Len() > 0 && text.IsLegible(b.String())
 }
 
-// Find returns up to limit matches of q on the page, in the order of text.Query.Find.
+// Find returns up to limit matches of q on the page, in the order of text.Query.Find, and then those in its comments.
 func (p PageText) Find(q text.Query, limit int) []PageMatch {
+	out := p.findInLines(q, limit)
+	for _, c := range p.Comments {
+		var line TextLine
+		for _, word := range strings.Fields(c.Text) {
+			line.Words = append(line.Words, TextWord{Text: word, Box: c.Box})
+		}
+		if len(out) < limit {
+			out = append(out, PageText{Lines: []TextLine{line}}.findInLines(q, limit-len(out))...)
+		}
+	}
+	return out
+}
+
+func (p PageText) findInLines(q text.Query, limit int) []PageMatch {
 	var words []string
 	for _, line := range p.Lines {
 		for _, w := range line.Words {

@@ -41,9 +41,17 @@ const (
 	CodeSignatureMissing     = "signature_missing"     // the uploaded file has no new signature
 	CodeSignatureInvalid     = "signature_invalid"     // a signature does not verify
 	CodeSignatureFinal       = "signature_final"       // it forbids the signatures that must follow
+	CodeSignatureHidesWords  = "signature_hides_words" // its appearance covers words of the document
 	CodeSignedFileDiffers    = "signed_file_differs"   // not the current file with only signatures appended
 	CodeSigningOutdated      = "signing_outdated"      // the file or its number has changed since signing began
 	CodeSigningExpired       = "signing_expired"       // the session or URL is unknown or too old
+)
+
+// Error codes of TimestampDocument.
+const (
+	CodeTimestampServerMissing = "timestamp_server_missing" // the room has no timestamp server
+	CodeTimestampUntrusted     = "timestamp_untrusted"      // the room does not trust the server's certificate
+	CodeTimestampFailed        = "timestamp_failed"         // the server sent no valid token in time
 )
 
 // SigningTarget names what is signed. It is the body of POST …/sign-service. Hash is that of the version's latest file.

@@ -11,7 +11,7 @@ const (
 	ReplaceTaskCalendar Endpoint[None, TaskCalendar] = "POST /v1/task-calendar"
 	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"
 	GetCalendarFeed     Endpoint[None, File]         = "GET /v1/calendars/{person}/{key}"
-	GetTaskFile         Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}{?prefetch}"
+	GetTaskFile         Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}{?prefetch,signature}"
 	GetTaskFileInfo     Endpoint[None, DocumentInfo] = "GET /v1/tasks/{task}/documents/{hash}/info{?render_version}"
 	GetTaskRecognition  Endpoint[None, Recognition]  = "GET /v1/tasks/{task}/documents/{hash}/recognition"
 	GetTaskOriginal     Endpoint[None, File]         = "GET /v1/tasks/{task}/documents/{hash}/original"

@@ -4,14 +4,32 @@ import "time"
 
 // Endpoints for the certificates and revocation lists that signatures are checked against. See [H19a].
 const (
-	GetSignatureTrust    Endpoint[None, SignatureTrust] = "GET /v1/signature-trust"
-	AddSignatureTrust    Endpoint[File, SignatureTrust] = "POST /v1/signature-trust"
-	RemoveSignatureTrust Endpoint[None, SignatureTrust] = "DELETE /v1/signature-trust/{entry}"
+	GetSignatureTrust    Endpoint[None, SignatureTrust]                   = "GET /v1/signature-trust"
+	AddSignatureTrust    Endpoint[File, SignatureTrust]                   = "POST /v1/signature-trust"
+	RemoveSignatureTrust Endpoint[None, SignatureTrust]                   = "DELETE /v1/signature-trust/{entry}"
+	SetTimestampServer   Endpoint[TimestampServer, TimestampServerStatus] = "PUT /v1/timestamp-server"
 )
 
 // SignatureTrust is the response of the routes under /v1/signature-trust: what the room checks PDF signatures against.
 type SignatureTrust struct {
 	Entries []TrustEntry `json:"entries"` // certificates, then revocation lists, each sorted by name
+	// TimestampServer is the URL of the room's timestamp server, or empty if it has none.
+	TimestampServer string `json:"timestamp_server,omitempty"`
+}
+
+// TimestampServer is the body of PUT /v1/timestamp-server. URL is an HTTP or HTTPS address, or empty for none.
+type TimestampServer struct {
+	URL string `json:"url"`
+}
+
+// TimestampServerStatus is the result of asking a timestamp server for a token. It is zero if the room has no server.
+type TimestampServerStatus struct {
+	// Authority and At come from the token, if there was one. Trusted is true if the room trusts that authority.
+	Authority string    `json:"authority,omitempty"`
+	At        time.Time `json:"at,omitzero"`
+	Trusted   bool      `json:"trusted,omitempty"`
+	// Error says in English why there was no token. It quotes nothing that the server sent.
+	Error string `json:"error,omitempty"`
 }
 
 // TrustEntry describes a trusted certificate or a revocation list.
@@ -42,6 +60,7 @@ const (
 	MaxTrustFileBytes      = 10 << 20
 	MaxTrustedCertificates = 500
 	MaxRevocationLists     = 50
+	MaxTimestampURL        = 500 // bytes
 )
 
 // Values of the "what" field of the CodeInvalid error with which POST /v1/signature-trust rejects a file.

@@ -17,7 +17,8 @@ func isPredictable(b meeting.Body) bool {
 		return false
 	case meeting.ConsultationSent, meeting.VoteAnnulled, meeting.ClockDoubted, meeting.ClockCorrected:
 		return false
-	case official.VersionSubmitted, official.VersionApproved, official.VersionSigned, official.VersionScanned, official.VersionNumbered, official.VersionIssued:
+	case official.VersionSubmitted, official.VersionApproved, official.VersionSigned, official.VersionScanned, official.VersionNumbered,
+		official.VersionIssued, official.VersionExtended:
 		return false
 	}
 	return true

@@ -22,8 +22,8 @@ const pdfProducerName = "phonghop"
 // and a file identifier.
 func (d *Doc) outputPDFA() ([]byte, error) {
 	d.pdf.SetProducer(pdfProducerName, false)
-	d.pdf.SetXmpMetadata(xmpMetadata(d.opt))
-	d.pdf.AddOutputIntent(fpdf.OutputIntentType{SubtypeIdent: fpdf.OutputIntent_GTS_PDFA1, OutputConditionIdentifier: "sRGB", ICCProfile: srgbProfile()})
+	d.pdf.SetXmpMetadata(XMPMetadata(d.opt))
+	d.pdf.AddOutputIntent(fpdf.OutputIntentType{SubtypeIdent: fpdf.OutputIntent_GTS_PDFA1, OutputConditionIdentifier: "sRGB", ICCProfile: SRGBProfile()})
 	var out bytes.Buffer
 	if err := d.pdf.Output(&out); err != nil {
 		return nil, err
@@ -50,9 +50,9 @@ func fixTrailer(file []byte) ([]byte, error) {
 	return fmt.Appendf(file[:start+at[0]], "/Info %d 0 R\n/ID [<%x> <%[2]x>]\n%s", profile-1, sum[:16], rest), nil
 }
 
-// xmpMetadata returns the XMP metadata, which declares the PDF/A conformance level and repeats the entries of the PDF's
+// XMPMetadata returns the XMP metadata, which declares the PDF/A conformance level and repeats the entries of the PDF's
 // information dictionary.
-func xmpMetadata(opt Options) []byte {
+func XMPMetadata(opt Options) []byte {
 	var b bytes.Buffer
 	b.WriteString("<?xpacket begin=\"\ufeff\" id=\"W5M0MpCehiHzreSzNTczkc9d\"?>" +
 		`<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">` +
@@ -76,9 +76,9 @@ func xmpMetadata(opt Options) []byte {
 	return b.Bytes()
 }
 
-// srgbProfile returns an ICC version 2 display profile (ICC.1:2001-04) with the primaries of IEC 61966-2-1, adapted to
+// SRGBProfile returns an ICC version 2 display profile (ICC.1:2001-04) with the primaries of IEC 61966-2-1, adapted to
 // D50.
-func srgbProfile() []byte {
+func SRGBProfile() []byte {
 	const headerSize, tagEntrySize = 128, 12
 	white, curve := iccXYZ(0.9642, 1, 0.82491), srgbCurve()
 	tags := []struct{ name, data string }{

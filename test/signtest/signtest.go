@@ -1,5 +1,5 @@
 // Package signtest provides what tests of digital signatures need: an [Identity] with a key and a certificate, a
-// SoftHSM2 [Token], Poppler's pdfsig as an independent signer and verifier, and a fake of VGCA SignService.
+// SoftHSM2 [Token], Poppler's pdfsig as an independent signer and verifier, timestamp servers, and a fake of VGCA SignService.
 package signtest
 
 import (
@@ -55,7 +55,12 @@ func New(name string, key crypto.Signer) Identity { return newIdentity(name, key
 // NewExpired returns an identity that expired in 2021.
 func NewExpired(name string, key crypto.Signer) Identity { return newIdentity(name, key, 2021) }
 
-func newIdentity(name string, key crypto.Signer, endYear int) Identity {
+// NewUntil returns an identity that is valid from 2020 to the start of endYear.
+func NewUntil(name string, key crypto.Signer, endYear int) Identity {
+	return newIdentity(name, key, endYear)
+}
+
+func newIdentity(name string, key crypto.Signer, endYear int, extensions ...pkix.Extension) Identity {
 	start, authorityKey := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC), ECDSA()
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
@@ -64,7 +69,7 @@ func newIdentity(name string, key crypto.Signer, endYear int) Identity {
 		NotBefore: start, NotAfter: start.AddDate(50, 0, 0)}
 	ca = issue(ca, ca, authorityKey.Public())
 	own := &x509.Certificate{Subject: pkix.Name{CommonName: name}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
-		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0)}
+		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0), ExtraExtensions: extensions}
 	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca, issuerKey: authorityKey}
 }
 
@@ -74,8 +79,12 @@ func (id Identity) Chain() [][]byte { return [][]byte{id.Certificate.Raw, id.Iss
 // RevocationList returns a list of the issuer, in DER, that revokes the certificate in 2021.
 func (id Identity) RevocationList() []byte {
 	at := id.Certificate.NotBefore.AddDate(1, 0, 0)
-	list := &x509.RevocationList{Number: big.NewInt(1), ThisUpdate: at, NextUpdate: at.AddDate(0, 0, 7),
-		RevokedCertificateEntries: []x509.RevocationListEntry{{SerialNumber: id.Certificate.SerialNumber, RevocationTime: at}}}
+	return id.RevocationListAt(at, x509.RevocationListEntry{SerialNumber: id.Certificate.SerialNumber, RevocationTime: at})
+}
+
+// RevocationListAt returns a list of the issuer, in DER, that is valid for a week from at.
+func (id Identity) RevocationListAt(at time.Time, revoked ...x509.RevocationListEntry) []byte {
+	list := &x509.RevocationList{Number: big.NewInt(1), ThisUpdate: at, NextUpdate: at.AddDate(0, 0, 7), RevokedCertificateEntries: revoked}
 	return must(x509.CreateRevocationList(rand.Reader, list, id.Issuer, id.issuerKey))
 }
 

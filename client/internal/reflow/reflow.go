@@ -63,7 +63,7 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 // CanReflow reports whether a page has any text that can be reflowed. The stamp on a pending scan does not count.
 func CanReflow(t protocol.PageText) bool {
 	for _, l := range t.Lines {
-		if len(l.Words) > 0 && !l.CustomEncoding && !t.Pending {
+		if len(l.Words) > 0 && !l.CustomEncoding && !t.Pending && !t.Unreadable {
 			return true
 		}
 	}

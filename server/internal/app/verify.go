@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/export"
 	"phonghop/server/internal/ops/verifylog"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/blob/s3"
@@ -62,12 +64,27 @@ func verifyDatabase(ctx context.Context, location RoomStorageLocation, room stri
 			return err
 		})
 	}
-	if location.DatabaseURL != "" {
-		out.HashChainReports, err = postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
-	} else {
-		out.HashChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
-	}
+	out.HashChainReports, err = verifyChains(ctx, location, room, knownHeads, inspect)
 	return out, settings, err
+}
+
+func verifyChains(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string, inspect func(codec.View) error) (codec.HashChainReports, error) {
+	if location.DatabaseURL != "" {
+		return postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
+	}
+	return sqlite.VerifyChains(ctx, filepath.Join(location.Dir, sqlite.FileName), knownHeads, inspect)
+}
+
+// VerifyExport runs export.Verify against a room's log, whose chain must be unbroken. The arguments are as for Verify.
+func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file string) (report export.Report, err error) {
+	_, err = verifyChains(ctx, location, room, nil, func(view codec.View) (err error) {
+		if view.Chains.Events.FirstBreak != nil {
+			return errors.New("the room's log was modified; run verify-log")
+		}
+		report, err = export.Verify(file, func(owner string) ([]engine.LogEntry, error) { return verifylog.Entries(view, owner) })
+		return err
+	})
+	return report, err
 }
 
 // verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,

@@ -21,7 +21,7 @@ import (
 
 // RendererVersion must be incremented whenever rendering or text extraction improves. A new value invalidates the
 // server's image cache. It also invalidates the clients' caches, because the version is part of each image URL.
-const RendererVersion = 6
+const RendererVersion = 7
 
 // imageCache is a size-limited LRU disk cache of rendered images. Files are written atomically. A file corrupted by a
 // power failure counts as a miss.

@@ -29,9 +29,12 @@ func CleanTitle(s string) string {
 	return s
 }
 
-// CleanNames applies CleanTitle to the names that the signature's certificate supplied.
+// CleanNames applies CleanTitle to the names that the signature's certificates supplied.
 func (s *Signature) CleanNames() {
 	s.SignerName, s.SignerUnit, s.Issuer = CleanTitle(s.SignerName), CleanTitle(s.SignerUnit), CleanTitle(s.Issuer)
+	for i := range s.Timestamps {
+		s.Timestamps[i].Authority = CleanTitle(s.Timestamps[i].Authority)
+	}
 }
 
 // FirstLine returns the first line of an error's text. Libraries that parse files may append a stack trace.

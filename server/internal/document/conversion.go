@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/document/textcheck"
+	"phonghop/shared/protocol"
 )
 
 // Conversion is the result of converting a file to PDF.
@@ -17,6 +18,7 @@ type Conversion struct {
 	LegacyTextConverted bool
 	// SourceText is the text that the PDF must contain. It is empty if the format is not checked.
 	SourceText []textcheck.Passage
+	Omissions  []protocol.Omission
 }
 
 // ConversionWarnings describes how a converted document may differ from the uploaded file.
@@ -29,6 +31,8 @@ type ConversionWarnings struct {
 	// MissingTextCount is the number of all such places.
 	MissingText      []textcheck.Loss `json:"missing_text,omitempty"`
 	MissingTextCount int              `json:"missing_text_count,omitempty"`
+	// Omissions lists what the original file has and no PDF shows, such as comments.
+	Omissions []protocol.Omission `json:"omissions,omitempty"`
 }
 
 // MaxMissingText limits ConversionWarnings.MissingText.
@@ -40,7 +44,7 @@ const maxComparedPages = 500
 // checkConversion compares the PDF with the text of its source. It skips the comparison if the PDF has more than
 // maxComparedPages pages, or if the text of a page cannot be read completely.
 func (s *Service) checkConversion(ctx context.Context, hash string, c Conversion) ConversionWarnings {
-	warnings := ConversionWarnings{ReplacedFonts: c.ReplacedFonts, LegacyTextConverted: c.LegacyTextConverted}
+	warnings := ConversionWarnings{ReplacedFonts: c.ReplacedFonts, LegacyTextConverted: c.LegacyTextConverted, Omissions: c.Omissions}
 	if len(c.SourceText) == 0 {
 		return warnings
 	}

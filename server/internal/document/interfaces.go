@@ -69,9 +69,8 @@ type Store interface {
 	ListOutdatedText(ctx context.Context, rendererVersion int) ([]PendingText, error)
 	// ListPendingScans returns the hashes of the documents that have a page with ScanPending, oldest document first.
 	ListPendingScans(ctx context.Context) ([]string, error)
-	// ScannedPages returns a document's pages with ScanPending, ascending, and the number of its pages with
-	// ScanRecognized. An unknown document has none.
-	ScannedPages(ctx context.Context, hash string) (pending []int, recognized int, err error)
+	// ScannedPages returns a document's pages that are not NotScanned. An unknown document has none.
+	ScannedPages(ctx context.Context, hash string) (Scans, error)
 	// Search passes each page that matches q to the found callback, until the callback returns false. It visits the
 	// documents in the order of the hashes argument, and their pages in page order. The skip argument is the number of
 	// initial matches to omit. Unknown documents are ignored.
@@ -105,10 +104,13 @@ type Converter interface {
 	ToDOCX(ctx context.Context, data []byte) ([]byte, error)
 }
 
+// ErrIllegible is returned by a Recognizer for a page with writing that it cannot read.
+var ErrIllegible = errors.New("the page cannot be read")
+
 // Recognizer reads the text of scanned pages (OCR).
 type Recognizer interface {
 	// Recognize returns the lines of a page of the given size, in reading order. It calls render for an image of the
-	// whole page at a width in pixels, and returns an error from render unchanged.
+	// whole page at a width in pixels, and returns an error from render unchanged. It may return ErrIllegible.
 	Recognize(ctx context.Context, size Size, render func(width int) (Image, error)) ([]Line, error)
 }
 

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"phonghop/server/internal/store/blob"
@@ -72,19 +74,34 @@ func (s *Service) findOrConvert(ctx context.Context, hash, name string) (Record,
 	return record, err
 }
 
-// putFile stores the contents of a file, followed by suffix.
-func (s *Service) putFile(ctx context.Context, path, suffix string) (blob.HashAndSize, error) {
+// putFile stores a PDF. A comment, unless it is empty, goes before the last keyword startxref, where it moves no object. PDF/A
+// allows nothing after the end of the file.
+func (s *Service) putFile(ctx context.Context, path, comment string) (blob.HashAndSize, error) {
 	f, err := os.Open(path) //nolint:gosec // written by the Converter
 	if err != nil {
 		return blob.HashAndSize{}, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	info, err := s.config.Blobs.Put(ctx, io.MultiReader(f, strings.NewReader(suffix)), s.config.MaxUploadBytes)
+	stat, err := f.Stat()
+	if err != nil {
+		return blob.HashAndSize{}, err
+	}
+	tail := make([]byte, min(stat.Size(), 1024))
+	head := io.NewSectionReader(f, 0, stat.Size()-int64(len(tail)))
+	if _, err := f.ReadAt(tail, head.Size()); err != nil {
+		return blob.HashAndSize{}, err
+	}
+	if at := bytes.LastIndex(tail, []byte("startxref")); comment != "" && at >= 0 {
+		tail = slices.Insert(tail, at, []byte("%"+comment+"\n")...)
+	} else if comment != "" {
+		tail = append(tail, "\n%"+comment+"\n"...)
+	}
+	info, err := s.config.Blobs.Put(ctx, io.MultiReader(head, bytes.NewReader(tail)), s.config.MaxUploadBytes)
 	return info, s.mapBlobError(err)
 }
 
 // storeConverted stores and inspects the PDF that the Converter made from the file with the hash original. Different files can
-// convert to the same PDF. A later one then gets a final comment, so that no upload replaces the original of another document.
+// convert to the same PDF. A later one then gets a comment, so that no upload replaces the original of another document.
 func (s *Service) storeConverted(ctx context.Context, original string, c Conversion) (Record, error) {
 	info, err := s.putFile(ctx, c.PDF, "")
 	if err != nil {
@@ -92,7 +109,7 @@ func (s *Service) storeConverted(ctx context.Context, original string, c Convers
 	}
 	other, err := s.OriginalHash(ctx, info.Hash)
 	if other != "" && other != original {
-		info, err = s.putFile(ctx, c.PDF, "\n%"+original+"\n")
+		info, err = s.putFile(ctx, c.PDF, original)
 	}
 	if err != nil {
 		return Record{}, err

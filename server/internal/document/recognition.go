@@ -130,10 +130,11 @@ func (s *Service) pauseRecognitionAfter(ctx context.Context, err error) {
 
 // recognizeNextPage recognises a document's first pending page, or ends its task if there is none.
 func (s *Service) recognizeNextPage(ctx context.Context, task *recognitionTask) error {
-	pending, _, err := s.config.Store.ScannedPages(ctx, task.hash)
+	scans, err := s.config.Store.ScannedPages(ctx, task.hash)
 	if err != nil {
 		return err
 	}
+	pending := scans.PendingPages
 	at := slices.IndexFunc(pending, func(page int) bool { return task.attempts[page] < recognitionAttempts })
 	if at < 0 {
 		s.recognitions.finish(task)
@@ -174,6 +175,10 @@ func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err
 			return s.config.Renderer.Draw(ctx, path, page, width, Rect{})
 		})
 	})
+	if errors.Is(err, ErrIllegible) {
+		text.Scan = ScanUnreadable
+		return s.config.Store.PutText(ctx, hash, page, text)
+	}
 	var refusal *Refusal
 	if errors.As(err, &refusal) && refusal.Code != CodeTimeout { // the machine may only be busy
 		s.config.Log.Info("cannot render a page for text recognition", "document", hash, "page", page, "code", refusal.Code)
@@ -191,10 +196,18 @@ func (s *Service) IsRecognizing(hash string) bool {
 	return s.config.Recognizer != nil && (!s.recognitions.isLoaded || s.recognitions.indexOf(hash) >= 0)
 }
 
-// RecognitionProgress describes the scanned pages of a document.
+// Scans describes the scanned pages of a document. Page numbers are 1-based and ascending.
+type Scans struct {
+	PendingPages, UnreadablePages []int
+	RecognizedCount               int
+}
+
+// Count returns the number of scanned pages.
+func (s Scans) Count() int { return len(s.PendingPages) + len(s.UnreadablePages) + s.RecognizedCount }
+
+// RecognitionProgress is how far the recognition of a document is.
 type RecognitionProgress struct {
-	PendingPages    []int // 1-based, ascending
-	RecognizedCount int
+	Scans
 	// IsRunning means that the other fields will still change. It includes the search for scans among new pages.
 	IsRunning bool
 }
@@ -204,7 +217,7 @@ func (s *Service) RecognitionProgress(ctx context.Context, hash string) (p Recog
 	// In the order in which a page passes the stages, so that no page is missed between two of them.
 	isExtracting := s.prefetcher.isExtracting(hash)
 	isRecognizing := s.IsRecognizing(hash)
-	p.PendingPages, p.RecognizedCount, err = s.config.Store.ScannedPages(ctx, hash)
+	p.Scans, err = s.config.Store.ScannedPages(ctx, hash)
 	p.IsRunning = isExtracting || len(p.PendingPages) > 0 && isRecognizing
 	return p, err
 }

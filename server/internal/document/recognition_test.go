@@ -25,7 +25,8 @@ func (scanRenderer) Draw(_ context.Context, file string, page, _ int, _ Rect) (I
 	return Image{Data: fmt.Appendf(nil, "%s%d", words[len(words)-1], page)}, err
 }
 
-// fakeRecognizer takes a minute per page. It records the images, fails on "bad1" and panics on "panic1".
+// fakeRecognizer takes a minute per page. It records the images, fails on "bad1", panics on "panic1" and cannot
+// read "handwriting1".
 type fakeRecognizer struct{ images []string }
 
 func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int) (Image, error)) ([]Line, error) {
@@ -40,6 +41,9 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	}
 	if r.images = append(r.images, string(img.Data)); string(img.Data) == "bad1" {
 		return nil, errors.New("crashed")
+	}
+	if string(img.Data) == "handwriting1" {
+		return nil, ErrIllegible
 	}
 	if string(img.Data) == "panic1" {
 		panic("index out of range")
@@ -74,7 +78,7 @@ func (f fixture) recognizeFor(t *testing.T, minutes time.Duration, urgent ...str
 
 func (f fixture) assertProgress(t *testing.T, hash, want string) {
 	t.Helper()
-	if got, err := f.RecognitionProgress(t.Context(), hash); err != nil || fmt.Sprint(got) != want {
+	if got, err := f.RecognitionProgress(t.Context(), hash); err != nil || fmt.Sprintf("{%v %v %v}", got.PendingPages, got.RecognizedCount, got.IsRunning) != want {
 		t.Errorf("progress = %v, %v, want %s", got, err, want)
 	}
 }
@@ -110,6 +114,20 @@ func TestFailingPageIsSkippedUntilRestart(t *testing.T) {
 		f.assertProgress(t, hash, "{[1] 1 false}")
 		restarted, _ := newScanService(t, &f)
 		restarted.assertProgress(t, hash, "{[1] 1 true}")
+	})
+}
+
+func TestIllegiblePageHasNoWordsAndSaysSo(t *testing.T) { // [H22a]
+	synctest.Test(t, func(t *testing.T) {
+		f, _ := newScanService(t, nil)
+		hash := f.uploadScan(t, "2 pages handwriting")
+		f.recognizeFor(t, 60)
+		f.assertProgress(t, hash, "{[] 1 false}")
+		progress, _ := f.RecognitionProgress(t.Context(), hash)
+		text, err := f.Text(t.Context(), hash, 1)
+		if page := text.PageText(1); err != nil || !page.Unreadable || len(page.Lines) > 0 || fmt.Sprint(progress.UnreadablePages) != "[1]" {
+			t.Errorf("got %+v, %+v, %v", page, progress, err)
+		}
 	})
 }
 

@@ -20,6 +20,8 @@ const (
 	ScanPending ScanState = 1
 	// ScanRecognized is a page whose words were read by a machine, and may be wrong.
 	ScanRecognized ScanState = 2
+	// ScanUnreadable is a page with writing that recognition cannot read, such as handwriting. It has lines like ScanPending.
+	ScanUnreadable ScanState = 3
 )
 
 // PageContent holds the facts about a page that distinguish a scan from a typed page.

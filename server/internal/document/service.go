@@ -271,7 +271,7 @@ func (s *Service) deleteRefusedFile(ctx context.Context, hash string) error {
 	return s.config.Blobs.Delete(hash)
 }
 
-// maxCachedRecords limits the records held in memory. A record takes at most 100 kB, plus MaxChainBytes per signature.
+// maxCachedRecords limits the records held in memory. A record takes at most 100 kB, plus the certificates of its signatures.
 const maxCachedRecords = 200
 
 // loadRecord returns a document's record, or a refusal with CodeNotFound or CodeErased.

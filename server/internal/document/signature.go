@@ -1,12 +1,14 @@
 package document
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"time"
 
 	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/document/tsa"
 )
 
 // Signature is the result of verifying a digital signature offline.
@@ -18,14 +20,61 @@ type Signature struct {
 	Issuer     string `json:"issuer,omitempty"`
 	// SignedAt is the signing time according to the signer's clock, or zero if absent.
 	SignedAt time.Time `json:"signed_at,omitzero"`
-	// Expired means that SignedAt is outside the certificate's validity period.
-	Expired bool `json:"expired,omitempty"`
+	// ValidFrom and ValidUntil are the certificate's validity period, or zero if the certificate cannot be read.
+	ValidFrom  time.Time `json:"valid_from,omitzero"`
+	ValidUntil time.Time `json:"valid_until,omitzero"`
+	// SignedBytes is the size of the version that was signed, which is a prefix of the file. It is 0 if that version is lost or
+	// the signature does not verify.
+	SignedBytes int64 `json:"signed_bytes,omitempty"`
+	// HiddenOnPage is set with SignatureChanged if the appearance of a later signature hides words. It is their 1-based page.
+	HiddenOnPage int `json:"hidden_on_page,omitempty"`
+	// Timestamps holds the signature's own timestamp, if any, and then up to two document timestamps that cover it.
+	Timestamps []Timestamp `json:"timestamps,omitempty"`
 	// Certificates holds the signer's certificate and then those of its issuers, in DER, at most MaxChainBytes in all. It
 	// is empty unless the signer's key is known to have made the signature.
 	Certificates [][]byte `json:"certificates,omitempty"`
 	// Result is what the room knows about the certificate now. It is never stored, and is zero until Service.CheckTrust
 	// fills it in.
 	trust.Result `json:"-"`
+	// Certified is the timestamp at whose time Result was judged, or zero if there is only the signer's claim. Like Result, it
+	// is never stored.
+	Certified Timestamp `json:"-"`
+}
+
+// Timestamp is a token of a timestamp authority for a signature.
+type Timestamp struct {
+	tsa.Token
+	// OfDocument means that the token was added to the file later. It proves only that the signature is not newer.
+	OfDocument bool `json:"of_document,omitempty"`
+	// Invalid means that the token is damaged or is for other data. Token is then zero.
+	Invalid bool `json:"invalid,omitempty"`
+}
+
+// IsCertified reports whether a trusted authority has certified the signature's time. See Service.CheckTrust.
+func (s Signature) IsCertified() bool { return !s.Certified.Time.IsZero() }
+
+// Time returns the certified time, or else the signer's claim, or zero.
+func (s Signature) Time() time.Time { return cmp.Or(s.Certified.Time, s.SignedAt) }
+
+// IsExpired reports whether Time is outside the certificate's validity period.
+func (s Signature) IsExpired() bool {
+	at := s.Time()
+	return !at.IsZero() && !s.ValidUntil.IsZero() && (at.Before(s.ValidFrom) || at.After(s.ValidUntil))
+}
+
+// CheckTrust fills in Result and Certified. A document timestamp from after the certificate's expiry or revocation proves
+// nothing about the time of signing, so it is not used.
+func (s *Signature) CheckTrust(set *trust.Set) {
+	for _, t := range s.Timestamps {
+		if t.Invalid || !set.TrustsToken(t.Token) {
+			continue
+		}
+		s.Certified, s.Result = t, set.CheckCertified(s.Certificates, t.Time)
+		if !t.OfDocument || !s.IsExpired() && (s.RevokedAt.IsZero() || s.RevokedAt.After(t.Time)) {
+			return
+		}
+	}
+	s.Certified, s.Result = Timestamp{}, set.Check(s.Certificates, s.SignedAt)
 }
 
 // SignatureState is the outcome of verifying a signature.
@@ -54,7 +103,7 @@ const MaxChainBytes = 12 << 10
 
 // signatureVersion must be incremented whenever the verification of a file can give another result. Stored documents are
 // then verified again when their signatures are next requested.
-const signatureVersion = 2
+const signatureVersion = 3
 
 // Trust returns the certificates and revocation lists that signatures are checked against.
 func (s *Service) Trust() *trust.Store { return s.config.Trust }
@@ -83,10 +132,10 @@ func (s *Service) Signatures(ctx context.Context, hash string) ([]Signature, err
 	return all, nil
 }
 
-// CheckTrust fills in a signature's trust.Result. If the room's certificates cannot be read, it logs the error and trusts
-// nobody, so that documents stay readable.
+// CheckTrust runs Signature.CheckTrust with the room's certificates. If they cannot be read, it logs the error and trusts
+// no signer, so that documents stay readable.
 func (s *Service) CheckTrust(ctx context.Context, signature *Signature) {
-	signature.Result = trust.Result{}
+	signature.Result, signature.Certified = trust.Result{}, Timestamp{}
 	if s.config.Trust == nil {
 		return
 	}
@@ -95,7 +144,7 @@ func (s *Service) CheckTrust(ctx context.Context, signature *Signature) {
 		s.config.Log.Warn("cannot read the trusted certificates for signatures", "error", err)
 		return
 	}
-	signature.Result = set.Check(signature.Certificates, signature.SignedAt)
+	signature.CheckTrust(set)
 }
 
 // withCurrentSignatures verifies a document again if an older version verified it, and saves the result. After a failure, a

@@ -101,7 +101,7 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 		for _, w := range t.WordTexts() {
 			used += len(w) + wordOverheadBytes
 		}
-		t.Links = nil
+		t.Links, t.Comments = nil, nil
 		isProvisional = isProvisional || t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
 		pages = append(pages, outline.Page{PageText: t.PageText(i + 1), Width: float64(size.W), Height: float64(size.H), IsIncomplete: t.Truncated})
 	}
@@ -111,7 +111,8 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 // PageText returns the text of a page (1-based) in the form of the protocol.
 func (t Text) PageText(page int) protocol.PageText {
 	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(t.Lines)),
-		Pending: t.Scan == ScanPending, Recognized: t.Scan == ScanRecognized}
+		Pending: t.Scan == ScanPending, Recognized: t.Scan == ScanRecognized, Unreadable: t.Scan == ScanUnreadable,
+		Comments: ToProtocolComments(t.Comments)}
 	for _, line := range t.Lines {
 		words := make([]protocol.TextWord, 0, len(line.Words))
 		for _, word := range line.Words {

@@ -41,6 +41,9 @@ type Info struct {
 	MissingGlyphs bool `json:"missing_glyphs,omitempty"`
 	// ConversionWarnings is set by the Service if the document was converted from another format.
 	ConversionWarnings
+	// Comments holds the first of the file's CommentCount comments; see LimitComments.
+	Comments     []Comment `json:"comments,omitempty"`
+	CommentCount int       `json:"comment_count,omitempty"`
 	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
 	// SignatureVersion is the version of the verification that found Signatures. The Service sets it, not the Renderer.
@@ -103,9 +106,10 @@ func (l Line) Box() Box {
 // Text is the text of one page, at most MaxWordsPerPage words and
 // MaxRunesPerPage runes.
 type Text struct {
-	Lines     []Line `json:"lines"`
-	Truncated bool   `json:"truncated,omitempty"` // the page exceeded the limits
-	Links     []Link `json:"links,omitempty"`     // at most MaxLinks
+	Lines     []Line    `json:"lines"`
+	Truncated bool      `json:"truncated,omitempty"` // the page exceeded the limits
+	Links     []Link    `json:"links,omitempty"`     // at most MaxLinks
+	Comments  []Comment `json:"comments,omitempty"`  // see AddComments
 	// RendererVersion is the version that extracted the text. The Service sets it, not the Renderer.
 	RendererVersion int `json:"-"`
 	// Content is set by the Renderer, and is not stored. The Service derives Scan from it.

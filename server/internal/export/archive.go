@@ -1,7 +1,6 @@
 package export
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -20,12 +19,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (j *Job) checkDossier(s meeting.State) error {
+func (j *Job) checkDossier() error {
+	documents := j.ExportRequest.Documents
 	switch d := j.Dossier; {
-	case s.Phase != meeting.Closed || s.IsCancelled():
-		return refuse(meeting.BadState, string(s.Phase))
 	case !protocol.ValidDossierCode(d.Office) || !protocol.ValidDossierCode(d.Number) || d.Retention < 1 || d.Retention > protocol.MaxRetention:
 		return refuse(meeting.Invalid, "dossier")
+	case len(documents) > protocol.MaxDossierDocuments, slices.ContainsFunc(documents, func(d protocol.DossierDocument) bool { return !d.IsValid() }):
+		return refuse(meeting.Invalid, "documents")
 	}
 	return nil
 }
@@ -45,16 +45,17 @@ func (j *Job) fileCode(s meeting.State) string {
 // dossierEntry is a document of an archive package: a stored file, or else a generated document.
 type dossierEntry struct {
 	sip.Document
-	at        time.Time // when it came into the meeting
-	item      meeting.ItemID
-	hash      string
-	hasRules  bool // its document was confidential when the export listed it
-	generated decree30.Document
+	at         time.Time // when it came into the meeting
+	item       meeting.ItemID
+	hash       string
+	hasRules   bool                    // its document was confidential when the export listed it
+	isIncoming bool                    // it is a document of an item
+	issued     meeting.OfficialVersion // zero unless the room has issued it
+	generated  decree30.Document
 }
 
-// writeArchive writes the dossier of a closed meeting. Stored files are never rewritten, because converting a file to
-// PDF/A would remove its signatures.
-func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
+// listArchive returns the documents of a closed meeting's dossier, and warns of those that it leaves out.
+func (j *Job) listArchive(s meeting.State, data report.MeetingData) ([]dossierEntry, error) {
 	if !slices.ContainsFunc(s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).Versions, official.Version.WasIssued) && s.Purpose == meeting.ForMeeting {
 		j.Warn(protocol.WarningMinutesNotIssued, "")
 	}
@@ -62,41 +63,50 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	for _, id := range s.Agenda {
 		ofItem, err := j.itemDocuments(s, id, data)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		entries = append(entries, ofItem...)
 	}
-	entries = slices.DeleteFunc(entries, func(e dossierEntry) bool {
+	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
 		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}
 		return isOmitted
-	})
-	dossier := sip.Dossier{FileCode: j.fileCode(s), Title: "Hồ sơ " + s.Title, Office: data.Issuer(), OfficeCode: j.Dossier.Office,
+	}), nil
+}
+
+// writeArchive writes the dossier of a closed meeting. Stored files are never rewritten, because converting a file to
+// PDF/A would remove its signatures.
+func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, data report.MeetingData) error {
+	entries, err := j.listArchive(s, data)
+	if err != nil {
+		return err
+	}
+	dossier := sip.Dossier{Meeting: j.Meeting, FileCode: j.fileCode(s), Title: "Hồ sơ " + s.Title, Office: data.Issuer(), OfficeCode: j.Dossier.Office,
 		Retention: j.Dossier.Retention, Start: j.heldAt(s), End: j.heldAt(s), Software: j.Program, Created: j.Now}
 	for _, e := range entries {
 		dossier.Start = slices.MinFunc([]time.Time{dossier.Start, e.at}, time.Time.Compare)
 		dossier.End = slices.MaxFunc([]time.Time{dossier.End, e.at}, time.Time.Compare)
 	}
-	out := sip.NewWriter(w, dossier)
-	var index [][]string
-	for n := range entries {
-		e := &entries[n]
-		if err := j.Progress(float64(n) / float64(len(entries))); err != nil {
+	a := &archiveWriter{Job: j, out: sip.NewWriter(w, dossier)}
+	for n, e := range entries {
+		a.share = float64(n) / float64(len(entries))
+		if err = j.Progress(a.share); err == nil && e.hash == "" {
+			err = a.addGenerated(e)
+		} else if err == nil {
+			err = a.addStored(ctx, e)
+		}
+		if err != nil {
 			return err
 		}
-		if err := j.addToArchive(ctx, out, e); err != nil {
-			return err
-		}
-		index = append(index, e.indexRow(j.Now.Location()))
 	}
-	contents := dossierEntry{Document: sip.Document{Subject: "Mục lục văn bản", Date: j.Now, Issuer: data.Issuer(), Restricted: slices.ContainsFunc(entries, func(e dossierEntry) bool { return e.Restricted })},
-		generated: data.DossierIndex(dossier.FileCode, index, j.Now)}
-	if err := j.addToArchive(ctx, out, &contents); err != nil {
+	contents := sip.Document{Subject: "Mục lục văn bản", Date: j.Now, Issuer: data.Issuer(),
+		Restricted: slices.ContainsFunc(entries, func(e dossierEntry) bool { return e.Restricted })}
+	if err := a.addGenerated(dossierEntry{Document: contents, generated: data.DossierIndex(dossier.FileCode, a.index, j.Now)}); err != nil {
 		return err
 	}
-	return out.Close()
+	return a.out.Close()
 }
 
 func (e *dossierEntry) indexRow(zone *time.Location) []string {
@@ -119,7 +129,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 		if !v.WasIssued() || v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item) {
 			continue
 		}
-		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.LatestFile().Hash, Document: sip.Document{
+		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.ArchivalFile().Hash, issued: v, Document: sip.Document{
 			Kind: v.Ref.Type.TitleWithKey(v.Ref.Key), Date: v.Issued.At, Issuer: office.Units[v.Issuing.Issuer].Name,
 			Subject: s.OfficialTitle(v) + ": " + cmp.Or(s.OfficialSubject(v.Ref, v.Version), s.Title),
 			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
@@ -154,12 +164,14 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			j.Warn(protocol.WarningFileOmitted, d.Title)
 			continue
 		}
-		out = append(out, dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(),
-			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}})
+		e := dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(), isIncoming: true,
+			Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark, Pages: v.Pages, Restricted: restricted}}
+		j.addConfirmedFacts(&e)
+		out = append(out, e)
 	}
 	for _, v := range s.Contents[id].Votes {
-		signed := s.OfficialDocument(s.OfficialRefOfVote(official.VoteProtocol, id, v.ID))
-		if !v.WasAnnounced() || slices.ContainsFunc(signed.Versions, official.Version.WasIssued) {
+		ref := s.OfficialRefOfVote(official.VoteProtocol, id, v.ID)
+		if !v.WasAnnounced() || slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued) {
 			continue
 		}
 		record, err := data.VoteProtocol(id, v.ID)
@@ -167,46 +179,8 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			return nil, err
 		}
 		out = append(out, dossierEntry{at: v.Closed, generated: record, Document: sip.Document{Kind: record.Kind, Date: v.Closed, Issuer: data.Issuer(),
-			Subject: record.Title, Remark: remark + ", lập từ dữ liệu cuộc họp, không có chữ ký", Restricted: restricted}})
+			Subject: record.Title + ": " + s.OfficialSubject(ref, official.Version{}),
+			Remark:  remark + ", lập từ dữ liệu cuộc họp, không có chữ ký", Restricted: restricted}})
 	}
 	return out, nil
-}
-
-// addToArchive writes one document, and completes e. A damaged file ends the export, because a dossier must be whole.
-func (j *Job) addToArchive(ctx context.Context, out *sip.Writer, e *dossierEntry) error {
-	if e.hash == "" {
-		var pdf bytes.Buffer
-		pages, err := e.generated.PDFWithPageCount(&pdf)
-		if e.Pages = pages; err == nil {
-			_, err = out.Add(e.Document, func(w io.Writer) error {
-				_, err := pdf.WriteTo(w)
-				return err
-			})
-		}
-		return err
-	}
-	if err := j.checkStillReadable(ctx, e.item, e.hash); err != nil {
-		return err
-	}
-	if j.Registry.IsConfidential(e.hash) { // since the export started
-		return refuse(meeting.ChangedSinceRead, "document")
-	}
-	f, err := j.openFile(ctx, e.hash, e.Subject)
-	if err != nil {
-		if isFaultOfFile(err) {
-			j.Warn(protocol.WarningFileOmitted, e.Subject)
-		}
-		return err
-	}
-	defer func() { _ = f.Close() }() // read-only
-	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
-	if err != nil {
-		return err
-	}
-	e.Scanned = e.Scanned || 2*(len(scans.PendingPages)+scans.RecognizedCount) > e.Pages
-	isPDFA, err := out.Add(e.Document, j.copyVerified(f))
-	if err == nil && !isPDFA {
-		j.Warn(protocol.WarningNotPDFA, e.Subject)
-	}
-	return err
 }

@@ -199,9 +199,12 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 		if v.Ref.Key != "" { // several documents of a kind may have no number yet
 			name += "_" + v.File.Hash[:8]
 		}
-		files = append(files, storedFile{"official", name, v.LatestFile().Hash, false})
+		files = append(files, storedFile{bundle.OfficialFolder, name, v.LatestFile().Hash, false})
+		if extended := v.Extension.File.Hash; extended != "" {
+			files = append(files, storedFile{bundle.OfficialFolder, name + "_luu-tru", extended, false})
+		}
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
-			files = append(files, storedFile{"official", name + "_ban-dien-tu", v.SearchableFile().Hash, false})
+			files = append(files, storedFile{bundle.OfficialFolder, name + "_ban-dien-tu", v.SearchableFile().Hash, false})
 		}
 	}
 	return append(files, answerFiles(s, who, files)...)

@@ -8,9 +8,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"phonghop/server/internal/confidential"
@@ -20,11 +18,11 @@ import (
 	"phonghop/server/internal/document/pdfjoin"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export/bundle"
-	"phonghop/server/internal/export/hashzip"
-	"phonghop/server/internal/export/sip"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/signing"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -55,6 +53,8 @@ type Job struct {
 	Record func(ctx context.Context) (report.MeetingData, error)
 	// Strokes returns the person's private annotations on a file.
 	Strokes func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error)
+	// Extend extends the signatures of an issued version as far as it can, and returns its archival file.
+	Extend func(ctx context.Context, v meeting.OfficialVersion) (official.File, signing.Extension, error)
 	// Progress is called before each file with the finished share, from 0 to 1. An error ends the export.
 	Progress func(share float64) error
 	// Warn is called with a protocol.Warning... code for each thing that the export lacks.
@@ -124,6 +124,13 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 	case j.Kind == protocol.ExportData && j.Meeting == "":
 		return s, nil
 	}
+	if s, err = j.authorizeMeeting(ctx); err == nil && j.Kind == protocol.ExportArchive {
+		err = j.checkDossier()
+	}
+	return s, err
+}
+
+func (j *Job) authorizeMeeting(ctx context.Context) (meeting.State, error) {
 	s, ok, err := j.Registry.VisibleState(ctx, string(j.Person.ID), j.Meeting)
 	me := s.People[j.Person.ID]
 	needsRole := j.Forms || j.Kind == protocol.ExportForms || j.Kind == protocol.ExportArchive
@@ -134,8 +141,8 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 		return s, refuse(meeting.NotFound, "meeting")
 	case needsRole && !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair):
 		return s, refuse(meeting.NotAllowed, "role")
-	case j.Kind == protocol.ExportArchive:
-		return s, j.checkDossier(s)
+	case j.Kind == protocol.ExportArchive && (s.Phase != meeting.Closed || s.IsCancelled()):
+		return s, refuse(meeting.BadState, string(s.Phase))
 	}
 	return s, nil
 }
@@ -171,35 +178,6 @@ func (j *Job) copyVerified(f *document.File) func(io.Writer) error {
 		j.Documents.Reverify(hash)
 		return document.Refuse(document.CodeDamaged, "%s", hash)
 	}
-}
-
-// Report is the result of Verify.
-type Report struct {
-	hashzip.Report
-	SHA256 string // of the whole file
-}
-
-// Verify checks a data export or an archive package. Differences are listed in the report, and the error is non-nil only
-// if the file cannot be read or is neither of the two.
-func Verify(path string) (Report, error) {
-	f, err := os.Open(path) //nolint:gosec // the operator names the file
-	if err != nil {
-		return Report{}, err
-	}
-	defer func() { _ = f.Close() }() // read-only
-	sum := sha256.New()
-	size, err := io.Copy(sum, f)
-	if err != nil {
-		return Report{}, err
-	}
-	a, err := hashzip.Open(f, size)
-	if err != nil {
-		return Report{}, fmt.Errorf("%s is not a whole ZIP file; if its download was interrupted, export it again: %w", path, err)
-	}
-	if !bundle.Verify(a) && !sip.Verify(a) {
-		return Report{}, fmt.Errorf("%s is neither a data export nor an archive package; check a backup with verify-log", path)
-	}
-	return Report{a.Report, hex.EncodeToString(sum.Sum(nil))}, nil
 }
 
 // openFile opens a stored file for the export.

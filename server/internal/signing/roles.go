@@ -29,6 +29,7 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 ) ([]official.Signature, error) {
 	var out []official.Signature
 	missing, counted := v.MissingSignatures(kind), map[string]bool{}
+	areTimestamped := !slices.ContainsFunc(added, func(s signature.Added) bool { return !s.IsCertified() })
 	for _, s := range added {
 		bound, known := bindings[roster.FingerprintOf(s.Certificate)]
 		if len(missing) == 0 || counted[bound.Fingerprint] {
@@ -44,7 +45,7 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
 		counted[bound.Fingerprint] = true
-		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted})
+		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted, Timestamped: areTimestamped})
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == role })
 	}
 	for i, s := range added {

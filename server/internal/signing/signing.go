@@ -1,16 +1,15 @@
 // Package signing adds digital signatures to official documents.
 //
 // A [Session] signs with a key that stays on the signer's computer, and places the signature as Decree 30/2020 says.
-// [Verify] checks a signed file, wherever it was made, and [AssignRoles] decides who signed it in which role. All PDF
-// parsing happens in a [document.JobRunner]. Errors that the signer can act on are *document.Refusal values with the signing codes
-// of package protocol.
+// [Verify] checks a signed file, wherever it was made, and [AssignRoles] decides who signed it in which role. An [Extender]
+// keeps the signatures verifiable. All PDF parsing happens in a [Worker]. Errors that the signer can act on are *document.Refusal
+// values with the signing codes of package protocol.
 package signing
 
 import (
 	"bytes"
 	"context"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"slices"
 	"sync"
@@ -35,6 +34,8 @@ type Request struct {
 	Certificates [][]byte
 	Image        []byte
 	Time         time.Time
+	// Timestamp returns an RFC 3161 token for data. After an error, or if it is nil, the session signs without tokens.
+	Timestamp func(ctx context.Context, data []byte) ([]byte, error)
 }
 
 // Session is a signature in progress. A seal takes two digests: one for the number and the date, and one for the seal
@@ -43,10 +44,11 @@ type Session struct {
 	worker document.JobRunner
 	chain  []*x509.Certificate
 
-	mu      sync.Mutex
-	fields  []pades.Field  // not yet prepared
-	pending *pades.Pending // nil when finished
-	signed  []byte         // set when finished
+	mu        sync.Mutex
+	timestamp func(context.Context, []byte) ([]byte, error) // nil after it has failed
+	fields    []pades.Field                                 // not yet prepared
+	pending   *pades.Pending                                // nil when finished
+	signed    []byte                                        // set when finished
 }
 
 // Begin checks the certificate and prepares the first digest.
@@ -61,7 +63,7 @@ func Begin(ctx context.Context, worker document.JobRunner, r Request) (*Session,
 	if len(r.Image) > protocol.MaxSignatureImage {
 		return nil, refuse(protocol.CodeSignatureImage)
 	}
-	s := &Session{worker: worker, chain: chain, fields: layOut(r, chain[0].Subject.CommonName)}
+	s := &Session{worker: worker, chain: chain, timestamp: r.Timestamp, fields: layOut(r, chain[0].Subject.CommonName)}
 	return s, s.advance(ctx, r.File)
 }
 
@@ -109,7 +111,16 @@ func (s *Session) Attach(ctx context.Context, d protocol.SignedDigest) error {
 	if s.pending == nil || !bytes.Equal(d.Digest, s.pending.Digest()) {
 		return nil
 	}
-	file, err := s.pending.Attach(d.Signature)
+	file, err := s.pending.Attach(d.Signature, func(signature []byte) []byte {
+		if s.timestamp == nil {
+			return nil
+		}
+		token, err := s.timestamp(ctx, signature)
+		if err != nil {
+			s.timestamp = nil
+		}
+		return token
+	})
 	if err != nil {
 		return document.Refuse(protocol.CodeSignatureInvalid, "%v", err)
 	}
@@ -119,18 +130,14 @@ func (s *Session) Attach(ctx context.Context, d protocol.SignedDigest) error {
 // Verify returns the signatures that signed adds to current. It refuses the file unless it begins with current, changes
 // nothing but signatures, and all new certificates may sign now. The signer's own clock does not count, so a signature
 // cannot be backdated to before a certificate expired.
-func Verify(ctx context.Context, worker document.JobRunner, current, signed []byte, now time.Time) ([]signature.Added, error) {
+func Verify(ctx context.Context, worker Worker, current, signed []byte, now time.Time) ([]signature.Added, error) {
 	switch {
 	case !bytes.HasPrefix(signed, current):
 		return nil, refuse(protocol.CodeSignedFileDiffers)
 	case len(signed) == len(current):
 		return nil, refuse(protocol.CodeSignatureMissing)
 	}
-	var added []signature.Added
-	result, err := worker.RunJob(ctx, VerifyJob, signed, len(current))
-	if err == nil {
-		err = json.Unmarshal(result, &added)
-	}
+	added, err := worker.VerifyAdded(ctx, signed, len(current))
 	if err != nil {
 		return nil, err
 	}

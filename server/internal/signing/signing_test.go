@@ -28,7 +28,7 @@ var pool *pdf.Pool
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
-		os.Exit(pdf.WorkerMain(PrepareJob, VerifyJob, OverlayJob))
+		os.Exit(pdf.WorkerMain(Jobs...))
 	}
 	var err error
 	if pool, err = pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), Workers: 1}); err != nil {

@@ -1,13 +1,14 @@
 package signing
 
 import (
-	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/pades"
 	"phonghop/server/internal/document/signature"
+	"phonghop/server/internal/document/trust"
 	"phonghop/shared/protocol"
 )
 
@@ -16,12 +17,23 @@ var (
 	// PrepareJob runs pades.Prepare with a pades.Field. If the image or the file cannot be used, it refuses with
 	// protocol.CodeSignatureImage or document.CodeBroken.
 	PrepareJob = document.Job{Name: "prepare signature", Do: prepare}
-	// VerifyJob runs signature.VerifyAdded with the size of the earlier file, and returns the added signatures as JSON. It
-	// refuses with protocol.CodeSignatureMissing, CodeSignedFileDiffers or CodeSignatureInvalid.
-	VerifyJob = document.Job{Name: "verify added signatures", Do: verifyAdded}
+	// ValidationDataJob runs pades.AddValidationData with a trust.ValidationData, and TimestampJob runs pades.PrepareTimestamp.
+	// Both refuse with document.CodeBroken.
+	ValidationDataJob = document.Job{Name: "add validation data", Do: addValidationData}
+	TimestampJob      = document.Job{Name: "prepare timestamp", Do: func(file, _ []byte) ([]byte, error) { return refuseAsBroken(pades.PrepareTimestamp(file)) }}
 	// OverlayJob runs pades.AddOverlays. It refuses with protocol.CodeTextUnusable.
 	OverlayJob = document.Job{Name: "add overlays", Do: addOverlays}
 )
+
+// Jobs lists the jobs above, for pdf.WorkerMain.
+var Jobs = []document.Job{PrepareJob, ValidationDataJob, TimestampJob, OverlayJob}
+
+// Worker parses PDF files outside the server's process. *pdf.Pool implements it.
+type Worker interface {
+	document.JobRunner
+	// VerifyAdded runs signature.VerifyAdded, and returns its errors as signature.Refusal does.
+	VerifyAdded(ctx context.Context, file []byte, knownSize int) ([]signature.Added, error)
+}
 
 func addOverlays(file, args []byte) ([]byte, error) {
 	var overlays []pades.Overlay
@@ -41,31 +53,23 @@ func prepare(file, args []byte) ([]byte, error) {
 		return nil, err
 	}
 	prepared, err := pades.Prepare(file, field)
-	switch {
-	case errors.Is(err, pades.ErrBadImage):
+	if errors.Is(err, pades.ErrBadImage) {
 		return nil, refuse(protocol.CodeSignatureImage)
-	case err != nil:
-		return nil, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 	}
-	return prepared, nil
+	return refuseAsBroken(prepared, err)
 }
 
-func verifyAdded(file, args []byte) ([]byte, error) {
-	var knownBytes int64
-	if err := json.Unmarshal(args, &knownBytes); err != nil {
+func addValidationData(file, args []byte) ([]byte, error) {
+	var data trust.ValidationData
+	if err := json.Unmarshal(args, &data); err != nil {
 		return nil, err
 	}
-	added, err := signature.VerifyAdded(bytes.NewReader(file), knownBytes, int64(len(file)))
-	switch {
-	case errors.Is(err, signature.ErrNoneAdded):
-		return nil, refuse(protocol.CodeSignatureMissing)
-	case errors.Is(err, signature.ErrContentChanged):
-		return nil, refuse(protocol.CodeSignedFileDiffers)
-	case err != nil:
-		return nil, document.Refuse(protocol.CodeSignatureInvalid, "%v", document.FirstLine(err))
+	return refuseAsBroken(pades.AddValidationData(file, data.Certificates, data.RevocationLists))
+}
+
+func refuseAsBroken(file []byte, err error) ([]byte, error) {
+	if err != nil {
+		return nil, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 	}
-	for i := range added {
-		added[i].CleanNames()
-	}
-	return json.Marshal(added)
+	return file, nil
 }

@@ -142,6 +142,7 @@ var routeCases = []routeCase{
 	route("GET /api/v1/units", "I3", denySessions),
 	route("GET /api/v1/people", "I3", denySessions),
 	route(protocol.GetSignatureTrust, "H19a", allowAdminsOnly),
+	route(protocol.SetTimestampServer, "H19b", allowAdminsOnly).withBody("{}"),
 	route(protocol.AddSignatureTrust, "H19a", allowAdminsOnly).withBody("no certificate"),
 	route(protocol.RemoveSignatureTrust, "H19a", allowAdminsOnly),
 	route(protocol.ListContacts, "H33", allowAdminsOnly),
@@ -186,6 +187,7 @@ var routeCases = []routeCase{
 	route(protocol.GetDocumentInfo, "H19", allowItemViewers).servesContent(forReaders),
 	route(protocol.GetRecognition, "H22a", allowItemViewers).servesContent(forReaders),
 	route(protocol.GetOriginal, "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound)).servesContent(forPreparers),
+	route(protocol.ReadAnnotatedCopy, "H22d", allowItemViewers).withBody("no PDF").servesContent(contentStatuses{422, 404, 404, 404, 401}),
 	route(protocol.GetAnnotatedCopy, "W8", allowItemViewers).withQuery("layer=shared").servesContent(forReaders),
 	route(protocol.GetPositionMap, "W10", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
 	route(protocol.GetChanges, "H22b", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
@@ -239,6 +241,7 @@ var routeCases = []routeCase{
 	route(protocol.CreateSignServiceURLs, "O13", allowChairOrSecretary).withBody("no JSON"),
 	route(protocol.SignServiceDownload, "O13", denyAsNotFound), // nobody has the token
 	route(protocol.SignServiceUpload, "O13", allowEveryone),    // the refusal is in the body
+	route(protocol.TimestampDocument, "O19", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.IssueDocument, "O8", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.CreateAnswerForm, "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // a meeting has no answers
 	route(protocol.GetNumberRegister, "O6", allowUploaders),
@@ -259,6 +262,7 @@ var routeCases = []routeCase{
 	route(protocol.CastSecretBallot, "Q9", allowEveryone).withBody("{}"),
 	route(protocol.CreateExport, "X1", allowIfBoth(allowAnyPerson, allowParticipants)).withBody(`{"kind":"pack","meeting":"m1"}`),
 	route(protocol.GetExportStatus, "X2", allowOnly(protocol.CodeNotFound)), // nobody has that export
+	route(protocol.GetArchiveContents, "X11", allowChairOrSecretary),
 	route(protocol.GetArchiveStatus, "X10", allowChairOrSecretary),
 	route(protocol.DownloadExport, "X2", allowOnly(protocol.CodeNotFound)),
 	route(protocol.ListExportApprovals, "X9", allowAdminsOnly),

@@ -15,7 +15,7 @@ func officialEventBodies() []Body {
 	return []Body{official.Configured{}, official.Removed{},
 		official.VersionSubmitted{}, official.CommentsRequested{}, official.Commented{}, official.VersionReturned{},
 		official.VersionApproved{}, official.VersionSigned{}, official.VersionScanned{}, official.VersionNumbered{},
-		official.VersionIssued{}, official.CorrectionStarted{}, official.RemarkAdded{}}
+		official.VersionIssued{}, official.VersionExtended{}, official.CorrectionStarted{}, official.RemarkAdded{}}
 }
 
 func (e Event) action() official.Action { return official.Action{By: e.By, At: e.At} }

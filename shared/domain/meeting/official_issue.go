@@ -47,6 +47,16 @@ type (
 		Hash, TextDigest string
 		Mail             bool
 	}
+	// ExtendOfficial sets the extension of a version that was issued with digital signatures. It is refused with
+	// ChangedSinceRead unless PreviousHash is the hash of the version's archival file. Chairs may send it too, because they
+	// may archive a meeting.
+	ExtendOfficial struct {
+		OfficialRef
+		Version      int
+		PreviousHash string
+		File         official.File
+		Timestamp    time.Time
+	}
 )
 
 // Kind implements Command or Body.
@@ -54,6 +64,9 @@ func (SignOfficial) Kind() string       { return "official.sign" }
 func (AttachOfficialScan) Kind() string { return "official.attach_scan" }
 func (NumberOfficial) Kind() string     { return "official.number" }
 func (IssueOfficial) Kind() string      { return "official.issue" }
+func (ExtendOfficial) Kind() string     { return "official.extend" }
+
+func (c ExtendOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
 
 func (c SignOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
 
@@ -68,6 +81,8 @@ func (AttachOfficialScan) isAllowedFor(w official.Viewer) bool { return w.IsSecr
 func (NumberOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
 
 func (IssueOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
+
+func (ExtendOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary || w.IsChair }
 
 func (SignOfficial) isAllowedFor(w official.Viewer) bool { return w.Person != "" }
 
@@ -174,5 +189,23 @@ func (c IssueOfficial) decide(o officialDecision) error {
 	}
 	readers := o.state.readersIfIssued(OfficialVersion{Ref: o.ref, Version: o.version}, o.actor.Roster, o.now)
 	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail, Readers: readers})
+	return nil
+}
+
+func (c ExtendOfficial) decide(o officialDecision) error {
+	switch {
+	case !o.version.WasIssued(), !o.version.IsSignedDigitally():
+		return o.badState()
+	case c.File.Hash != "" && c.File == o.version.Extension.File:
+		return nil
+	case c.PreviousHash != o.version.ArchivalFile().Hash:
+		return newRefusal(ChangedSinceRead, "hash")
+	case c.File.Bytes <= o.version.ArchivalFile().Bytes:
+		return newRefusal(Invalid, "file")
+	}
+	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
+		return err
+	}
+	o.record(official.VersionExtended{Target: o.target, Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC()}})
 	return nil
 }

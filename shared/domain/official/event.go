@@ -82,6 +82,11 @@ type (
 		Mail    bool              `json:"mail,omitempty"`
 		Readers []roster.PersonID `json:"readers,omitempty"`
 	}
+	// VersionExtended sets the Extension of a version that was issued, even if it has been replaced since.
+	VersionExtended struct {
+		Target
+		Extension
+	}
 	// CorrectionStarted appends a draft, whose number is in Target. RemarkAdded has the reason.
 	CorrectionStarted struct{ Target }
 )
@@ -108,6 +113,7 @@ func (VersionSigned) Kind() string     { return "official.version_signed" }
 func (VersionScanned) Kind() string    { return "official.version_scanned" }
 func (VersionNumbered) Kind() string   { return "official.version_numbered" }
 func (VersionIssued) Kind() string     { return "official.version_issued" }
+func (VersionExtended) Kind() string   { return "official.version_extended" }
 func (CorrectionStarted) Kind() string { return "official.correction_started" }
 func (RemarkAdded) Kind() string       { return "official.remark_added" }
 
@@ -147,7 +153,7 @@ func MarksSize(marks ...ink.Stroke) (size int) {
 	return size
 }
 
-// Apply returns the documents after an event. It ignores an event for any version but the newest.
+// Apply returns the documents after an event. Except for VersionExtended, it ignores an event for any version but the newest.
 func (all Documents) Apply(e Event, action Action) Documents {
 	t := e.target()
 	d := all.Find(t.Type, t.Key)
@@ -157,6 +163,8 @@ func (all Documents) Apply(e Event, action Action) Documents {
 		return all.with(d)
 	case Removed:
 		return append(Documents(nil), slices.DeleteFunc(slices.Clone(all), d.is)...)
+	case VersionExtended:
+		return all.withExtension(d, e)
 	}
 	d.Versions = slices.Clone(d.Versions)
 	_, submits := e.(VersionSubmitted)
@@ -175,6 +183,15 @@ func (all Documents) Apply(e Event, action Action) Documents {
 		d.changeStates(Issued, Replaced)
 	}
 	d.Versions[t.Version-1] = d.Latest().apply(e, action)
+	return all.with(d)
+}
+
+func (all Documents) withExtension(d Document, e VersionExtended) Documents {
+	if v, _ := d.Version(e.Version); !v.WasIssued() {
+		return all
+	}
+	d.Versions = slices.Clone(d.Versions)
+	d.Versions[e.Version-1].Extension = e.Extension
 	return all.with(d)
 }
 

@@ -8,6 +8,7 @@
 package official
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -90,6 +91,8 @@ type Signature struct {
 	Issuer string `json:"issuer,omitempty"`
 	// Trusted is true if the certificate chains to an authority that the server trusts.
 	Trusted bool `json:"trusted,omitempty"`
+	// Timestamped is true if a timestamp authority that the server trusts has certified its time.
+	Timestamped bool `json:"timestamped,omitempty"`
 }
 
 // Action records who took a step, and when.
@@ -103,6 +106,13 @@ type Revision struct {
 	File       File        `json:"file"`
 	Signatures []Signature `json:"signatures"`
 	Action
+}
+
+// Extension is a file that begins with the issued one, and adds what keeps its signatures verifiable after their certificates
+// expire (PAdES B-LT and B-LTA). Timestamp is the certified time of its last document timestamp, or zero if it has none.
+type Extension struct {
+	File      File      `json:"file"`
+	Timestamp time.Time `json:"timestamp,omitzero"`
 }
 
 // Number is an entry of the register, which counts per issuer, Kind.Series and year. The zero value means no number.
@@ -161,6 +171,8 @@ type Version struct {
 	Readers []roster.PersonID `json:"readers,omitempty"`
 	// Mail is true if the issued document is sent by e-mail.
 	Mail bool `json:"mail,omitempty"`
+	// Extension is the latest one. Each begins with the bytes of the previous one.
+	Extension Extension `json:"extension,omitzero"`
 }
 
 // IsFrozen reports whether the version has been approved, so that its text can no longer change.
@@ -194,13 +206,26 @@ func (v Version) SearchableFile() File {
 	return v.LatestFile()
 }
 
+// ArchivalFile returns the file for permanent keeping: the extension, or else the latest file.
+func (v Version) ArchivalFile() File { return cmp.Or(v.Extension.File, v.LatestFile()) }
+
+// IsSignedDigitally reports whether the latest file has digital signatures.
+func (v Version) IsSignedDigitally() bool { return len(v.Revisions) > 0 && v.Scan.Hash == "" }
+
+// LacksTimestamp reports whether the time of a digital signature is certified neither by its own timestamp nor by a later one.
+func (v Version) LacksTimestamp() bool {
+	return v.IsSignedDigitally() && v.Extension.Timestamp.IsZero() && slices.ContainsFunc(v.Revisions, func(r Revision) bool {
+		return slices.ContainsFunc(r.Signatures, func(s Signature) bool { return !s.Timestamped })
+	})
+}
+
 // Files returns all files of the version, oldest first.
 func (v Version) Files() []File {
 	out := []File{v.File}
 	for _, r := range v.Revisions {
 		out = append(out, r.File)
 	}
-	return slices.DeleteFunc(append(out, v.Scan), func(f File) bool { return f.Hash == "" })
+	return slices.DeleteFunc(append(out, v.Scan, v.Extension.File), func(f File) bool { return f.Hash == "" })
 }
 
 // HasSignature reports whether the version has a digital signature in the role.

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"runtime"
+	"strconv"
+	"strings"
 	"syscall"
 
 	"phonghop/client/internal/platform/httpmsg"
@@ -21,10 +23,20 @@ const (
 	WithSharedNotes  DownloadVariant = "shared"  // with the shared annotations
 )
 
+// signedVersionPrefix and a number are the variants of SignedVersion.
+const signedVersionPrefix = "signed "
+
+// SignedVersion returns the variant for the document as it was when a signature was made. The first one has the number 1.
+func SignedVersion(signature int) DownloadVariant {
+	return DownloadVariant(signedVersionPrefix + strconv.Itoa(signature))
+}
+
 // Download returns the request for the document as a PDF.
 func (r DocumentRef) Download(variant DownloadVariant) protocol.Request[protocol.File] {
 	request := r.pdf()
-	if variant != OriginalDocument {
+	if number, isSigned := strings.CutPrefix(string(variant), signedVersionPrefix); isSigned {
+		request = request.Query("signature", number)
+	} else if variant != OriginalDocument {
 		request = protocol.GetAnnotatedCopy.At(r.Meeting, string(r.Item), r.Hash).Query("layer", string(variant))
 	}
 	request.Call = withHandlingParam(request.Call)

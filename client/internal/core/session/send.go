@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"mime"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -28,6 +29,10 @@ const (
 
 // exportTimeout is how long the server may take to rotate a large scan, or to summarise many notes.
 const exportTimeout = 5 * time.Minute
+
+// slowCalls rewrite or read whole documents, and have exportTimeout.
+var slowCalls = []protocol.Template{protocol.Template(protocol.RotatePages), protocol.Template(protocol.GetNoteSummary),
+	protocol.Template(protocol.ReadAnnotatedCopy), protocol.Template(protocol.TimestampDocument), protocol.Template(protocol.GetArchiveContents)}
 
 // Fetch sends a request and returns its reply; see Server.Send.
 func Fetch[Reply any](ctx context.Context, s *Server, request protocol.Request[Reply]) (Reply, error) {
@@ -55,7 +60,7 @@ func CommandWithID(meetingID, id string, c meeting.Command) protocol.Call {
 func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error {
 	client, timeout := s.client, callTimeout
 	_, sendsFile := call.Body.(protocol.File)
-	if call.Template == protocol.Template(protocol.RotatePages) || call.Template == protocol.Template(protocol.GetNoteSummary) {
+	if slices.Contains(slowCalls, call.Template) {
 		client, timeout = s.transferClient, exportTimeout
 	} else if _, getsFile := reply.(*protocol.File); sendsFile || getsFile {
 		timeout *= 2

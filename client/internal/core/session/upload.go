@@ -160,3 +160,20 @@ func (c *progressReader) failure() error {
 	defer c.mu.Unlock()
 	return c.err
 }
+
+// ReadAll reads a whole file. It fails with tooLargeCode if the file has more than maxBytes.
+func (f UploadFile) ReadAll(maxBytes int, tooLargeCode string) ([]byte, error) {
+	in, err := f.Open()
+	if err != nil {
+		return nil, &Error{Code: CodeFileUnreadable, Err: err}
+	}
+	defer func() { _ = in.Close() }() // read-only
+	data, err := io.ReadAll(io.LimitReader(in, int64(maxBytes)+1))
+	switch {
+	case err != nil:
+		return nil, &Error{Code: CodeFileUnreadable, Err: err}
+	case len(data) > maxBytes:
+		return nil, &Error{Code: tooLargeCode}
+	}
+	return data, nil
+}

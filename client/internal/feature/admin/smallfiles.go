@@ -2,7 +2,6 @@ package admin
 
 import (
 	"context"
-	"io"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
@@ -36,19 +35,6 @@ func (svc *RoomService) SaveTemplate(kind string, file File, done func(error)) {
 	})
 }
 
-// readSmallFile reads a whole file. It fails with tooLargeCode if the file has more than maxBytes.
 func readSmallFile(file File, maxBytes int, tooLargeCode string) ([]byte, error) {
-	in, err := file.Open()
-	if err != nil {
-		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
-	}
-	defer func() { _ = in.Close() }() // read-only
-	data, err := io.ReadAll(io.LimitReader(in, int64(maxBytes)+1))
-	switch {
-	case err != nil:
-		return nil, &session.Error{Code: session.CodeFileUnreadable, Err: err}
-	case len(data) > maxBytes:
-		return nil, device.NewError(tooLargeCode)
-	}
-	return data, nil
+	return session.UploadFile{Open: file.Open}.ReadAll(maxBytes, tooLargeCode)
 }

@@ -219,6 +219,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	case err == nil:
 		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, response.MissingGlyphs, response.Pages, response.SubstitutedFonts
 		u.LegacyTextConverted, u.MissingText, u.MissingTextCount = response.LegacyTextConverted, response.MissingText, response.MissingTextCount
+		u.Omissions = response.Omissions
 		if stamp := meeting.Grade(response.SecrecyStamp); stamp != u.file.Handling.Grade {
 			u.SecrecyStamp = stamp
 		}

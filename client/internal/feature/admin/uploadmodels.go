@@ -22,17 +22,19 @@ type Upload struct {
 	// replaced with other fonts. If it is not empty, the finished upload stays in the upload list as a warning.
 	Pages            int
 	SubstitutedFonts []string
-	// LegacyTextConverted, MissingText and MissingTextCount are further warnings; see protocol.UploadResponse.
+	// LegacyTextConverted, MissingText, MissingTextCount and Omissions are further warnings; see protocol.UploadResponse.
 	LegacyTextConverted bool
 	MissingText         []protocol.MissingText
 	MissingTextCount    int
+	Omissions           []protocol.Omission
 	// SecrecyStamp is the grade of a stamp in the text, if the document was not given that grade.
 	SecrecyStamp meeting.Grade
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
 func (u Upload) HasWarnings() bool {
-	return u.SecrecyStamp != "" || u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0
+	return u.SecrecyStamp != "" || u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0 ||
+		len(u.Omissions) > 0
 }
 
 // UploadStage is the state of an upload.

@@ -24,6 +24,8 @@ const (
 	ActionAttachScan       Action = "attach_scan"
 	ActionIssue            Action = "issue"
 	ActionIssueWithoutMail Action = "issue_without_mail"
+	ActionTimestamp        Action = "timestamp"
+	ActionDownloadArchival Action = "download_archival"
 	ActionCorrect          Action = "correct"
 	ActionChooseIssuing    Action = "choose_issuing"
 	ActionFillBlanks       Action = "fill_blanks"
@@ -95,6 +97,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
 	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
 	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue), v.CanMail)
+	allow(ActionTimestamp, secretary, v.State == official.Issued, v.LacksTimestamp)
+	allow(ActionDownloadArchival, v.Extension.File.Hash != "")
 	allow(ActionFillBlanks, secretary, !frozen, len(v.Blanks) > 0)
 	allow(ActionChooseIssuing, secretary, !frozen)
 	allow(ActionUploadText, secretary, !frozen)

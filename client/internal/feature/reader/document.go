@@ -188,6 +188,11 @@ func (d *Document) Outline() []protocol.OutlineEntry {
 // AllowsCopyingText reports whether the PDF's permissions allow copying text.
 func (d *Document) AllowsCopyingText() bool { return !d.info.NoCopy }
 
+// Comments returns the first comments that came with the file, and the number of all.
+func (d *Document) Comments() (first []protocol.Comment, count int) {
+	return d.info.Comments, d.info.CommentCount
+}
+
 // signatureRefreshInterval is how often a signed document that is being shown is checked with the server. The result
 // changes when an administrator adds a certificate or a revocation list.
 const signatureRefreshInterval = time.Minute

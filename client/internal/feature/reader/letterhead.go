@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/letterhead"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/letterhead"
 )
 
 // letterheadRetryDelay is how long Letterhead waits before it repeats a failed download.

@@ -365,16 +365,23 @@ func splitAtFirstNearMiss(groups []DocumentSearchHits) []DocumentSearchHits {
 // usable text.
 func isUnreadableRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
+// needsDecoding reports whether the JSON of a page may be that of a page without usable text, or has comments, whose line breaks
+// and quotes are escaped.
+func needsDecoding(raw string) bool {
+	return strings.Contains(raw, `"pending":true`) || strings.Contains(raw, `"unreadable":true`) || strings.Contains(raw, `"comments":[`) ||
+		strings.ContainsFunc(raw, isUnreadableRune)
+}
+
 // searchPageText searches the cached text of one page, which is stored as JSON. It first does a quick substring check
 // on the raw JSON, so that most pages without a match need not be decoded.
 func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
-	if strings.Contains(raw, `"words":[{`) && !strings.Contains(raw, `"pending":true`) && !strings.ContainsFunc(raw, isUnreadableRune) && !q.MayOccurIn(raw) {
+	if strings.Contains(raw, `"words":[{`) && !needsDecoding(raw) && !q.MayOccurIn(raw) {
 		return nil, false
 	}
 	var page protocol.PageText
 	if json.Unmarshal(data, &page) != nil {
 		return nil, false
 	}
-	return page.Find(q, protocol.MaxHits), page.Pending || !page.HasLegibleText()
+	return page.Find(q, protocol.MaxHits), page.Pending || page.Unreadable || !page.HasLegibleText()
 }

@@ -58,6 +58,8 @@ type Document interface {
 	AllowsCopyingText() bool
 	// Signatures returns the digital signatures, earliest first.
 	Signatures() []protocol.Signature
+	// Comments returns the first comments that came with the file, and the number of all.
+	Comments() (first []protocol.Comment, count int)
 	// Text returns the words of a page with their positions. It may block on the network.
 	Text(ctx context.Context, page int) (protocol.PageText, error)
 	// WasTextReplaced changes from false to true when Text has the recognised text of a page that was pending.

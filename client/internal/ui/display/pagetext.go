@@ -42,6 +42,9 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 	case t.Pending:
 		add(i18n.T("a11y.text_pending"))
 		return out
+	case t.Unreadable:
+		add(i18n.T("reader.text_unreadable"))
+		return out
 	case !t.HasLegibleText():
 		add(i18n.T("a11y.text_none"))
 		return out

@@ -26,6 +26,12 @@ func UploadWarnings(upload admin.Upload) string {
 			lines = append(lines, "• "+i18n.T("desk.missing_text_more", i18n.FormatNumber(more)))
 		}
 	}
+	if len(upload.Omissions) > 0 {
+		lines = append(lines, i18n.T("desk.omissions"))
+	}
+	for _, o := range upload.Omissions {
+		lines = append(lines, "• "+describeOmission(o))
+	}
 	if upload.MissingGlyphs {
 		lines = append(lines, i18n.T("desk.lacks_letters"))
 	}
@@ -50,4 +56,25 @@ func describeMissingText(m protocol.MissingText) string {
 		return i18n.T("desk.missing_text_in_footnote", m.Start, m.Words)
 	}
 	return i18n.T("desk.missing_text_in_paragraph", m.Start, m.Words)
+}
+
+var omissionKeys = map[protocol.OmissionKind]string{
+	protocol.OmittedAnimations: "desk.omitted_animations", protocol.OmittedSlides: "desk.omitted_slides", protocol.OmittedSheets: "desk.omitted_sheets",
+	protocol.OmittedMedia: "desk.omitted_media_on", protocol.OmittedValues: "desk.omitted_values",
+}
+
+func describeOmission(o protocol.Omission) string {
+	places := strings.Join(o.Places, ", ")
+	if o.Count > len(o.Places) {
+		places += ", …"
+	}
+	switch {
+	case o.Kind == protocol.OmittedComments:
+		return i18n.N("desk.omitted_comments", o.Count)
+	case o.Kind == protocol.OmittedChanges:
+		return i18n.T("desk.omitted_changes")
+	case o.Kind == protocol.OmittedMedia && len(o.Places) == 0:
+		return i18n.T("desk.omitted_media")
+	}
+	return i18n.T(omissionKeys[o.Kind], places)
 }

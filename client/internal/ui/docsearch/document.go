@@ -70,7 +70,7 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 		t, err := doc.Text(ctx, at.Place.Page)
 		if err != nil {
 			out.SearchedCacheOnly, out.UncachedPageCount = true, out.UncachedPageCount+1
-		} else if t.Pending || !t.HasLegibleText() {
+		} else if t.Pending || t.Unreadable || !t.HasLegibleText() {
 			unread.ScannedPageCount++
 		}
 		for _, m := range t.Find(query, protocol.MaxHits) {

@@ -190,17 +190,25 @@ func (v *page) progress() fyne.CanvasObject {
 }
 
 // warnings returns a banner for each kind of warning of an export that has ended.
-func (v *page) warnings() (out []fyne.CanvasObject) {
+func (v *page) warnings() []fyne.CanvasObject {
+	if v.model.Export.IsActive() {
+		return nil
+	}
+	return warningBanners(v.model.Export.Warnings, "export.warning.")
+}
+
+// warningBanners returns a banner for each code that has a translation with the key prefix.
+func warningBanners(warnings []protocol.ExportWarning, prefix string) (out []fyne.CanvasObject) {
 	var codes []string
 	subjects := map[string][]string{}
-	for _, w := range v.model.Export.Warnings {
-		if subjects[w.Code] == nil && i18n.HasTranslation("export.warning."+w.Code) && !v.model.Export.IsActive() {
+	for _, w := range warnings {
+		if subjects[w.Code] == nil && i18n.HasTranslation(prefix+w.Code) {
 			codes = append(codes, w.Code)
 		}
 		subjects[w.Code] = append(subjects[w.Code], w.What)
 	}
 	for _, code := range codes {
-		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("export.warning."+code, strings.Join(subjects[code], "; ")), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T(prefix+code, strings.Join(subjects[code], "; ")), "", nil))
 	}
 	return out
 }

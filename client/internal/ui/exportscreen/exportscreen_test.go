@@ -2,7 +2,9 @@ package exportscreen
 
 import (
 	"io"
+	"reflect"
 	"strconv"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -81,6 +83,7 @@ func TestScreens(t *testing.T) {
 	cases := []screentest.Case{
 		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openTabWith(running)},
 		{Name: "export-archive", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openTabWith(done)},
+		{Name: "export-archive-form", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openArchiveForm},
 		{Name: "export-phone", Fake: member, Options: normal, Size: phone, Setup: openWith("m", running)},
 		{Name: "export-large-text", Fake: member, Options: screentest.VietnameseOptions(2), Size: desktopSize, Setup: openWith("m", running)},
 		{Name: "export-all-dark", Fake: member, Options: screentest.EnglishOptions(theme.Dark), Size: phone, Setup: openWith("", failed)},
@@ -100,7 +103,7 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	s.TapIcon(i18n.T("export.notes"))
 	s.Tap(i18n.T("export.save_pack"))
 	s.RunQueuedWork()
-	if got, want := s.Fake.LastExportRequest, (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true}); got != want {
+	if got, want := s.Fake.LastExportRequest, (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true}); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	s.Fake.Export = exports.View{ExportStatus: running, CanCancel: true}
@@ -125,7 +128,7 @@ func TestOfficeExportRequestsTheWholeOffice(t *testing.T) {
 	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
 	screentest.ScreensOf[*Area](s).OpenOffice()
 	s.Tap(i18n.T("export.save_zip"))
-	if s.RunQueuedWork(); s.Fake.LastExportRequest != (protocol.ExportRequest{Kind: protocol.ExportOffice}) {
+	if s.RunQueuedWork(); !reflect.DeepEqual(s.Fake.LastExportRequest, protocol.ExportRequest{Kind: protocol.ExportOffice}) {
 		t.Errorf("got %+v", s.Fake.LastExportRequest)
 	}
 }
@@ -137,6 +140,7 @@ func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
 	openTabWith(protocol.ExportStatus{})(s)
 	next := i18n.T("desk.next_step", i18n.T("export.step_archive"))
 	s.Tap(next)
+	s.RunQueuedWork()
 	if s.Tap(i18n.T("export.save_archive")); f.LastExportRequest.Kind != "" {
 		t.Fatal("the number of the last dossier was used again")
 	}
@@ -166,7 +170,33 @@ func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
 	if s.ShowsText(i18n.T("desk.next_step", i18n.T("export.step_archive"))) {
 		t.Error("archiving is the next step before the minutes are issued")
 	}
-	if s.Tap(i18n.T("export.step_archive")); !s.ShowsText(i18n.T("export.lacks", i18n.T("reports.kind.minutes"))) {
+	s.Tap(i18n.T("export.step_archive"))
+	if s.RunQueuedWork(); !s.ShowsText(i18n.T("export.lacks", i18n.T("reports.kind.minutes"))) {
 		t.Error("the form does not name the minutes")
+	}
+}
+
+func openArchiveForm(s *screentest.Harness) {
+	s.Fake.LastExportRequest.Dossier.Office, s.Fake.Archive.Number = "H26.12", "07.VP"
+	s.Fake.ArchiveContents = protocol.ArchiveContents{Warnings: []protocol.ExportWarning{{Code: protocol.WarningNoTimestamp, What: "Kết luận"}},
+		Documents: []protocol.DossierDocument{{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"}}}
+	s.Options = withSaving(s.Options)
+	openTabWith(protocol.ExportStatus{})(s)
+	s.Tap(i18n.T("export.step_archive"))
+	s.RunQueuedWork()
+}
+
+func TestArchiveFormSendsTheFactsAsCorrected(t *testing.T) { // [X11]
+	s := screentest.New(t, withDueMinutes(), screentest.DeskOptions(), screentest.DeskSize)
+	openArchiveForm(s)
+	date := screentest.FindAll[*input.TextField](s)[3]
+	date.SetText("31/02/2026")
+	if s.Tap(i18n.T("export.save_archive")); s.Fake.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.expect.no_timestamp", "Kết luận")) {
+		t.Fatal("an impossible date is accepted, or the warning is missing")
+	}
+	date.SetText("3/11/1998")
+	s.Tap(i18n.T("export.save_archive"))
+	if got := s.Fake.LastExportRequest.Documents; len(got) != 1 || got[0].Number+" "+got[0].Date+" "+got[0].Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
+		t.Errorf("got %+v", got)
 	}
 }

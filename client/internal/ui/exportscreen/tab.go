@@ -10,8 +10,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/dropdown"
-	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -114,38 +112,4 @@ func (t *tab) buildArchive() fyne.CanvasObject {
 	button := widget.NewButton(i18n.T("export.step_archive"), widget.ButtonTinted, t.openArchiveForm).WithIcon(icons.FolderOpen)
 	button.SetEnabled(t.canStart())
 	return titledPanel("export.archive", "export.archive_help", slices.Concat(objects, t.list.Draw(), []fyne.CanvasObject{widget.NewWrappingRow(0, button)})...)
-}
-
-// openArchiveForm asks for the facts that only the office knows. It proposes those of the last dossier, except its number.
-func (t *tab) openArchiveForm() {
-	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
-	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
-	number := f.AddInput(i18n.T("export.number"), "", t.archive.Number, true, protocol.MaxDossierCode)
-	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
-	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
-	labels := []string{i18n.T("export.permanent")}
-	for _, years := range []int{70, 50, 30, 20, 10} {
-		labels = append(labels, i18n.T("export.years", years))
-	}
-	retention := dropdown.New(i18n.T("export.retention"), dropdown.Labels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
-	f.Save = func() error {
-		for _, in := range []*form.Input{office, number} {
-			if !protocol.ValidDossierCode(in.Value()) {
-				f.ShowFieldError(in, i18n.T("export.bad_code", protocol.MaxDossierCode))
-				return nil
-			}
-		}
-		t.request.Dossier = protocol.Dossier{Office: office.Value(), Number: number.Value(), Retention: retention.Selected() + 1}
-		f.Close()
-		t.start(protocol.ExportArchive)
-		return nil
-	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention}
-	if t.model.HasRestricted {
-		objects = append(objects, checkbox("export.restricted", &t.request.Restricted))
-	}
-	if len(t.missing) > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
-	}
-	f.Open(i18n.T("export.archive"), i18n.T("export.save_archive"), objects...)
 }

@@ -279,10 +279,13 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 
 func exportFileName(title string, variant session.DownloadVariant) string {
 	name := protocol.SanitizeFileName(title)
-	if variant != session.OriginalDocument {
-		name = i18n.T("ink.copy_name", name)
+	switch variant {
+	case session.OriginalDocument:
+		return name + ".pdf"
+	case session.WithPrivateNotes, session.WithSharedNotes:
+		return i18n.T("ink.copy_name", name) + ".pdf"
 	}
-	return name + ".pdf"
+	return i18n.T("signed.version_name", name) + ".pdf"
 }
 
 // positionOfOldVersionNotes returns a page of an earlier document version whose annotations could not be transferred to

@@ -129,6 +129,7 @@ type InkService interface {
 	RedoInk(meetingID string, at agenda.Position) (annotations.InkChange, error)
 	CopyInk(meetingID string, toShared bool, page ink.Paper) error
 	Download(meetingID string, variant session.DownloadVariant, out io.WriteCloser, done func(error))
+	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))
 	DownloadURL(meetingID string, variant session.DownloadVariant) string
 }
 

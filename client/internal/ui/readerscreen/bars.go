@@ -99,6 +99,9 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 	if r.changes.Count() > 0 && r.openSidePanel != changesPanel {
 		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: r.changes.Title(), Run: func() { r.togglePanel(changesPanel) }})
 	}
+	if r.pageHasComments() {
+		items = append(items, r.commentsMenu()...)
+	}
 	return items
 }
 
@@ -306,7 +309,8 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search", inkPanel: "ink.shared_title", signaturesPanel: "signed.title"}[r.openSidePanel]
+	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search",
+		commentsPanel: "comments.title", inkPanel: "ink.shared_title", signaturesPanel: "signed.title"}[r.openSidePanel]
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
@@ -333,6 +337,8 @@ func (r *Page) panelBody() fyne.CanvasObject {
 		objects = r.presenterPanelContent()
 	case morePanel:
 		objects = r.displayPanelContent()
+	case commentsPanel:
+		objects = r.commentsPanelContent()
 	case signaturesPanel:
 		objects = r.signaturePanelContent()
 	}

@@ -67,6 +67,7 @@ const (
 	inkPanel
 	signaturesPanel
 	changesPanel
+	commentsPanel
 )
 
 // shortWindowHeight is the height at 100 % scale below which the bars omit optional content.

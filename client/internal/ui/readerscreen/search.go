@@ -91,7 +91,7 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 		a.OpenOfficial(r.meetingID, h.Official, h.Position.Place.Page)
 		return
 	}
-	if r.openSidePanel == searchPanel && r.panelCoversPage() {
+	if (r.openSidePanel == searchPanel || r.openSidePanel == commentsPanel) && r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
 	r.reflow.Enabled = false // hits are highlighted only on the page image

@@ -66,6 +66,41 @@ func TestRewrittenAndRevokedScreenshot(t *testing.T) {
 	s.AssertScreenshot("signed-rewritten-vi")
 }
 
+func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
+	f := fakeWithSignedDocument()
+	first, second := &f.Doc.SignatureList[0], &f.Doc.SignatureList[1]
+	first.State, first.HiddenOnPage, first.HasSignedVersion = protocol.SignatureChanged, 2, true
+	second.Timestamp = protocol.Timestamp{State: protocol.TimestampTrusted, At: second.At.Add(2 * time.Hour), Authority: "Máy chủ cấp dấu thời gian G2"}
+	options := screentest.VietnameseOptions(1)
+	options.DownloadURL = func(string, string) {}
+	s := screentest.New(t, f, options, screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	r.togglePanel(signaturesPanel)
+	for _, text := range []string{i18n.T("signed.hidden_words", 2), i18n.T("signed.save_signed"), i18n.T("signed.at_certified", "20/11/2026 11:55", second.Timestamp.Authority)} {
+		if !s.ShowsText(text) {
+			t.Errorf("the panel lacks %q", text)
+		}
+	}
+	uitest.SkipUnderRace(t)
+	s.AssertScreenshot("signed-hidden-words-vi")
+}
+
+func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
+	f := screentest.SignedInFake()
+	f.Doc.CommentList = []protocol.Comment{{Page: 1, Author: "Sở Tài chính", Text: "Không thống nhất mức 20 tỷ"},
+		{Page: 7, Text: "Đề nghị bỏ điều này, vì nội dung đã được quy định tại khoản 2 Điều 5 của quy chế làm việc hiện hành và không cần nhắc lại"}}
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	r.showToolsMenu()
+	if s.Tap(i18n.T("comments.open", 2)); !s.ShowsText("Sở Tài chính · trang 1") || !s.ShowsText(f.Doc.CommentList[1].Text) {
+		t.Error("the panel lacks a comment or its author")
+	}
+	uitest.SkipUnderRace(t)
+	s.AssertScreenshot("comments-vi")
+}
+
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280))

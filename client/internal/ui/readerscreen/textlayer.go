@@ -55,9 +55,9 @@ func (w *textLayer) close() { w.cancelFetch() }
 
 // textLayerState is the visible state of the text layer.
 type textLayerState struct {
-	Loaded, IsPending, HasSelection bool
-	TappedURL                       string
-	LinkSourcePage                  int
+	Loaded, IsPending, HasSelection, HasComments bool
+	TappedURL                                    string
+	LinkSourcePage                               int
 }
 
 // snapshot starts fetching the text of the current page and returns the state that the screen shows.
@@ -79,7 +79,7 @@ func (w *textLayer) snapshot() textLayerState {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 	}
 	_, _, chosen := r.pageView.Selection()
-	return textLayerState{w.loaded, w.text.Pending, chosen, w.tappedURL, w.linkSourcePage}
+	return textLayerState{w.loaded, w.text.Pending, chosen, r.pageHasComments(), w.tappedURL, w.linkSourcePage}
 }
 
 func (w *textLayer) fetch(want documentPageID, delay time.Duration) {

@@ -46,13 +46,13 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	}
 	all, label := r.doc.Signatures(), r.saveFileLabel()
 	if r.documentRules.IsConfidential() || r.isIndependent() { // a watermarked copy has no signatures
-		return pane.SignatureDetails(all)
+		return pane.SignatureDetails(all, nil)
 	}
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		label = i18n.T("signed.save_file") // the room does not have the signed original
 	}
 	original := widget.NewButton(label, widget.ButtonTinted, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
-	return append(pane.SignatureDetails(all), original)
+	return append(pane.SignatureDetails(all, func(number int) { r.annotator.exportPDF(session.SignedVersion(number)) }), original)
 }
 
 // menuItems returns a menu entry for each enabled button. It skips nil objects.
@@ -96,11 +96,14 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 		add(r.Ink.SpeakingNote(r.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
 			func() { r.EditSpeakingNote(r.meetingID, v.Position.Item) })
 		add(r.doc != nil && !r.documentRules.NoDownload, icons.Download, "ink.save", pen.showSaveMenu)
+		add(r.doc != nil && !v.IsReadOnly && !r.documentRules.IsConfidential() && r.Shell.Options.PickFiles != nil, icons.Upload, "ink.import", r.importNotes)
 	}
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	add(r.hasVersions() && r.changes.Count() == 0, icons.FileDiff, "changes.open", r.openChanges)
-	items = append(items, menuItems(r.signatureButton())...)
+	if items = append(items, menuItems(r.signatureButton())...); !r.pageHasComments() { // otherwise it is a page action
+		items = append(items, r.commentsMenu()...)
+	}
 	add(isShort || pen.inkState.CanWriteSharedLayer, icons.List, "reader.contents", open(pagesPanel))
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))

@@ -50,10 +50,10 @@ type View struct {
 
 // reflowedPage is the reflowed content of a page.
 type reflowedPage struct {
-	blocks                   []reflow.Block
-	croppedImages            []*pagecrop.CroppedImage // one per block; nil for text blocks
-	err                      error                    // set if loading failed
-	isPending, isMachineRead bool                     // see protocol.PageText
+	blocks                                 []reflow.Block
+	croppedImages                          []*pagecrop.CroppedImage // one per block; nil for text blocks
+	err                                    error                    // set if loading failed
+	isPending, isUnreadable, isMachineRead bool                     // see protocol.PageText
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -157,7 +157,7 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 	case err != nil:
 		return &reflowedPage{err: err}
 	case img == nil:
-		return &reflowedPage{isPending: t.Pending}
+		return &reflowedPage{isPending: t.Pending, isUnreadable: t.Unreadable}
 	}
 	w, h := doc.PageSize(page)
 	return reflowPage(t, img, w, h, colorMode)
@@ -188,6 +188,8 @@ func (v *View) Draw(page fyne.CanvasObject) fyne.CanvasObject {
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
 	case v.page.isPending:
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_pending")), page, nil)
+	case v.page.isUnreadable:
+		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_unreadable")), page, nil)
 	case v.page.isBlank():
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_none")), page, nil)
 	}

@@ -39,6 +39,8 @@ var actionButtons = map[officialdocs.Action]actionButton{
 	officialdocs.ActionAttachScan:       {"issuing.attach_scan", icons.ScanText, (*document).attachScan, true},
 	officialdocs.ActionIssue:            {"issuing.issue", icons.Send, (*document).issue, true},
 	officialdocs.ActionIssueWithoutMail: {"issuing.issue_without_mail", icons.Check, (*document).issueWithoutMail, true},
+	officialdocs.ActionTimestamp:        {"issuing.timestamp", icons.Clock, (*document).addTimestamp, true},
+	officialdocs.ActionDownloadArchival: {"issuing.download_archival", icons.Download, (*document).downloadArchival, true},
 	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*document).openCorrectionForm, false},
 	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*document).openIssuingForm, true},
 	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*document).openBlanksForm, true},
@@ -97,7 +99,7 @@ func (v *document) supports(a officialdocs.Action) bool {
 	switch a {
 	case officialdocs.ActionSign:
 		return v.OpenSignDialog != nil
-	case officialdocs.ActionDownload:
+	case officialdocs.ActionDownload, officialdocs.ActionDownloadArchival:
 		return v.Shell.Options.SaveFile != nil
 	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan, officialdocs.ActionUploadText:
 		return v.Shell.Options.PickFiles != nil
@@ -170,9 +172,18 @@ func (v *document) sign() {
 	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle), onPaper)
 }
 
-func (v *document) download() {
+func (v *document) addTimestamp() {
 	t := v.view.Target
-	ref := session.DocumentRef{Meeting: t.Meeting, Item: t.Ref.RouteItem(), Hash: t.Hash}
+	request := protocol.TimestampDocument.With(protocol.OfficialFile{Version: t.Version, Hash: t.Hash}, t.Meeting, string(t.Ref.Type))
+	v.Shell.Host.Send(request.ForDocument(t.Ref).Call, v.startRequest("issuing.busy"))
+}
+
+func (v *document) download() { v.downloadFile(v.view.Hash) }
+
+func (v *document) downloadArchival() { v.downloadFile(v.view.Extension.File.Hash) }
+
+func (v *document) downloadFile(hash string) {
+	ref := session.DocumentRef{Meeting: v.view.Meeting, Item: v.view.Ref.RouteItem(), Hash: hash}
 	v.Shell.Download(ref.Download(session.OriginalDocument), v.view.FileName)
 }
 

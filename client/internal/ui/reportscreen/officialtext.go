@@ -141,6 +141,11 @@ func signaturesText(v officialdocs.View) string {
 		}
 		lines = append(lines, line)
 	}
+	if at := v.Extension.Timestamp; !at.IsZero() {
+		lines = append(lines, i18n.T("issuing.timestamped", deadlineText(at)))
+	} else if v.LacksTimestamp && v.Viewer.IsSecretary {
+		lines = append(lines, i18n.T("issuing.no_timestamp"))
+	}
 	for _, role := range v.MissingSignatures {
 		if name := v.Signers.Of(role).Name; name != "" && v.State == official.Approved {
 			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))

@@ -421,6 +421,10 @@ func (f *Fake) DownloadAll(_ string, folder annotations.DownloadFolder, onProgre
 	f.OnExportProgress, f.ExportFolder = onProgress, folder
 }
 
+func (f *Fake) Import(_ string, file session.UploadFile, done func(annotations.ImportResult, error)) {
+	done(annotations.ImportResult{Added: 3, Skipped: 1}, f.recordCommand("import %s", file.Name))
+}
+
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
 
 func (f *Fake) SelectSharedLayer(_ string, enabled bool) error {

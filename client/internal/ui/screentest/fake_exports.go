@@ -11,6 +11,7 @@ import (
 type FakeExports struct {
 	Export            exports.View
 	Archive           protocol.ArchiveStatus
+	ArchiveContents   protocol.ArchiveContents
 	LastExportRequest protocol.ExportRequest
 }
 

@@ -21,6 +21,7 @@ type FakeDocument struct {
 	CopyForbidden  bool // copying is forbidden
 	PageText       protocol.PageText
 	TextReplaced   bool
+	CommentList    []protocol.Comment
 	SignatureList  []protocol.Signature
 	mu             sync.Mutex
 }
@@ -38,6 +39,8 @@ func (p *FakeDocument) PageSize(int) (width, height float32) { return 595, 842 }
 func (p *FakeDocument) Outline() []protocol.OutlineEntry { return p.OutlineEntries }
 
 func (p *FakeDocument) AllowsCopyingText() bool { return !p.CopyForbidden }
+
+func (p *FakeDocument) Comments() ([]protocol.Comment, int) { return p.CommentList, len(p.CommentList) }
 
 func (p *FakeDocument) Signatures() []protocol.Signature { return p.SignatureList }
 

@@ -20,6 +20,8 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 		request.Respond(f.Official.draftPage(request))
 	case *protocol.ArchiveStatus:
 		request.Respond(f.Archive, nil)
+	case *protocol.ArchiveContents:
+		request.Respond(f.ArchiveContents, nil)
 	case *protocol.Bindings:
 		if request.Is(protocol.ListBindings) {
 			request.Respond(f.Bindings, nil)

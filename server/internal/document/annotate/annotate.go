@@ -1,4 +1,5 @@
-// Package annotate writes ink strokes into PDF files as standard annotations, and reads them back.
+// Package annotate writes ink strokes into PDF files as standard annotations, and reads the annotations of any program.
+// A [File] lists their comments, draws those that lack an appearance, and converts them to strokes.
 //
 // Each annotation has its own appearance stream, so all viewers show the same lines as the tablets, even on rotated or
 // cropped pages. Input files are untrusted: call this package only in a worker process with time and memory limits.
@@ -52,11 +53,7 @@ const strokeDictKey = "PhonghopStroke"
 
 // parsePDF parses a file with relaxed validation, so that every file that a PDF viewer can show can also be exported.
 func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
-	defer func() {
-		if v := recover(); v != nil {
-			ctx, err = nil, fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
-		}
-	}()
+	defer recoverAsError(&err)
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
 	conf.ValidationMode = model.ValidationRelaxed
 	ctx, err = api.ReadContext(noDeadline, src, conf)
@@ -73,11 +70,7 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 // exist. It widens the pages whose margin is used, and inserts blank pages (see ink.Paper).
 // If the input file causes the failure, the error wraps ErrCannotAnnotate.
 func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
-	defer func() {
-		if v := recover(); v != nil {
-			err = fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
-		}
-	}()
+	defer recoverAsError(&err)
 	if len(strokes) > MaxStrokes {
 		return fmt.Errorf("annotate: too many strokes: %d", len(strokes))
 	}
@@ -89,10 +82,7 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	if err != nil {
 		return err
 	}
-	if head, ok := ctx.FindTableEntryLight(0); ok && signed {
-		head.Offset = new(int64) // empty the free list, because an update has only the objects from firstNewObjectNumber on
-	}
-	w := &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
+	w := newAnnotationWriter(ctx, signed)
 	byPage := map[int][]Stroke{}
 	if w.font, err = newNoteFont(strokes); err != nil {
 		return err
@@ -139,6 +129,13 @@ type annotationWriter struct {
 	multiplyRef          *types.IndirectRef
 	firstNewObjectNumber int
 	changedPages         []int // object numbers of pages and page tree nodes
+}
+
+func newAnnotationWriter(ctx *model.Context, isIncremental bool) *annotationWriter {
+	if head, ok := ctx.FindTableEntryLight(0); ok && isIncremental {
+		head.Offset = new(int64) // empty the free list, because an update has only the objects from firstNewObjectNumber on
+	}
+	return &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
 }
 
 // addAnnotations appends annotations to a page or a blank page.
@@ -225,67 +222,8 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
 		d["InkList"] = types.Array{view.applyAll(ink.SmoothPolyline(points, 0.1)...)}
-	}
-}
-
-// Read returns the strokes that Write stored in a file, in page and drawing order. It ignores other programs'
-// annotations. A stroke that crosses onto a blank page is returned twice.
-func Read(src io.ReadSeeker) (out []Stroke, err error) {
-	defer func() {
-		if v := recover(); v != nil {
-			out, err = nil, fmt.Errorf("%w: %v", ErrCannotAnnotate, v)
-		}
-	}()
-	ctx, err := parsePDF(src)
-	if err != nil {
-		return nil, err
-	}
-	for page := 1; page <= ctx.PageCount && len(out) < MaxStrokes; page++ {
-		dict, _, _, err := ctx.PageDict(noDeadline, page, false)
-		if err != nil {
-			return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
-		}
-		annots, ok := dict.Find("Annots")
-		if !ok {
-			continue
-		}
-		all, err := ctx.DereferenceArray(annots)
-		if err != nil {
-			continue // not an array
-		}
-		for _, o := range all {
-			if s, ok := readStroke(ctx, o); ok && s.Page <= page { // blank pages have no number of their own
-				out = append(out, s)
-			}
+		if s.Tool == ink.Highlighter { // for programs that draw it again from its points
+			d["IT"], d["BM"] = types.Name("InkHighlight"), types.Name("Multiply")
 		}
 	}
-	return out, nil
-}
-
-func readStroke(ctx *model.Context, o types.Object) (Stroke, bool) {
-	var s Stroke
-	d, err := ctx.DereferenceDict(o)
-	if err != nil || d == nil {
-		return s, false
-	}
-	strokeJSON, ok := d.Find(strokeDictKey)
-	if !ok {
-		return s, false
-	}
-	data, err := ctx.DereferenceText(strokeJSON)
-	if err != nil || json.Unmarshal([]byte(data), &s.Stroke) != nil {
-		return s, false
-	}
-	clean, err := s.Normalize()
-	if err != nil {
-		return s, false
-	}
-	clean.Author, clean.At = s.Author, s.At
-	s.Stroke = clean
-	for to, name := range map[*string]string{&s.AuthorName: "T", &s.Subject: "Subj"} {
-		if value, ok := d.Find(name); ok {
-			*to, _ = ctx.DereferenceText(value) // stays empty on error
-		}
-	}
-	return s, true
 }

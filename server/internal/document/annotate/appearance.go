@@ -102,9 +102,15 @@ func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
 	b.WriteString("h\n")
 }
 
-// drawNote draws a text note and returns its box. The page transform flips the y axis, so the text matrix flips it back.
+// drawNote draws a text note and returns its box.
 func drawNote(b *bytes.Buffer, s ink.Stroke) ink.Box {
 	drawNoteBackground(b, s)
+	drawNoteText(b, s)
+	return s.Bounds()
+}
+
+// drawNoteText draws the words of a note. The page transform flips the y axis, so the text matrix flips it back.
+func drawNoteText(b *bytes.Buffer, s ink.Stroke) {
 	lines := notetext.Lines(s)
 	for i, glyphs := range notetext.Glyphs(s) {
 		// Shaping joins and reorders characters, so copying the text needs ActualText.
@@ -114,7 +120,6 @@ func drawNote(b *bytes.Buffer, s ink.Stroke) ink.Box {
 		}
 		b.WriteString("ET EMC\n")
 	}
-	return s.Bounds()
 }
 
 // drawIcon draws a note with three bars in place of its text, and returns its box.

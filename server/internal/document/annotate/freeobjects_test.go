@@ -22,7 +22,7 @@ func TestSignedFileWithFreeObjectsKeepsAllAnnotations(t *testing.T) {
 	if err := Write(bytes.NewReader(file), &out, []Stroke{stroke}); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := Read(bytes.NewReader(out.Bytes())); err != nil || len(got) != 1 {
+	if got, err := readStrokes(bytes.NewReader(out.Bytes())); err != nil || len(got) != 1 {
 		t.Errorf("read %d strokes, %v", len(got), err)
 	}
 }

@@ -50,7 +50,7 @@ func TestASignedFileKeepsItsSignature(t *testing.T) {
 		if !bytes.HasPrefix(out.Bytes(), file) {
 			t.Fatalf("with %d bytes of padding, the signed file was rewritten", padding)
 		}
-		strokes, err := Read(bytes.NewReader(out.Bytes()))
+		strokes, err := readStrokes(bytes.NewReader(out.Bytes()))
 		if err != nil || len(strokes) != 1 || strokes[0].ID != "s" {
 			t.Errorf("read back: %v, %v", strokes, err)
 		}

@@ -139,7 +139,7 @@ var errPageTree = errors.New("the page tree is damaged")
 func (w *annotationWriter) insertBlankPage(after *sheet, area ink.Box) (*sheet, error) {
 	view := pageTransform{1, 0, 0, -1, 0, area.MaxY}
 	dict := types.Dict{"Type": types.Name("Page"), "Parent": after.dict["Parent"], "Resources": types.Dict{},
-		"MediaBox": view.toPDFRect(area), "CropBox": view.toPDFRect(area), "Rotate": types.Integer(0)}
+		"MediaBox": view.toPDFRect(area), "CropBox": view.toPDFRect(area), "Rotate": types.Integer(0), sheetDictKey: types.Boolean(true)}
 	if unit, ok := after.dict["UserUnit"]; ok {
 		dict["UserUnit"] = unit
 	}

@@ -64,6 +64,12 @@ func (v pageTransform) apply(x, y float64) (px, py float64) {
 	return v.a*x + v.c*y + v.e, v.b*x + v.d*y + v.f
 }
 
+// toDisplayed is the inverse of apply. The matrix without its offset is its own inverse.
+func (v pageTransform) toDisplayed(x, y float64) vec {
+	x, y = x-v.e, y-v.f
+	return vec{v.a*x + v.c*y, v.b*x + v.d*y}
+}
+
 // formatMatrix returns the transform as operands of the cm operator.
 func (v pageTransform) formatMatrix() string {
 	return fmt.Sprintf("%s %s %s %s %s %s", formatNumber(v.a), formatNumber(v.b), formatNumber(v.c), formatNumber(v.d), formatNumber(v.e), formatNumber(v.f))

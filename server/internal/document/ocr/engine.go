@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"image"
 	"log/slog"
@@ -19,6 +20,9 @@ import (
 
 // workerArg is the hidden first argument that makes the binary a worker. The second is a workerRequest in JSON.
 const workerArg = "ocr-worker"
+
+// exitIllegible is the worker's exit status for document.ErrIllegible.
+const exitIllegible = 65
 
 // pageTimeout limits the work on one page. It is long, because a busy server leaves the worker little CPU time.
 const pageTimeout = 20 * time.Minute
@@ -115,7 +119,9 @@ func (e *Engine) callWorker(ctx context.Context, request workerRequest) (lines [
 	}
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := e.runWorker(cmd); err != nil {
+	if err := e.runWorker(cmd); cmd.ProcessState.ExitCode() == exitIllegible {
+		return nil, document.ErrIllegible
+	} else if err != nil {
 		return nil, fmt.Errorf("run the recognition worker: %w: %.1000s", err, stderr.Bytes())
 	}
 	err = json.Unmarshal(stdout.Bytes(), &lines)
@@ -127,7 +133,9 @@ func IsWorker(args []string) bool { return len(args) == 3 && args[1] == workerAr
 
 // WorkerMain reads the page that os.Args names, and returns the exit status. Tesseract inherits the worker's priority.
 func WorkerMain() int {
-	if err := serveRequest(os.Args[2]); err != nil {
+	if err := serveRequest(os.Args[2]); errors.Is(err, document.ErrIllegible) {
+		return exitIllegible
+	} else if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

@@ -33,8 +33,13 @@ const (
 // Thresholds for Tesseract's confidence, which ranges from 0 to 100.
 const (
 	minLineConfidence    = 33 // a line below it is handwriting, a drawing or noise
+	minPrintConfidence   = 50 // a line of handwriting stays below it
 	minUprightConfidence = 75 // text that is sideways or upside down stays below it
 )
+
+// minRunes is the least text from which a confidence says something. A few characters, such as 0, 8 and H, are legible in any
+// orientation, and a blank page has specks.
+const minRunes = 30
 
 // sampleLineCount is the number of lines that are read to find a page's orientation.
 const sampleLineCount = 5
@@ -46,7 +51,7 @@ func ImageWidth(size document.Size) int {
 	return max(int(min(max(long*dotsPerInch/72, minSidePixels), maxSidePixels)*float64(size.W)/long), minWidth)
 }
 
-// readPage returns the lines of a page of the given size. It changes the image.
+// readPage returns the lines of a page of the given size, or document.ErrIllegible. It changes the image.
 func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document.Size) ([]document.Line, error) {
 	whiten(page)
 	l, err := t.findUprightLayout(ctx, page)
@@ -54,6 +59,9 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 		return nil, err
 	}
 	if err := t.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
+		return nil, err
+	}
+	if err := l.dropHandwriting(); err != nil {
 		return nil, err
 	}
 	if err := t.rereadNumbers(ctx, l); err != nil {
@@ -64,6 +72,31 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 	}
 	l.restoreDots()
 	return l.result(size), nil
+}
+
+// dropHandwriting removes the words of all doubtful lines if a third of the page is doubtful, because some lines of handwriting
+// pass minLineConfidence by chance. It returns document.ErrIllegible if less than a fifth remains. On real pages, print has a
+// confidence of about 90, and handwriting 10 to 40.
+func (l *layout) dropHandwriting() error {
+	var doubtful []*textLine
+	total, legible := 0, 0
+	for _, line := range l.lines {
+		confidence, runes := meanConfidence(line.words)
+		if total += runes; confidence >= minPrintConfidence {
+			legible += runes
+		} else {
+			doubtful = append(doubtful, line)
+		}
+	}
+	if total >= minRunes && 5*legible < total {
+		return document.ErrIllegible
+	}
+	if 3*legible < 2*total {
+		for _, line := range doubtful {
+			line.words = nil
+		}
+	}
+	return nil
 }
 
 // findUprightLayout returns the layout in the orientation whose sample Tesseract reads best. The sample has been read.
@@ -84,8 +117,6 @@ func (t tesseract) findUprightLayout(ctx context.Context, page *image.Gray) (bes
 			words = append(words, line.words...)
 		}
 		confidence, runes := meanConfidence(words)
-		// A few characters, such as 0, 8 and H, are legible in any orientation.
-		const minRunes = 30
 		score := confidence * min(float64(runes)/minRunes, 1)
 		if score > bestScore {
 			best, bestScore = l, score

@@ -182,6 +182,34 @@ func TestNumbersOfSkewedTableAreRead(t *testing.T) {
 	}
 }
 
+func TestHandwritingIsNotReadAsWords(t *testing.T) { // [H22a]
+	e := openEngine(t)
+	if prereq.RequirePrograms(t, "pdftoppm"); !e.IsAvailable() {
+		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
+	}
+	e.UseNormalPriority()
+	rendered, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-r", "150", "-H", "600", "../testdata/handwriting.pdf").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	img, err := png.Decode(bytes.NewReader(rendered))
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := newWhiteImage(1240, 900)
+	draw.Draw(page, img.Bounds().Add(image.Pt(0, 300)), img, image.Point{}, draw.Src)
+	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) {
+		t.Errorf("got %q, %v", got.String(), err)
+	}
+	const printed = "BIEN BAN hop ban chi dao so 12 trong nam 2026 tai phong 3"
+	for row := range 4 {
+		drawText(t, page, color.Black, 60, 80+60*row, printed)
+	}
+	if got, err := recognize(t, e, page); err != nil || len(got.Lines) != 4 {
+		t.Errorf("under four printed lines: %q, %v", got.String(), err)
+	}
+}
+
 func TestWithoutTesseract(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	e := openEngine(t)

@@ -1,11 +1,13 @@
-// Package pades signs PDF files (PAdES B-B, ETSI EN 319 142-1) with a key that stays on the signer's computer.
+// Package pades signs PDF files (PAdES, ETSI EN 319 142-1) with a key that stays on the signer's computer.
 //
 // Signing has two steps. [Prepare] appends a signature [Field] with an empty value as an incremental update, so earlier
 // signatures stay valid and a PDF/A-2b file stays PDF/A-2b. [NewPending] then gives the digest that the key must sign,
 // and [Pending.Attach] verifies the signature and writes it into the file.
 //
-// Prepare parses untrusted files and images: call it only in a worker process with time and memory limits. The rest of
-// the package parses no PDF.
+// [AddValidationData], [PrepareTimestamp] and [AttachTimestamp] keep the signatures verifiable after their certificates expire.
+//
+// The functions that append an update parse untrusted files and images: call them only in a worker process with time and
+// memory limits. Pending and AttachTimestamp parse no PDF.
 package pades
 
 import (
@@ -15,13 +17,14 @@ import (
 	"crypto/sha256"
 	"crypto/x509"
 	"encoding/asn1"
-	"encoding/hex"
 	"errors"
 	"slices"
 	"time"
 
 	"golang.org/x/crypto/cryptobyte"
 	tag "golang.org/x/crypto/cryptobyte/asn1"
+
+	"phonghop/server/internal/document/tsa"
 )
 
 // Errors about the signer's certificate and signature.
@@ -34,8 +37,8 @@ var (
 // MaxChainBytes limits the total size of the certificates in one signature.
 const MaxChainBytes = 12 << 10
 
-// reservedBytes is the space for the signature value: the certificates, the signature and the CMS structure.
-const reservedBytes = MaxChainBytes + 4<<10
+// reservedBytes is the space for the signature value: the certificates, a timestamp, the signature and the CMS structure.
+const reservedBytes = MaxChainBytes + tsa.MaxTokenBytes + 2<<10
 
 // emptyValue is the signature value as Prepare writes it.
 var emptyValue = slices.Concat([]byte("<"), bytes.Repeat([]byte("0"), 2*reservedBytes), []byte(">"))
@@ -88,8 +91,9 @@ func (p *Pending) Digest() []byte {
 }
 
 // Attach returns the signed file. signature is as crypto.Signer returns it: PKCS #1 v1.5 for RSA, and ASN.1 for ECDSA.
-// Attach returns ErrWrongSignature if it does not verify.
-func (p *Pending) Attach(signature []byte) ([]byte, error) {
+// Attach returns ErrWrongSignature if it does not verify. Otherwise it calls timestamp, which returns an RFC 3161 token for
+// the signature, or nil to sign without one.
+func (p *Pending) Attach(signature []byte, timestamp func(signature []byte) []byte) ([]byte, error) {
 	signer := p.chain[0]
 	algorithm := x509.SHA256WithRSA
 	if signer.PublicKeyAlgorithm == x509.ECDSA {
@@ -98,13 +102,7 @@ func (p *Pending) Attach(signature []byte) ([]byte, error) {
 	if signer.CheckSignature(algorithm, p.attributes, signature) != nil {
 		return nil, ErrWrongSignature
 	}
-	value := p.signedData(signature)
-	if len(value) > reservedBytes {
-		return nil, errors.New("pades: the certificates are too large")
-	}
-	out := slices.Clone(p.file)
-	hex.Encode(out[p.valueOffset+1:], value)
-	return out, nil
+	return withValue(p.file, p.valueOffset, p.signedData(signature, timestamp(signature)))
 }
 
 var (
@@ -113,6 +111,7 @@ var (
 	oidContentType        = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 3}
 	oidMessageDigest      = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 4}
 	oidSigningCertificate = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 16, 2, 47} // version 2, RFC 5035
+	oidSignatureTimestamp = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 16, 2, 14}
 	oidSHA256             = asn1.ObjectIdentifier{2, 16, 840, 1, 101, 3, 4, 2, 1}
 	oidRSA                = asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 1, 1}
 	oidECDSAWithSHA256    = asn1.ObjectIdentifier{1, 2, 840, 10045, 4, 3, 2}
@@ -131,7 +130,7 @@ func signedAttributes(contentHash []byte, signer *x509.Certificate) []byte {
 
 // signedData encodes a detached CMS signature (RFC 5652, section 5). CMS libraries sign in one call, so they cannot wait
 // for a key on another computer.
-func (p *Pending) signedData(signature []byte) []byte {
+func (p *Pending) signedData(signature, token []byte) []byte {
 	signer, explicit := p.chain[0], tag.Tag(0).ContextSpecific().Constructed()
 	digestAlgorithm, signatureAlgorithm := sequence(encode(oidSHA256)), sequence(encode(oidRSA), asn1.NullBytes)
 	if signer.PublicKeyAlgorithm == x509.ECDSA {
@@ -142,7 +141,12 @@ func (p *Pending) signedData(signature []byte) []byte {
 		certificates = append(certificates, c.Raw)
 	}
 	attributes := slices.Concat([]byte{byte(explicit)}, p.attributes[1:]) // the set, retagged as [0]
-	signerInfo := sequence(encode(1), sequence(signer.RawIssuer, encode(signer.SerialNumber)), digestAlgorithm, attributes, signatureAlgorithm, encode(signature))
+	var unsigned []byte
+	if token != nil {
+		unsigned = constructed(explicit+1, sequence(encode(oidSignatureTimestamp), set(token)))
+	}
+	signerInfo := sequence(encode(1), sequence(signer.RawIssuer, encode(signer.SerialNumber)), digestAlgorithm, attributes, signatureAlgorithm,
+		encode(signature), unsigned)
 	return sequence(encode(oidSignedData), constructed(explicit,
 		sequence(encode(1), set(digestAlgorithm), sequence(encode(oidData)), constructed(explicit, certificates...), set(signerInfo))))
 }

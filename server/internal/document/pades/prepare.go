@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 	"unicode/utf16"
@@ -56,7 +57,12 @@ var noDeadline = context.Background()
 // Prepare returns the file followed by an incremental update that adds the field, with an empty signature value. The
 // error wraps ErrBadImage if the field's image cannot be used.
 func Prepare(file []byte, f Field) ([]byte, error) {
-	b, err := appendUpdate(file, func(u *update) error { return u.addField(f) })
+	return prepare(file, func(u *update) error { return u.addField(f) })
+}
+
+// prepare appends an update that calls addWidget, and fills in the byte range.
+func prepare(file []byte, change func(*update) error) ([]byte, error) {
+	b, err := appendUpdate(file, change)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +112,7 @@ type update struct {
 var byteRangePlaceholder = types.NewIntegerArray(0, 1111111111, 1111111111, 1111111111)
 
 func (u *update) addField(f Field) error {
-	page, pageRef, _, err := u.ctx.PageDict(noDeadline, f.Page, false)
+	page, _, _, err := u.ctx.PageDict(noDeadline, f.Page, false)
 	if err != nil {
 		return err
 	}
@@ -117,21 +123,32 @@ func (u *update) addField(f Field) error {
 	if err != nil {
 		return err
 	}
+	return u.addWidget(f.Page, "Chữ ký", types.Dict{"Rect": rect.array(), "AP": types.Dict{"N": *appearance}},
+		types.Dict{"Type": types.Name("Sig"), "SubFilter": types.Name("ETSI.CAdES.detached"),
+			"Name": textString(f.SignerName), "M": types.StringLiteral(types.DateString(f.Time))})
+}
+
+// addWidget adds a signature field to a page. It completes the dictionaries of its widget and of its empty value.
+func (u *update) addWidget(pageNumber int, name string, widget, value types.Dict) error {
+	page, pageRef, _, err := u.ctx.PageDict(noDeadline, pageNumber, false)
+	if err != nil {
+		return err
+	}
 	const printAndLocked = 4 | 128
-	widget := types.Dict{"Type": types.Name("Annot"), "Subtype": types.Name("Widget"), "FT": types.Name("Sig"), "F": types.Integer(printAndLocked),
-		"T": textString(fmt.Sprint("Chữ ký ", u.firstNewObject)), "P": *pageRef, "Rect": rect.array(), "AP": types.Dict{"N": *appearance}}
+	maps.Copy(widget, types.Dict{"Type": types.Name("Annot"), "Subtype": types.Name("Widget"), "FT": types.Name("Sig"),
+		"F": types.Integer(printAndLocked), "T": textString(fmt.Sprint(name, " ", u.firstNewObject)), "P": *pageRef})
 	widgetRef, err := u.ctx.IndRefForNewObject(widget)
 	if err != nil {
 		return err
 	}
+	maps.Copy(value, types.Dict{"Filter": types.Name("Adobe.PPKLite"), "ByteRange": byteRangePlaceholder,
+		"Contents": types.HexLiteral(emptyValue[1 : len(emptyValue)-1])})
 	// The value is the last object, so that no image data comes after its placeholders.
-	value, err := u.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("Sig"), "Filter": types.Name("Adobe.PPKLite"), "SubFilter": types.Name("ETSI.CAdES.detached"),
-		"Name": textString(f.SignerName), "M": types.StringLiteral(types.DateString(f.Time)),
-		"ByteRange": byteRangePlaceholder, "Contents": types.HexLiteral(emptyValue[1 : len(emptyValue)-1])})
+	valueRef, err := u.ctx.IndRefForNewObject(value)
 	if err != nil {
 		return err
 	}
-	widget["V"] = *value
+	widget["V"] = *valueRef
 	return errors.Join(u.appendToArray(page, pageRef.ObjectNumber.Value(), "Annots", *widgetRef), u.addToForm(*widgetRef))
 }
 

@@ -111,11 +111,11 @@ func readStrokes(t testing.TB, path string) []annotate.Stroke {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
-	got, err := annotate.Read(f)
+	got, err := annotate.Open(f)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return got
+	return got.Strokes()
 }
 
 // pageGeometries lists page geometries that test the coordinate mapping, with their displayed sizes.

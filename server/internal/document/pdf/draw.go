@@ -39,6 +39,9 @@ func fitPixelLimit(size document.Size, width int) (w, h int) {
 func (e *engine) draw(path string, page, width int, tile document.Rect) (document.Image, error) {
 	var picture document.Image
 	err := e.withOpenFile(path, func(o *openFile) error {
+		if _, err := e.prepareMarkup(o, page, false); err != nil {
+			return err
+		}
 		view, err := o.newRenderRegion(page, width, tile)
 		if err != nil {
 			return err
@@ -85,26 +88,33 @@ func (o *openFile) newRenderRegion(number, width int, tile document.Rect) (rende
 	return renderRegion{page: page, pageW: w, pageH: h, rect: tile}, nil
 }
 
-func (o *openFile) render(v renderRegion) (document.Image, error) {
-	left, top := min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y)
+func (o *openFile) render(v renderRegion) (picture document.Image, err error) {
+	err = o.withPixels(v, min(tileMargin, v.rect.X), min(tileMargin, v.rect.Y), func(b rgbxBitmap) error {
+		picture, err = encode(b)
+		return err
+	})
+	return picture, err
+}
+
+// withPixels renders v with the given left and top margins, and passes it without them to use. The pixels are in pdfium's
+// memory, and are freed when use returns.
+func (o *openFile) withPixels(v renderRegion, left, top int, use func(rgbxBitmap) error) error {
 	w, h := v.rect.W+left, v.rect.H+top
 	created, err := o.pdfium.FPDFBitmap_Create(&requests.FPDFBitmap_Create{Width: w, Height: h})
 	if err != nil {
-		return document.Image{}, err
+		return err
 	}
-	var picture document.Image
 	pix, err := o.renderToBitmap(v, created.Bitmap, left, top)
 	if err == nil && len(pix) < 4*w*h {
 		err = fmt.Errorf("%d bytes of pixels for %dx%d", len(pix), w, h)
 	}
 	if err == nil {
-		// pix points into pdfium's memory and is freed with the bitmap.
-		picture, err = encode(rgbxBitmap{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
+		err = use(rgbxBitmap{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
 	}
 	if _, closeErr := o.pdfium.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
 		err = closeErr
 	}
-	return picture, err
+	return err
 }
 
 // renderToBitmap renders v with the given left and top margins and returns pdfium's pixel buffer.
@@ -117,9 +127,6 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 	}
 	form, err := o.initForm(v.page)
 	if err != nil {
-		return nil, err
-	}
-	if err := o.addShapeAppearances(v.page); err != nil {
 		return nil, err
 	}
 	x, y := left-v.rect.X, top-v.rect.Y

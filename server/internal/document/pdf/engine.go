@@ -30,20 +30,21 @@ type engine struct {
 	memoryBudget memoryBudget
 	pdfium       pdfium.Pool
 	currentFile  *openFile
+	markup       *markup // of the last file that needed it
 }
 
 // openFile is an open document with a separate pdfium instance. A running instance never gives memory back to the
 // system, so each file gets a new instance.
 type openFile struct {
-	path                 string
-	stat                 os.FileInfo
-	file                 *os.File
-	pdfium               pdfium.Pdfium
-	doc                  references.FPDF_DOCUMENT
-	pageCount            int
-	maxWidthByPage       map[int]int                // by page number; see maxUsefulWidth
-	form                 references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
-	pagesWithShapesAdded map[int]bool               // by page index; see addShapeAppearances
+	path           string
+	stat           os.FileInfo
+	file           *os.File
+	pdfium         pdfium.Pdfium
+	doc            references.FPDF_DOCUMENT
+	pageCount      int
+	maxWidthByPage map[int]int                // by page number; see maxUsefulWidth
+	form           references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
+	isCompleted    bool                       // doc is markup.completed
 }
 
 // newEngine compiles pdfium (2 s) or loads it from the compilation cache (60 ms).
@@ -82,10 +83,13 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 		return nil, err
 	}
 	if o := e.currentFile; o != nil {
-		if o.path == path && o.stat.Size() == stat.Size() && o.stat.ModTime().Equal(stat.ModTime()) {
+		if o.path == path && isSameFile(o.stat, stat) {
 			return o, nil
 		}
 		e.close()
+	}
+	if e.markup != nil && e.markup.path != path {
+		e.markup = nil
 	}
 	o, err := e.load(path, stat)
 	if err != nil {
@@ -105,6 +109,8 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 	}
 	return o, nil
 }
+
+func isSameFile(a, b os.FileInfo) bool { return a.Size() == b.Size() && a.ModTime().Equal(b.ModTime()) }
 
 func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 	if !stat.Mode().IsRegular() {

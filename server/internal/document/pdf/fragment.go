@@ -39,7 +39,7 @@ func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 	defer func() { _ = os.Remove(saved) }() // the directory is removed later anyway
 	var fragment pdfjoin.Fragment
 	var err error
-	for _, save := range []func(*openFile, io.Writer) error{(*openFile).saveWithAppearances, (*openFile).savePages} {
+	for _, save := range []func(*openFile, io.Writer) error{e.saveWithAppearances, (*openFile).savePages} {
 		var pages int
 		if pages, err = e.saveCopy(req.File, saved, save); err != nil {
 			return nil, err
@@ -78,22 +78,23 @@ func (e *engine) saveCopy(file, outFile string, save func(*openFile, io.Writer) 
 }
 
 // saveWithAppearances saves the whole document without encryption, and with the appearances that drawing would generate
-// for form fields and shapes.
-func (o *openFile) saveWithAppearances(w io.Writer) error {
+// for form fields and markup.
+func (e *engine) saveWithAppearances(o *openFile, w io.Writer) error {
+	for number := 1; number <= o.pageCount && !o.isCompleted; number++ {
+		if _, err := e.prepareMarkup(o, number, false); isWasmTrap(err) {
+			return err
+		}
+	}
 	for number := 1; number <= o.pageCount; number++ {
 		page, err := o.pageRef(number)
 		if err == nil {
 			_, err = o.initForm(page)
 		}
-		if err == nil {
-			err = o.addShapeAppearances(page)
-		}
 		if isWasmTrap(err) {
 			return err
 		}
 	}
-	_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: requests.SaveFlagRemoveSecurity, FileWriter: w})
-	return err
+	return o.saveUnencrypted(w)
 }
 
 // savePages saves a new document that has only the pages. That repairs a damaged page tree.

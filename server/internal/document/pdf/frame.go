@@ -10,6 +10,8 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/document/pdfjoin"
+	"phonghop/server/internal/document/signature"
+	"phonghop/shared/protocol"
 )
 
 // The server and its workers exchange messages called frames. A frame consists of two big-endian 32-bit lengths, a JSON
@@ -36,10 +38,12 @@ const (
 	opRotate    workerOperation = "rotate"     // copy with pages rotated
 	opFromImage workerOperation = "from_image" // convert a photo or scan to PDF
 
+	opMarks    workerOperation = "marks"    // convert the annotations of a copy to strokes
 	opFragment workerOperation = "fragment" // copy the pages as a part of a joined file
 
-	opSignatures workerOperation = "signatures"
-	opJob        workerOperation = "job" // run a document.Job
+	opSignatures      workerOperation = "signatures"
+	opAddedSignatures workerOperation = "added_signatures"
+	opJob             workerOperation = "job" // run a document.Job
 )
 
 // request is one operation on one file.
@@ -57,6 +61,9 @@ type request struct {
 
 	Part *pdfjoin.Part `json:"part,omitempty"`
 
+	AnnotatedFile string `json:"annotated_file,omitempty"` // absolute path
+	KnownBytes    int64  `json:"known_bytes,omitempty"`
+
 	Job  string          `json:"job,omitempty"`
 	Args json.RawMessage `json:"args,omitempty"`
 }
@@ -72,9 +79,11 @@ type response struct {
 	Text    *document.Text `json:"text,omitempty"`
 	Picture *imageHeader   `json:"picture,omitempty"`
 
-	Fragment *pdfjoin.Fragment `json:"fragment,omitempty"`
+	Fragment *pdfjoin.Fragment      `json:"fragment,omitempty"`
+	Marks    protocol.ImportedNotes `json:"marks,omitzero"`
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
+	Added      []signature.Added    `json:"added,omitempty"`
 }
 
 // imageHeader describes the image in a frame's body.

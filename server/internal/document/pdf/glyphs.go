@@ -18,6 +18,10 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 	var text document.Text
 	merged := false
 	err := e.withOpenFile(path, func(o *openFile) error {
+		comments, err := e.prepareMarkup(o, number, true)
+		if err != nil {
+			return err
+		}
 		page, err := o.pageRef(number)
 		if err != nil {
 			return err
@@ -49,6 +53,7 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 			err = closeErr
 		}
 		text.Links, text.Content = links, content
+		text.AddComments(comments)
 		return err
 	})
 	if merged {

@@ -10,10 +10,13 @@ import (
 // a4Size is the size reported for a page that cannot be read, if readable pages follow that page.
 var a4Size = document.Size{W: 595.28, H: 841.89}
 
-// inspect reads page sizes, title, permissions and outline. It skips damaged metadata, and refuses a document with no
+// inspect reads page sizes, title, permissions, outline and comments. It skips damaged metadata, and refuses a document with no
 // readable page.
 func (e *engine) inspect(path string) (*document.Info, error) {
 	var info document.Info
+	if e.currentFile != nil && e.currentFile.isCompleted { // it has lost its permissions
+		e.close()
+	}
 	err := e.withOpenFile(path, func(o *openFile) error {
 		var err error
 		if info.PageSizes, err = o.readPageSizes(); err != nil {
@@ -34,6 +37,11 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 			return err
 		}
 		info.Outline = walk.entries
+		comments, err := e.readComments(o)
+		if err != nil {
+			return err
+		}
+		info.Comments, info.CommentCount = document.LimitComments(comments), len(comments)
 		info.MissingGlyphs, err = o.hasMissingGlyphs()
 		return err
 	})

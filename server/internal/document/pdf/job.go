@@ -17,17 +17,23 @@ func (p *Pool) RunJob(ctx context.Context, job document.Job, file []byte, args a
 	if err != nil {
 		return nil, err
 	}
+	_, result, err := p.callWithData(ctx, request{Op: opJob, Job: job.Name, Args: encoded}, file)
+	return result, err
+}
+
+// callWithData runs a request on a temporary file with the given content.
+func (p *Pool) callWithData(ctx context.Context, req request, file []byte) (response, []byte, error) {
 	f, err := os.CreateTemp("", "phonghop-job-*")
 	if err != nil {
-		return nil, err
+		return response{}, nil, err
 	}
 	defer os.Remove(f.Name())
 	_, err = f.Write(file)
 	if err := errors.Join(err, f.Close()); err != nil {
-		return nil, err
+		return response{}, nil, err
 	}
-	_, result, err := p.call(ctx, request{Op: opJob, File: f.Name(), Job: job.Name, Args: encoded})
-	return result, err
+	req.File = f.Name()
+	return p.call(ctx, req)
 }
 
 // runJob handles opJob.

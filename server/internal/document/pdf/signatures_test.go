@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/signature/signaturetest"
@@ -29,7 +30,7 @@ func TestSignatures(t *testing.T) {
 		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Certificates: [][]byte{an.Certificate.Raw}},
 		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Certificates: [][]byte{clerk.Certificate.Raw}},
 	}
-	if diff := cmp.Diff(want, info.Signatures); diff != "" {
+	if diff := cmp.Diff(want, info.Signatures, cmpopts.IgnoreFields(document.Signature{}, "ValidFrom", "ValidUntil", "SignedBytes")); diff != "" {
 		t.Error(diff)
 	}
 	if info, err = p.Inspect(testContext(t), textPDF(t, 1)); err != nil || info.Signatures != nil {

@@ -66,12 +66,16 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 		res.Info, err = e.inspect(req.File)
 	case opSignatures:
 		res.Signatures, err = e.verifySignatures(req)
+	case opAddedSignatures:
+		res.Added, err = e.verifyAdded(req)
 	case opJob:
 		body, err = runJob(jobs, req)
 	case opAnnotate:
 		err = e.annotateFile(req)
 	case opFragment:
 		res.Fragment, err = e.writeFragment(req)
+	case opMarks:
+		res.Marks, err = e.readMarks(req)
 	case opRotate:
 		err = e.rotate(req)
 	case opFromImage:

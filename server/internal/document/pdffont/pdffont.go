@@ -99,19 +99,24 @@ func (f *Subset) Encode(line string) (hex string, width float64) {
 
 // Embed adds the font to the file on first use, and returns its reference.
 func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
+	return f.EmbedWith(ctx.IndRefForNewObject)
+}
+
+// EmbedWith is like Embed for a file that add appends objects to. Streams are encoded.
+func (f *Subset) EmbedWith(add func(types.Object) (*types.IndirectRef, error)) (*types.IndirectRef, error) {
 	if f.ref != nil {
 		return f.ref, nil
 	}
-	file, err := AddStream(ctx, f.data, types.Dict{"Length1": types.Integer(len(f.data))})
+	file, err := addStream(add, f.data, types.Dict{"Length1": types.Integer(len(f.data))})
 	if err != nil {
 		return nil, err
 	}
-	unicode, err := AddStream(ctx, f.buildToUnicodeCMap(), nil)
+	unicode, err := addStream(add, f.buildToUnicodeCMap(), nil)
 	if err != nil {
 		return nil, err
 	}
 	f.descriptor["FontFile2"] = *file
-	descriptor, err := ctx.IndRefForNewObject(f.descriptor)
+	descriptor, err := add(f.descriptor)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +125,7 @@ func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
 		widths = append(widths, types.Integer(g), types.Array{types.Float(math.Round(f.widthByGlyphID[g]*unitsPerEm*100) / 100)})
 	}
 	name := f.descriptor["FontName"]
-	cid, err := ctx.IndRefForNewObject(types.Dict{
+	cid, err := add(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
 		"CIDSystemInfo":  types.Dict{"Registry": types.StringLiteral("Adobe"), "Ordering": types.StringLiteral("Identity"), "Supplement": types.Integer(0)},
 		"FontDescriptor": *descriptor, "DW": types.Integer(600), "W": widths,
@@ -128,7 +133,7 @@ func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.ref, err = ctx.IndRefForNewObject(types.Dict{
+	f.ref, err = add(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("Type0"), "BaseFont": name, "Encoding": types.Name("Identity-H"),
 		"DescendantFonts": types.Array{*cid}, "ToUnicode": *unicode,
 	})
@@ -137,7 +142,11 @@ func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
 
 // AddStream adds a compressed stream object with the given dictionary entries to the file.
 func AddStream(ctx *model.Context, data []byte, entries types.Dict) (*types.IndirectRef, error) {
-	sd, err := ctx.NewStreamDictForBuf(data)
+	return addStream(ctx.IndRefForNewObject, data, entries)
+}
+
+func addStream(add func(types.Object) (*types.IndirectRef, error), data []byte, entries types.Dict) (*types.IndirectRef, error) {
+	sd, err := new(model.XRefTable).NewStreamDictForBuf(data)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +154,7 @@ func AddStream(ctx *model.Context, data []byte, entries types.Dict) (*types.Indi
 	if err := sd.Encode(); err != nil {
 		return nil, err
 	}
-	return ctx.IndRefForNewObject(*sd)
+	return add(*sd)
 }
 
 // buildToUnicodeCMap returns the CMap that lets viewers search and copy the text.

@@ -68,7 +68,7 @@ func (c *copier) withoutActions(a types.Dict) types.Dict {
 	return out
 }
 
-// link keeps a link's target if that is a page or a URI. Named destinations are not copied.
+// link keeps a link's target if that is a page or a URI. A name becomes its page, because two documents may use one name.
 func (c *copier) link(a types.Dict) types.Dict {
 	out, action := pick(a, "Subtype", "Rect", "Border", "BS", "C", "AP", "F"), c.dict(a["A"])
 	target := a["Dest"]
@@ -78,10 +78,61 @@ func (c *copier) link(a types.Dict) types.Dict {
 	case types.Name("GoTo"):
 		target = action["D"]
 	}
-	if page, _ := c.ctx.DereferenceArray(target); len(page) > 0 && out["A"] == nil {
+	if page := c.destination(target); len(page) > 0 && out["A"] == nil {
 		out["Dest"] = page
 	}
 	return out
+}
+
+// destination returns the explicit form of a destination, or nil (ISO 32000-1, 12.3.2).
+func (c *copier) destination(target types.Object) types.Array {
+	if name, ok := c.destinationName(target); ok {
+		if c.namedDestinations == nil {
+			catalog, _ := c.ctx.Catalog() // read has failed without one
+			c.namedDestinations = types.Dict{}
+			maps.Copy(c.namedDestinations, c.dict(catalog["Dests"]))
+			c.addNameTree(c.dict(catalog["Names"])["Dests"], map[types.IndirectRef]bool{})
+		}
+		if target = c.namedDestinations[name]; c.dict(target) != nil {
+			target = c.dict(target)["D"]
+		}
+	}
+	page, _ := c.ctx.DereferenceArray(target) // anything else leads nowhere
+	return page
+}
+
+// destinationName returns the bytes of a name or a string.
+func (c *copier) destinationName(o types.Object) (string, bool) {
+	switch o, _ := c.ctx.Dereference(o); o := o.(type) {
+	case types.Name:
+		return o.Value(), true
+	case types.StringLiteral:
+		name, err := types.Unescape(o.Value())
+		return string(name), err == nil
+	case types.HexLiteral:
+		name, err := o.Bytes()
+		return string(name), err == nil
+	}
+	return "", false
+}
+
+func (c *copier) addNameTree(node types.Object, seen map[types.IndirectRef]bool) {
+	if ref, ok := node.(types.IndirectRef); ok {
+		if seen[ref] {
+			return
+		}
+		seen[ref] = true
+	}
+	pairs, _ := c.ctx.DereferenceArray(c.dict(node)["Names"]) // anything else has no elements
+	for i := 0; i+1 < len(pairs); i += 2 {
+		if name, ok := c.destinationName(pairs[i]); ok {
+			c.namedDestinations[name] = pairs[i+1]
+		}
+	}
+	kids, _ := c.ctx.DereferenceArray(c.dict(node)["Kids"])
+	for _, kid := range kids {
+		c.addNameTree(kid, seen)
+	}
 }
 
 // footerPageFormat follows Part.Footer, with the page's number and the number of pages.

@@ -76,6 +76,8 @@ type copier struct {
 	font       *pdffont.Subset
 	newNumbers map[int]int    // by the object number in the source
 	queue      []types.Object // the fragment's objects in order, with the references of the source
+
+	namedDestinations types.Dict // nil until a link needs them
 }
 
 // joinedObject is a reference that already has its number in the joined file.

@@ -1,6 +1,7 @@
 package signature
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -9,14 +10,31 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
 	"phonghop/server/internal/document"
+	"phonghop/shared/protocol"
 )
 
 // Errors of VerifyAdded.
 var (
 	ErrNoneAdded      = errors.New("signatures: no signature was added")
 	ErrContentChanged = errors.New("signatures: more than signatures was changed")
+	ErrHidesWords     = errors.New("signatures: the appearance of a signature hides words")
 	ErrNotIntact      = errors.New("signatures: a signature is not valid")
 )
+
+// Refusal converts an error of VerifyAdded to a *document.Refusal with a signing code of package protocol. It returns nil for nil.
+func Refusal(err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, ErrNoneAdded):
+		return &document.Refusal{Code: protocol.CodeSignatureMissing}
+	case errors.Is(err, ErrContentChanged):
+		return &document.Refusal{Code: protocol.CodeSignedFileDiffers}
+	case errors.Is(err, ErrHidesWords):
+		return &document.Refusal{Code: protocol.CodeSignatureHidesWords}
+	}
+	return document.Refuse(protocol.CodeSignatureInvalid, "%v", document.FirstLine(err))
+}
 
 // Added is a valid signature that was appended to a known file.
 type Added struct {
@@ -27,22 +45,18 @@ type Added struct {
 }
 
 // VerifyAdded returns the signatures that follow the first knownSize bytes of a file, earliest first. It fails unless
-// the rest of the file adds at least one signature, changes nothing else, and leaves every signature intact.
-func VerifyAdded(file io.ReaderAt, knownSize, size int64) (out []Added, err error) {
+// the rest of the file adds at least one signature, changes and hides nothing else, and leaves every signature intact.
+func VerifyAdded(file io.ReaderAt, knownSize, size int64, renderer Renderer) (out []Added, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
 		}
 	}()
-	all, err := Verify(file, size)
+	current, all, err := verifyContent(file, size)
 	if err != nil {
 		return nil, err
 	}
 	known, err := openRevision(file, knownSize)
-	if err != nil {
-		return nil, err
-	}
-	current, err := openRevision(file, size)
 	if err != nil {
 		return nil, err
 	}
@@ -51,22 +65,21 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64) (out []Added, err erro
 	if same, err := isUnchanged(known, current); err != nil || !same {
 		return nil, errors.Join(ErrContentChanged, err)
 	}
-	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s document.Signature) bool { return s.State != document.SignatureIntact }) {
+	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s *foundSignature) bool { return s.State != document.SignatureIntact }) {
 		return nil, ErrNotIntact
 	}
-	found, err := findSignatures(file, size) // in the same order as all
-	if err != nil {
-		return nil, err
-	}
-	for i, s := range found {
+	for _, s := range all {
 		if signedBefore[s.fieldObjectNumber] {
 			continue
 		}
 		value := current.fieldsByObjectNumber[s.fieldObjectNumber].value
-		out = append(out, Added{Signature: all[i], Certificate: parseSignerCert(value).Raw, Final: current.forbidsChanges(value)})
+		out = append(out, Added{Signature: s.Signature, Certificate: parseSignerCert(value).Raw, Final: current.forbidsChanges(value)})
 	}
 	if len(out) == 0 {
 		return nil, ErrNoneAdded
+	}
+	if hiding, err := current.findHiddenWords(renderer, all, len(all)-len(out)); err != nil || len(hiding) > 0 {
+		return nil, cmp.Or(err, ErrHidesWords)
 	}
 	return out, nil
 }

@@ -56,7 +56,7 @@ func (s *foundSignature) setSigner(c *signerCert, at time.Time) {
 		s.SignerUnit = ""
 	}
 	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
-	s.Expired = !at.IsZero() && (at.Before(c.NotBefore) || at.After(c.NotAfter))
+	s.ValidFrom, s.ValidUntil = c.NotBefore, c.NotAfter
 }
 
 // chain returns the signer's certificate and the embedded certificates of intermediate CAs, as far as they fit in

@@ -24,7 +24,7 @@ func isValidRSAVariant(file io.ReaderAt, value types.Dict, c *signerCert) bool {
 	if !isRSA || err != nil || !ok || !hash.Available() {
 		return false
 	}
-	signed, err := io.ReadAll(io.MultiReader(io.NewSectionReader(file, 0, gapStart), io.NewSectionReader(file, gapEnd, end-gapEnd)))
+	signed, err := io.ReadAll(signedBytes(file, gapStart, gapEnd, end))
 	if err != nil {
 		return false
 	}

@@ -1,7 +1,8 @@
 // Package signature verifies the digital signatures of PDF files offline.
 //
 // It compares each signed revision with the current content. Later signatures and their supporting data do not count
-// as changes. Input files are untrusted: call this package only in a worker process with time and memory limits.
+// as changes, unless their appearance hides words. Input files are untrusted: call this package only in a worker process
+// with time and memory limits.
 package signature
 
 import (
@@ -32,30 +33,49 @@ var noDeadline = context.Background()
 
 // Verify verifies up to document.MaxSignatures signatures of a file, earliest first. It does not decide whether a
 // signer is trusted; document.Service.CheckTrust does. It returns an error if the file is too large or cannot be parsed.
-func Verify(file io.ReaderAt, size int64) (out []document.Signature, err error) {
+func Verify(file io.ReaderAt, size int64, renderer Renderer) (out []document.Signature, err error) {
 	defer func() {
 		if v := recover(); v != nil {
 			out, err = nil, fmt.Errorf("signatures: %v", v)
 		}
 	}()
+	current, all, err := verifyContent(file, size)
+	if err == nil {
+		err = current.markHiddenWords(renderer, all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range all {
+		out = append(out, s.Signature)
+	}
+	return out, nil
+}
+
+// verifyContent is like Verify, but does not examine the appearances. It also returns the last revision.
+func verifyContent(file io.ReaderAt, size int64) (*revision, []*foundSignature, error) {
 	if size > MaxBytes {
-		return nil, fmt.Errorf("signatures: the file has more than %d bytes", MaxBytes)
+		return nil, nil, fmt.Errorf("signatures: the file has more than %d bytes", MaxBytes)
 	}
-	all, err := findSignatures(file, size)
+	current, err := openRevision(file, size)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	finalState, err := compareRevisions(file, size, all)
+	all := current.findSignatures(file, size)
+	current.addDocumentTimestamps(file, size, all)
+	finalState, err := compareRevisions(file, size, current, all)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, s := range all {
 		if s.State == document.SignatureIntact {
 			s.State = finalState(s)
 		}
-		out = append(out, s.Signature)
+		if s.State == document.SignatureInvalid {
+			s.SignedBytes = 0
+		}
 	}
-	return out, nil
+	return current, all, nil
 }
 
 // noField is the field object number of a signature that no form field refers to.
@@ -69,11 +89,7 @@ type foundSignature struct {
 }
 
 // findSignatures returns the signatures, each verified against its own byte range.
-func findSignatures(file io.ReaderAt, size int64) ([]*foundSignature, error) {
-	r, err := openRevision(file, size)
-	if err != nil {
-		return nil, err
-	}
+func (r *revision) findSignatures(file io.ReaderAt, size int64) []*foundSignature {
 	var out []*foundSignature
 	add := func(field int, value types.Dict) {
 		if value == nil || isTimestamp(value) {
@@ -97,7 +113,7 @@ func findSignatures(file io.ReaderAt, size int64) ([]*foundSignature, error) {
 	slices.SortFunc(out, func(a, b *foundSignature) int {
 		return cmp.Or(cmp.Compare(a.signedRangeEnd, b.signedRangeEnd), cmp.Compare(a.fieldObjectNumber, b.fieldObjectNumber))
 	})
-	return out[:min(len(out), document.MaxSignatures)], nil
+	return out[:min(len(out), document.MaxSignatures)]
 }
 
 // isTimestamp reports whether a signature is a document timestamp, which has no human signer.
@@ -222,6 +238,10 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	// Anyone can embed someone else's certificate, or copy a whole signature from another file.
 	if c != nil && authentic && s.State != document.SignatureRewritten {
 		s.Certificates = c.chain()
+		s.addOwnTimestamp(c)
+	}
+	if s.State == document.SignatureIntact {
+		s.SignedBytes = s.signedRangeEnd
 	}
 }
 

@@ -20,9 +20,26 @@ var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 
 func verifyFile(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
 	t.Helper()
-	store := trust.NewStore(sqlitetest.New(t).KVStore(), "")
+	var certificates [][]byte
 	for _, a := range trusted {
-		if err := store.Add(t.Context(), a.Certificate.Raw, "admin", signedAt); err != nil {
+		certificates = append(certificates, a.Certificate.Raw)
+	}
+	return verifyWithTrust(t, file, certificates...)
+}
+
+// noRenderer finds no hidden words. The tests of package pdf have the real one.
+type noRenderer struct{}
+
+func (noRenderer) FindHiddenWords([]signature.Widget, int) ([]signature.Widget, error) {
+	return nil, nil
+}
+
+// verifyWithTrust verifies a file in a room that has the given files of certificates and revocation lists.
+func verifyWithTrust(t *testing.T, file []byte, trusted ...[]byte) []document.Signature {
+	t.Helper()
+	store := trust.NewStore(sqlitetest.New(t).KVStore(), "")
+	for _, data := range trusted {
+		if err := store.Add(t.Context(), data, "admin", signedAt); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -30,12 +47,12 @@ func verifyFile(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []d
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)))
+	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)), noRenderer{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, s := range got {
-		got[i].Result = set.Check(s.Certificates, s.SignedAt)
+	for i := range got {
+		got[i].CheckTrust(set)
 	}
 	return got
 }
@@ -57,6 +74,7 @@ func TestSignerAndTime(t *testing.T) {
 	}
 	pdf.Sign(person, signedAt)
 	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt,
+		ValidFrom: person.Certificate.NotBefore, ValidUntil: person.Certificate.NotAfter, SignedBytes: int64(len(pdf.Bytes())),
 		Certificates: [][]byte{person.Certificate.Raw}, Result: trust.Result{Trusted: true}}
 	if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
@@ -70,7 +88,7 @@ func TestSignerAndTime(t *testing.T) {
 	late := signaturetest.New(t, "To trinh")
 	late.Sign(root.Issue(t, "Trần Văn Bình", "", 2021, 2023), signedAt)
 	got := verifyFile(t, late.Bytes(), root)
-	if len(got) != 1 || !got[0].Expired || !got[0].Trusted || got[0].State != document.SignatureIntact {
+	if len(got) != 1 || !got[0].IsExpired() || !got[0].Trusted || got[0].State != document.SignatureIntact {
 		t.Errorf("with a certificate that had expired: %+v", got)
 	}
 }
@@ -153,7 +171,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
-	if got, err := signature.Verify(strings.NewReader("no paper"), 8); err == nil {
+	if got, err := signature.Verify(strings.NewReader("no paper"), 8, noRenderer{}); err == nil {
 		t.Errorf("invalid file: got %v", got)
 	}
 }

@@ -57,6 +57,7 @@ func Compare(source []Passage, result string) []Loss {
 	missing, sourceCount := matchWholeWords(source, whole, unmatched)
 
 	// A word may be split over two lines, or joined to a neighbour such as a footnote mark.
+	split := countSplitWords(resultTokens, unmatched)
 	leftover := suffixarray.New([]byte(joinKeys(slices.DeleteFunc(resultTokens, func(t token) bool {
 		unmatched[t.key]--
 		return unmatched[t.key] < 0
@@ -65,7 +66,7 @@ func Compare(source []Passage, result string) []Loss {
 	isFoundInPieces := func(t token) bool {
 		if _, counted := spare[t.key]; !counted {
 			need := sourceCount[t.key]
-			spare[t.key] = len(leftover.Lookup([]byte(t.key), need))
+			spare[t.key] = max(split[t.key], len(leftover.Lookup([]byte(t.key), need)))
 			if len(t.key) >= minDistinctBytes && len(whole.Lookup([]byte(t.key), need)) == need {
 				spare[t.key] = need
 			}
@@ -115,6 +116,18 @@ func matchWholeWords(source []Passage, result *suffixarray.Index, unmatched map[
 		match(i, tokenize(source[i].Text))
 	}
 	return missing, sourceCount
+}
+
+// countSplitWords counts the words that two neighbouring tokens form, if the result has more of both than the source. A narrow
+// cell breaks "2024" into "20" and "24", which may also be words of their own elsewhere.
+func countSplitWords(result []token, unmatched map[string]int) map[string]int {
+	counts := map[string]int{}
+	for i := 1; i < len(result); i++ {
+		if a, b := result[i-1].key, result[i].key; unmatched[a] > 0 && unmatched[b] > 0 {
+			counts[a+b]++
+		}
+	}
+	return counts
 }
 
 // token is a word or a number.

@@ -17,7 +17,8 @@ type Set struct {
 // Result is what a Set knows about a signer's certificate.
 type Result struct {
 	// Trusted means that the certificate chains to a trusted one, and that no revocation affects the signature. A
-	// revocation affects it if it precedes the signing time, or if its reason is a stolen key: a thief can state any time.
+	// revocation affects it if it precedes the signing time, or if its reason is a stolen key and the time is not certified:
+	// a thief can state any time.
 	Trusted bool
 	// RevokedAt is when the certificate or one of its issuers was revoked, or zero.
 	RevokedAt time.Time
@@ -29,6 +30,13 @@ type Result struct {
 // it. signedAt is the signing time, or zero if unknown. The caller must have verified that the certificate's key made the
 // signature.
 func (s *Set) Check(chain [][]byte, signedAt time.Time) Result {
+	return s.check(chain, signedAt, false)
+}
+
+// CheckCertified is like Check for a time that a trusted authority has certified.
+func (s *Set) CheckCertified(chain [][]byte, at time.Time) Result { return s.check(chain, at, true) }
+
+func (s *Set) check(chain [][]byte, signedAt time.Time, isCertified bool) Result {
 	paths := s.pathsToRoots(chain, signedAt)
 	result := Result{Trusted: len(paths) > 0}
 	for _, path := range paths {
@@ -41,7 +49,7 @@ func (s *Set) Check(chain [][]byte, signedAt time.Time) Result {
 					result.ListDate = e.ValidFrom
 				}
 				if r, revoked := e.list.revocations[path[i].SerialNumber.String()]; revoked {
-					result.addRevocation(r, signedAt)
+					result.addRevocation(r, signedAt, isCertified)
 				}
 			}
 		}
@@ -49,11 +57,11 @@ func (s *Set) Check(chain [][]byte, signedAt time.Time) Result {
 	return result
 }
 
-func (r *Result) addRevocation(v revocation, signedAt time.Time) {
+func (r *Result) addRevocation(v revocation, signedAt time.Time, isCertified bool) {
 	if r.RevokedAt.IsZero() || v.at.Before(r.RevokedAt) {
 		r.RevokedAt = v.at
 	}
-	if v.keyCompromised || signedAt.IsZero() || !signedAt.Before(v.at) {
+	if v.keyCompromised && !isCertified || signedAt.IsZero() || !signedAt.Before(v.at) {
 		r.Trusted = false
 	}
 }

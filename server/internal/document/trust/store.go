@@ -1,7 +1,8 @@
-// Package trust decides whether a room trusts the certificate of a PDF signature. It makes no network requests.
+// Package trust decides whether a room trusts the certificate of a PDF signature. Checks make no network requests.
 //
 // [Store] holds the trusted certificates and the revocation lists (RFC 5280) that administrators add. [Set] is a snapshot
-// of them, which checks certificates. Results are never stored, so a change applies to all documents at once.
+// of them, which checks certificates. Results are never stored, so a change applies to all documents at once. The store also
+// knows the room's timestamp server, and requests tokens from it.
 package trust
 
 import (

@@ -30,6 +30,7 @@ const (
 	TasksFolder     = "tasks"
 	BallotsFolder   = "ballots"
 	DocumentsFolder = "documents"
+	OfficialFolder  = "official"
 	// OriginalsFolder holds the uploads that were converted to PDF. Events have only the hash of the PDF.
 	OriginalsFolder = "originals"
 )

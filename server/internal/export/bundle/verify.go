@@ -20,18 +20,20 @@ import (
 
 type verifier struct {
 	*hashzip.Archive
+	room     RoomLog // may be nil
 	manifest Manifest
 	paths    []string // sorted
 }
 
 // Verify checks the checksums of an export and the hash chain of each log. It compares the documents, the states and the
-// recounted secret ballots with the logs. It adds the result to a.Report, and returns false if a is not a data export.
-func Verify(a *hashzip.Archive) bool {
+// recounted secret ballots with the logs, and each meeting with the room's log unless that is nil. It adds the result to a.Report,
+// and returns false if a is not a data export.
+func Verify(a *hashzip.Archive, room RoomLog) bool {
 	if _, ok := a.Entries[manifestName]; !ok {
 		return false
 	}
 	a.Format = "data export (" + Format + ")"
-	v := &verifier{Archive: a, paths: slices.Sorted(maps.Keys(a.Entries))}
+	v := &verifier{Archive: a, room: room, paths: slices.Sorted(maps.Keys(a.Entries))}
 	list, _ := a.Read(checksumsName)
 	sums := map[string]string{}
 	for line := range strings.Lines(string(list)) {
@@ -47,7 +49,7 @@ func Verify(a *hashzip.Archive) bool {
 		return true
 	}
 	for _, name := range v.manifest.Omitted {
-		a.Unchecked = append(a.Unchecked, fmt.Sprintf("%q: the server could not read it", name))
+		a.AddUnchecked("%q: the server could not read it", name)
 	}
 	v.checkLogs()
 	return true
@@ -122,6 +124,10 @@ func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecke
 	contents := v.readContents(log.Folder, state)
 	v.checkDocuments(log, state, entries)
 	v.checkNoDocumentIsMissing(log.Folder, contents)
+	v.checkIssuedFiles(log.Folder, restore(state), entries)
+	if v.room != nil {
+		v.compareWithRoom(log.Folder, state.ID, entries, contents)
+	}
 	v.checkBallots(log.Folder, state.ID, secretVotes(log, contents, entries))
 	if log.Withheld > 0 || state.Reducer != meeting.ReducerVersion {
 		return false
@@ -161,6 +167,29 @@ func (v *verifier) readContents(folder string, state State) map[meeting.ItemID]m
 	return out
 }
 
+// restore returns the meeting that the snapshots describe. It ignores those that cannot be read.
+func restore(state State) (s meeting.State) {
+	for _, stream := range slices.Sorted(maps.Keys(state.Streams)) {
+		name, _ := protocol.ParseStream(stream)
+		s, _ = s.Restore(name.Stream, state.Streams[stream])
+	}
+	return s
+}
+
+// filesAndOmissions returns the hashes of the files below a folder, and how many files of it the manifest lists as omitted.
+func (v *verifier) filesAndOmissions(folder string) (present map[string]bool, omitted int) {
+	present = map[string]bool{}
+	for _, name := range v.filesIn(folder) {
+		present[v.Entries[name].SHA256] = true
+	}
+	for _, name := range v.manifest.Omitted {
+		if strings.HasPrefix(name, folder+"/") {
+			omitted++
+		}
+	}
+	return present, omitted
+}
+
 // filesIn returns the paths below a folder.
 func (v *verifier) filesIn(folder string) []string {
 	from, _ := slices.BinarySearch(v.paths, folder+"/")
@@ -196,15 +225,7 @@ func (v *verifier) checkDocuments(log Log, state State, entries []engine.LogEntr
 // checkNoDocumentIsMissing requires a file for each version of each item's documents, unless the manifest lists it as
 // omitted.
 func (v *verifier) checkNoDocumentIsMissing(folder string, contents map[meeting.ItemID]meeting.Content) {
-	documents, present, omitted := folder+"/"+DocumentsFolder, map[string]bool{}, 0
-	for _, name := range v.filesIn(documents) {
-		present[v.Entries[name].SHA256] = true
-	}
-	for _, name := range v.manifest.Omitted {
-		if strings.HasPrefix(name, documents+"/") {
-			omitted++
-		}
-	}
+	present, omitted := v.filesAndOmissions(folder + "/" + DocumentsFolder)
 	var missing []string
 	for _, item := range slices.Sorted(maps.Keys(contents)) {
 		for _, d := range contents[item].Documents {

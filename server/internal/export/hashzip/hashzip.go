@@ -85,9 +85,22 @@ type Report struct {
 	Problems, Unchecked []string
 }
 
-// AddProblem appends to r.Problems. Quote texts from the file with %q, because they are printed on a terminal.
+// AddProblem appends to r.Problems, unless it has the line. Quote texts from the file with %q, because they are printed on a terminal.
 func (r *Report) AddProblem(format string, args ...any) {
-	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
+	r.Problems = appendLine(r.Problems, format, args)
+}
+
+// AddUnchecked is like AddProblem for r.Unchecked.
+func (r *Report) AddUnchecked(format string, args ...any) {
+	r.Unchecked = appendLine(r.Unchecked, format, args)
+}
+
+func appendLine(lines []string, format string, args []any) []string {
+	const recent = 10 // a line repeats only within the checks of one meeting
+	if line := fmt.Sprintf(format, args...); !slices.Contains(lines[max(0, len(lines)-recent):], line) {
+		return append(lines, line)
+	}
+	return lines
 }
 
 // Archive is a ZIP file that is being checked. It is never unpacked.

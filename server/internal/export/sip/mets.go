@@ -11,6 +11,9 @@ import (
 	"phonghop/server/internal/export/hashzip"
 )
 
+// meetingPrefix and the meeting's ID are the package's reference code.
+const meetingPrefix = "phonghop:"
+
 // newMETS returns the root element and the header of a METS file.
 func (w *Writer) newMETS(id string) *node {
 	d := w.dossier
@@ -23,7 +26,8 @@ func (w *Writer) newMETS(id string) *node {
 			element("agent", "ROLE", "CREATOR", "TYPE", "OTHER", "OTHERTYPE", "SOFTWARE").
 				add(element("name").withText(software), element("note", "csip:NOTETYPE", "SOFTWARE VERSION").withText(version)),
 			element("agent", "ROLE", "CREATOR", "TYPE", "ORGANIZATION").
-				add(element("name").withText(d.Office), element("note", "csip:NOTETYPE", "IDENTIFICATIONCODE").withText(d.OfficeCode))))
+				add(element("name").withText(d.Office), element("note", "csip:NOTETYPE", "IDENTIFICATIONCODE").withText(d.OfficeCode)),
+			element("altRecordID", "TYPE", "REFERENCECODE").withText(meetingPrefix+d.Meeting)))
 }
 
 func (w *Writer) created() string { return w.dossier.Created.Format(time.RFC3339) }
@@ -84,9 +88,16 @@ func (w *Writer) representationMETS() []byte {
 			element("div", "ID", newID(), "LABEL", "Data").add(element("fptr", "FILEID", groupID)))).document()
 }
 
-// Verify compares the files of a package with the checksums in its METS files, and adds the result to a.Report. It
-// returns false if a is not a package.
-func Verify(a *hashzip.Archive) bool {
+// Header is what a package says about itself.
+type Header struct {
+	Meeting string // its ID
+	Created time.Time
+	Files   []string // the SHA-256 of each document
+}
+
+// Verify compares the files of a package with the checksums in its METS files and with its description, and adds the result to
+// a.Report. ok is false if a is not a package.
+func Verify(a *hashzip.Archive) (h Header, ok bool) {
 	root := ""
 	for name := range a.Entries {
 		if isRoot, _ := path.Match("uuid-*/"+metsName, name); isRoot {
@@ -94,7 +105,7 @@ func Verify(a *hashzip.Archive) bool {
 		}
 	}
 	if root == "" {
-		return false
+		return h, false
 	}
 	a.Format = "archive package (SIP_hoso)"
 	sums := map[string]string{}
@@ -106,7 +117,33 @@ func Verify(a *hashzip.Archive) bool {
 		mets.collectChecksums(path.Dir(name), "", sums)
 	}
 	a.Compare(root, sums)
-	return true
+	return readHeader(a, root), true
+}
+
+func readHeader(a *hashzip.Archive, root string) (h Header) {
+	var mets struct {
+		Header struct {
+			Created time.Time `xml:"CREATEDATE,attr"`
+			Code    string    `xml:"altRecordID"`
+		} `xml:"metsHdr"`
+	}
+	var description struct {
+		Documents int `xml:"totalDoc"`
+	}
+	for name, into := range map[string]any{root: &mets, path.Join(path.Dir(root), descriptionPath): &description} {
+		data, _ := a.Read(name)
+		_ = xml.Unmarshal(data, into) // zero values fail the checks
+	}
+	for name, f := range a.Entries {
+		if path.Dir(name) == path.Join(path.Dir(root), representationPath, "data") {
+			h.Files = append(h.Files, f.SHA256)
+		}
+	}
+	if len(h.Files) != description.Documents {
+		a.AddProblem("the package has %d documents, and its description says %d", len(h.Files), description.Documents)
+	}
+	h.Meeting, h.Created = strings.TrimPrefix(mets.Header.Code, meetingPrefix), mets.Header.Created
+	return h
 }
 
 // collectChecksums adds the files that n refers to. A file's location is in the element with its checksum, or below it.

@@ -22,6 +22,7 @@ import (
 
 // Dossier describes a package.
 type Dossier struct {
+	Meeting string // its ID
 	// FileCode is the office's code, the year and the dossier's number, joined by dots.
 	FileCode, Title    string
 	Office, OfficeCode string
@@ -59,6 +60,7 @@ type storedDocument struct {
 // Paths below the package's root folder.
 const (
 	metsName           = "METS.xml"
+	descriptionPath    = "metadata/descriptive/EAD.xml"
 	representationPath = "representations/rep1/"
 )
 
@@ -91,7 +93,7 @@ func (w *Writer) Close() (err error) {
 		return file
 	}
 	fields := w.dossierFields()
-	description := add("metadata/descriptive/EAD.xml", fields.xml())
+	description := add(descriptionPath, fields.xml())
 	schemas := []hashzip.File{add("schemas/EAD.xsd", fields.schema()), add("schemas/EAD_DOC.xsd", w.documentFields(Document{}, "", "").schema())}
 	representation := add(representationPath+metsName, w.representationMETS())
 	if add(metsName, w.rootMETS(description, schemas, representation)); err != nil {

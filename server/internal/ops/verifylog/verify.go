@@ -169,3 +169,12 @@ func forEachEntry(query codec.Query, owner string, do func(engine.LogEntry) erro
 }
 
 const allOwnersSQL = `SELECT name FROM owner ORDER BY name`
+
+// Entries returns the log entries of one owner of streams, in order.
+func Entries(view codec.View, owner string) (entries []engine.LogEntry, err error) {
+	err = forEachEntry(view.Query, owner, func(e engine.LogEntry) error {
+		entries = append(entries, e)
+		return nil
+	})
+	return entries, err
+}

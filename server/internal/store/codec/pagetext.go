@@ -13,7 +13,7 @@ import (
 )
 
 // Page text is stored deflated: a format byte, a byte of page flags, then the lines, words and boxes, each list prefixed
-// with its length. A flags byte follows each line, and the page's links come last. This decodes ten times faster than
+// with its length. A flags byte follows each line, and the page's links and comments come last. This decodes ten times faster than
 // JSON, and a search reads many pages.
 const textFormat = 1
 
@@ -34,7 +34,7 @@ var errCorruptText = errors.New("stored page text is corrupt")
 
 // EncodePageText returns the storage encoding of a page's text.
 func EncodePageText(text document.Text) ([]byte, error) {
-	raw := []byte{textFormat, byte(text.Scan) << scanStateShift} //nolint:gosec // 0 to 2
+	raw := []byte{textFormat, byte(text.Scan) << scanStateShift} //nolint:gosec // 0 to 3
 	if text.Truncated {
 		raw[1] |= flagTruncated
 	}
@@ -42,18 +42,18 @@ func EncodePageText(text document.Text) ([]byte, error) {
 	for _, line := range text.Lines {
 		raw = binary.AppendUvarint(raw, uint64(len(line.Words)))
 		for _, w := range line.Words {
-			raw = binary.AppendUvarint(raw, uint64(len(w.Text)))
-			raw = append(raw, w.Text...)
-			raw = appendBox(raw, w.Box)
+			raw = appendBox(appendString(raw, w.Text), w.Box)
 		}
 		raw = append(raw, lineFlags(line))
 	}
 	raw = binary.AppendUvarint(raw, uint64(len(text.Links)))
 	for _, l := range text.Links {
 		raw = binary.AppendUvarint(raw, uint64(max(l.Page, 0)))
-		raw = binary.AppendUvarint(raw, uint64(len(l.URI)))
-		raw = append(raw, l.URI...)
-		raw = appendBox(raw, l.Box)
+		raw = appendBox(appendString(raw, l.URI), l.Box)
+	}
+	raw = binary.AppendUvarint(raw, uint64(len(text.Comments)))
+	for _, c := range text.Comments {
+		raw = appendBox(appendString(appendString(binary.AppendUvarint(raw, uint64(max(c.Page, 0))), c.Author), c.Text), c.Box)
 	}
 	var out bytes.Buffer
 	z := compressors.Get().(*flate.Writer)
@@ -69,6 +69,10 @@ var compressors = sync.Pool{New: func() any {
 	z, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
 	return z
 }}
+
+func appendString(raw []byte, s string) []byte {
+	return append(binary.AppendUvarint(raw, uint64(len(s))), s...)
+}
 
 func appendBox(raw []byte, b document.Box) []byte {
 	for _, v := range [4]float32{b.X, b.Y, b.W, b.H} {
@@ -105,7 +109,10 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 		text.Lines = append(text.Lines, line)
 	}
 	text.Links = r.readLinks()
-	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanRecognized {
+	for range r.readCount() {
+		text.Comments = append(text.Comments, document.Comment{Page: r.readPageNumber(), Author: r.readString(), Text: r.readString(), Box: r.readBox()})
+	}
+	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanUnreadable {
 		return document.Text{}, errCorruptText
 	}
 	return text, nil

@@ -29,7 +29,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
-	plain := text.String()
+	plain := text.SearchableText()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
 			saved, err := c.Exec(`INSERT INTO page (document, number, blank, encoded_text, renderer_version, scan_state) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6

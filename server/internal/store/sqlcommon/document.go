@@ -137,16 +137,21 @@ func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 }
 
 // ScannedPages implements document.Store.
-func (d Documents) ScannedPages(ctx context.Context, hash string) (pending []int, recognized int, err error) {
+func (d Documents) ScannedPages(ctx context.Context, hash string) (scans document.Scans, err error) {
 	type row struct{ page, state int }
 	rows, err := Collect(d.db.Query(ctx, `SELECT p.number, p.scan_state FROM document d JOIN page p ON p.document = d.id
 		WHERE d.hash = $1 AND p.scan_state > 0 ORDER BY p.scan_state, p.number`, hash), func(r *row) []any { return []any{&r.page, &r.state} })
 	for _, r := range rows {
-		if document.ScanState(r.state) == document.ScanPending {
-			pending = append(pending, r.page)
+		switch document.ScanState(r.state) {
+		case document.ScanPending:
+			scans.PendingPages = append(scans.PendingPages, r.page)
+		case document.ScanUnreadable:
+			scans.UnreadablePages = append(scans.UnreadablePages, r.page)
+		default:
+			scans.RecognizedCount++
 		}
 	}
-	return pending, len(rows) - len(pending), wrapError("list scanned pages of "+hash, err)
+	return scans, wrapError("list scanned pages of "+hash, err)
 }
 
 func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }

@@ -25,7 +25,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
-	plain := text.String()
+	plain := text.SearchableText()
 	err = d.db.update(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
 			saved, err := rowsAffected(c.execStmt(c.writer.putTextStmt, page, plain, encoded, text.RendererVersion, int(text.Scan), hash))

@@ -211,7 +211,8 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 	check := func(wantHashes []string, wantPages string, wantCoverage document.TextCoverage) {
 		t.Helper()
 		hashes, listErr := s.ListPendingScans(t.Context())
-		pending, recognized, pagesErr := s.ScannedPages(t.Context(), a)
+		scans, pagesErr := s.ScannedPages(t.Context(), a)
+		pending, recognized := scans.PendingPages, scans.RecognizedCount
 		coverage, err := s.Coverage(t.Context(), []string{a})
 		if err := errors.Join(listErr, pagesErr, err); err != nil || fmt.Sprint(hashes) != fmt.Sprint(wantHashes) || fmt.Sprint(pending, recognized) != wantPages || coverage[a] != wantCoverage {
 			t.Errorf("documents %v, pending %v, recognised %d, coverage %+v, error %v", hashes, pending, recognized, coverage[a], err)
@@ -227,6 +228,11 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 	put(a, 2, document.NotScanned)
 	put(a, 4, document.ScanRecognized, "stamp", "read")
 	check([]string{b}, "[] 2", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 2})
+	put(a, 3, document.ScanUnreadable)
+	check([]string{b}, "[] 1", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 3})
+	if scans, err := s.ScannedPages(t.Context(), a); err != nil || fmt.Sprint(scans.UnreadablePages) != "[3]" {
+		t.Errorf("unreadable pages %v, error %v", scans.UnreadablePages, err)
+	}
 }
 
 func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {

@@ -20,6 +20,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/export"
+	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -32,8 +33,10 @@ import (
 // Annotator writes a modified copy of a PDF, with annotations or a signature added, or pages rotated. It returns a
 // *document.Refusal if the file cannot be rewritten.
 type Annotator interface {
-	document.JobRunner
+	signing.Worker
 	export.Worker
+	// ReadMarks converts the annotations of an annotated copy of file to strokes.
+	ReadMarks(ctx context.Context, file, annotated string) (protocol.ImportedNotes, error)
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }
@@ -46,6 +49,8 @@ func (h *DocumentHandler) registerDocumentExport(r *httpx.Router) {
 		httpx.Route{Summary: "Rotate pages", Allow: h.mayPrepareMeetings, Status: http.StatusCreated})
 	httpx.Handle(r, protocol.GetAnnotatedCopy, h.exportAnnotated,
 		httpx.Route{Summary: "Download a document with annotations", Produces: "pdf"})
+	httpx.Handle(r, protocol.ReadAnnotatedCopy, h.readAnnotatedCopy,
+		httpx.Route{Summary: "Convert the marks of an annotated copy to strokes", Consumes: "pdf", Routine: true})
 }
 
 // withModifiedDocumentCopy calls write to produce a modified copy of a document in a temporary file. It passes the
@@ -185,7 +190,7 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote("copy", 1, 12, 200, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote(annotate.CopyLabelID, 1, 12, 200, "Bản sao có ghi chú, không thay bản gốc")), nil
 }
 
 // speakingNoteIcon returns the icon on the first page that holds a speaking note, or nothing if text is empty.
@@ -193,7 +198,7 @@ func speakingNoteIcon(text, author string, now time.Time) []annotate.Stroke {
 	if text == "" {
 		return nil
 	}
-	s := ink.Stroke{ID: "speaking-note", Page: 1, Version: 1, Tool: ink.Note, Text: text, At: now.UnixMilli()}
+	s := ink.Stroke{ID: annotate.SpeakingNoteID, Page: 1, Version: 1, Tool: ink.Note, Text: text, At: now.UnixMilli()}
 	s.Ink, _ = ink.Box{MinX: 12, MinY: 36, MaxX: 36, MaxY: 60}.Pack() // the box is valid
 	return []annotate.Stroke{{Stroke: s, AuthorName: author, Subject: "Ý kiến tôi dự định phát biểu", StaysOnPage: true, IsIcon: true}}
 }
@@ -250,7 +255,7 @@ func marginNoteForUnplacedStrokes(unplacedPages map[int][]int, version int) anno
 		}
 		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), oldVersion, strings.Join(names, ", ")))
 	}
-	return newMarginNote("left-behind", version, 216, 300, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
+	return newMarginNote(annotate.LeftBehindID, version, 216, 300, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
 }
 
 // Limits on the length of a margin note.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"image"
+	"io"
 	"log/slog"
 	"math"
 	"net/http"
@@ -131,6 +132,9 @@ func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+	if r.Query("signature") != "" {
+		return h.sendSignedVersion(r, file)
+	}
 	if file.rules.IsConfidential() {
 		return h.sendCopy(r, file, exportFileName(file.name, "có tên người nhận"), nil)
 	}
@@ -139,6 +143,33 @@ func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
 		return err
 	}
 	sendFile(r, f, "application/pdf", "inline", document.PDFName(file.name))
+	return nil
+}
+
+// sendSignedVersion sends the start of a file that one of its signatures covers.
+func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file readableFile) error {
+	number, err := intParam(r, "signature")
+	if err != nil {
+		return err
+	}
+	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
+	switch {
+	case err != nil:
+		return err
+	case file.rules.IsConfidential(): // it could not have a watermark
+		return httpx.ErrNotAllowed
+	case number < 1 || number > len(signatures) || signatures[number-1].SignedBytes == 0:
+		return httpx.ErrNotFound
+	}
+	f, err := h.Documents.Open(r.Context(), file.hash)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	name := exportFileName(document.PDFName(file.name), "lúc ký lần "+strconv.Itoa(number))
+	r.Writer.Header().Set("Content-Type", "application/pdf")
+	r.Writer.Header().Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
+	serveLongContent(r, io.NewSectionReader(f, 0, signatures[number-1].SignedBytes))
 	return nil
 }
 
@@ -186,10 +217,11 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
-	if file.rules.IsConfidential() { // the outline is part of the text
+	if file.rules.IsConfidential() { // the outline and the comments are part of the text
 		out.NoCopy = true
 		return out, nil
 	}
+	out.Comments, out.CommentCount = document.ToProtocolComments(record.Info.Comments), record.Info.CommentCount
 	outline := h.Documents.Outline(r.Context(), record)
 	out.Outline, out.Provisional = outline.Entries, outline.IsProvisional
 	if len(signatures) == 0 && !out.Provisional { // whether a signer is trusted can change
@@ -201,10 +233,28 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 	var out []protocol.Signature
 	for _, s := range all {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer, At: s.SignedAt, Trusted: s.Trusted, Expired: s.Expired,
-			RevokedAt: s.RevokedAt, RevocationListDate: s.ListDate})
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer,
+			At: s.SignedAt, Timestamp: toProtocolTimestamp(s), Trusted: s.Trusted, Expired: s.IsExpired(), RevokedAt: s.RevokedAt,
+			RevocationListDate: s.ListDate, HiddenOnPage: s.HiddenOnPage, HasSignedVersion: s.State == document.SignatureChanged && s.SignedBytes > 0})
 	}
 	return out
+}
+
+// toProtocolTimestamp describes the timestamp that certifies a signature's time, or else its first one.
+func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
+	t, state := s.Certified, protocol.TimestampTrusted
+	switch {
+	case s.IsCertified():
+	case len(s.Timestamps) == 0:
+		return protocol.Timestamp{}
+	case s.Timestamps[0].Invalid:
+		return protocol.Timestamp{State: protocol.TimestampInvalid}
+	case s.Timestamps[0].OfDocument: // it says nothing about the time of signing
+		return protocol.Timestamp{}
+	default:
+		t, state = s.Timestamps[0], protocol.TimestampUntrusted
+	}
+	return protocol.Timestamp{State: state, At: t.Time, Authority: t.Authority, Later: t.OfDocument}
 }
 
 func (h *DocumentHandler) servePageImage(r httpx.Request) error {
@@ -272,7 +322,7 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 	if err != nil {
 		return out, err
 	}
-	out = protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Running: p.IsRunning}
+	out = protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Unreadable: p.UnreadablePages, Running: p.IsRunning}
 	if p.RecognizedCount > 0 {
 		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
 		out.SecrecyStamp = string(stamp)

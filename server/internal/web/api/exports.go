@@ -21,10 +21,12 @@ import (
 	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export"
+	"phonghop/server/internal/signing"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -59,6 +61,8 @@ func (h *ExportHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Request an export", Routine: true, Status: http.StatusCreated})
 	httpx.Handle(r, protocol.GetExportStatus, h.serveExportStatus, httpx.Route{Summary: "Get the progress of an export"})
 	httpx.Handle(r, protocol.GetArchiveStatus, h.serveArchiveStatus, httpx.Route{Summary: "Get when a meeting was last archived"})
+	httpx.Handle(r, protocol.GetArchiveContents, h.serveArchiveContents,
+		httpx.Route{Summary: "List what an archive package would have and lack"})
 	httpx.Handle(r, protocol.DownloadExport, h.serveExportFile, httpx.Route{Summary: "Download an export", Produces: "pdf zip"})
 	h.registerApprovals(r)
 }
@@ -95,13 +99,16 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 
 // newJob returns an export for the caller, without its Progress and Warn functions.
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest) *export.Job {
-	d := h.Documents
+	d, extender := h.Documents, h.Reports.newExtender()
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Approvals: h.Approvals,
 		Record: func(ctx context.Context) (report.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
 			return h.Reports.toMeetingReportData(record.Build(events)), err
+		},
+		Extend: func(ctx context.Context, v meeting.OfficialVersion) (official.File, signing.Extension, error) {
+			return h.Reports.extendOfficial(ctx, extender, request.Meeting, caller.Person.ID, v)
 		},
 		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
 			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "private")

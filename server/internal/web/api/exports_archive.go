@@ -2,8 +2,10 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -11,7 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// archiveKeyPrefix and a meeting's ID name the record of its latest archive package. The record's title is the dossier's number.
+// archiveKeyPrefix and a meeting's ID name the record of its latest archive package. The record's title is the dossier's
+// number, and its data is ExportRequest.Documents in JSON.
 const archiveKeyPrefix = "archived/"
 
 // recordArchive remembers a finished archive package. It ignores other exports.
@@ -19,8 +22,9 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	if request.Kind != protocol.ExportArchive {
 		return
 	}
+	confirmed, _ := json.Marshal(request.Documents) // it has only strings
 	record := kvstore.File{Name: archiveKeyPrefix + request.Meeting, Title: request.Dossier.Number, By: caller.ID(),
-		At: h.Reports.Registry.Now(), Data: []byte{}}
+		At: h.Reports.Registry.Now(), Data: confirmed}
 	if err := h.Reports.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
 		h.Auth.Log.Error("cannot record an archive package", "meeting", request.Meeting, "err", err)
 	}
@@ -41,4 +45,28 @@ func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.Archiv
 	out.Outdated = slices.ContainsFunc(state.ReadableOfficialVersions(r.Caller.Person.ID),
 		func(v meeting.OfficialVersion) bool { return v.Issued.At.After(record.At) })
 	return out, nil
+}
+
+// serveArchiveContents lists a meeting's incoming documents with the facts that were last confirmed, or else with those of
+// their letterheads. See [X11].
+func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.ArchiveContents, err error) {
+	ticket, err := h.Documents.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
+	if err != nil {
+		return out, err
+	}
+	defer ticket.Close()
+	id := r.PathValue("meeting")
+	if out, err = h.newJob(r.Caller, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true}).ArchiveContents(r.Context()); err != nil {
+		return protocol.ArchiveContents{}, err
+	}
+	record, _, err := h.Reports.KV.Open(r.Context(), archiveKeyPrefix+id)
+	var confirmed []protocol.DossierDocument
+	_ = json.Unmarshal(record.Data, &confirmed) // there are none without a record
+	for i, d := range out.Documents {
+		if at := slices.IndexFunc(confirmed, func(c protocol.DossierDocument) bool { return c.Hash == d.Hash }); at >= 0 {
+			out.Documents[i] = confirmed[at]
+			out.Documents[i].Title, out.Documents[i].Confirmed = d.Title, true
+		}
+	}
+	return out, err
 }

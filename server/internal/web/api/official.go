@@ -40,6 +40,8 @@ func (h *ReportHandler) registerOfficial(r *httpx.Router) {
 		httpx.Route{Summary: "Attach the scan of the signed paper"})
 	httpx.Handle(r, protocol.IssueDocument, officialStep(h, meeting.Secretary, h.issueOfficial),
 		httpx.Route{Summary: "Issue a document"})
+	httpx.Handle(r, protocol.TimestampDocument, officialStep(h, meeting.Secretary, h.timestampOfficial),
+		httpx.Route{Summary: "Add a timestamp to an issued document"})
 	httpx.Handle(r, protocol.GetNumberRegister, h.serveNumberRegister, httpx.Route{Summary: "Read the register of document numbers"})
 }
 

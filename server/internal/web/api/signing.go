@@ -17,8 +17,8 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/signature"
+	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -32,7 +32,7 @@ import (
 type SigningHandler struct {
 	Reports *ReportHandler
 	Auth    *httpx.Authenticator
-	Worker  document.JobRunner
+	Worker  signing.Worker
 
 	mu              sync.Mutex
 	attemptByPerson map[meeting.PersonID]*signingAttempt
@@ -205,13 +205,24 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 // clock, so a signature cannot be backdated to before a revocation.
 func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added) error {
 	for i := range added {
-		s := &added[i].Signature
-		s.SignedAt = h.Reports.Now()
-		if h.Reports.Documents.CheckTrust(ctx, s); !s.Trusted && !s.RevokedAt.IsZero() {
+		current := added[i].Signature
+		current.SignedAt, current.Timestamps = h.Reports.Now(), nil
+		if h.Reports.Documents.CheckTrust(ctx, &current); !current.Trusted && !current.RevokedAt.IsZero() {
 			return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateRevoked, "")
 		}
+		h.Reports.Documents.CheckTrust(ctx, &added[i].Signature) // for its timestamp
+		added[i].Result = current.Result
 	}
 	return nil
+}
+
+// requestTimestamp returns a token of the room's timestamp server for a signature.
+func (h *SigningHandler) requestTimestamp(ctx context.Context, signature []byte) ([]byte, error) {
+	_, token, err := h.Reports.Documents.Trust().Timestamp(ctx, signature)
+	if err != nil && !errors.Is(err, trust.ErrNoTimestampServer) {
+		h.Auth.Log.Warn("signing without a timestamp", "err", err)
+	}
+	return token, err
 }
 
 // limitBody limits the size of a request body, and the pause between its chunks instead of its total time.
@@ -262,7 +273,8 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 	if err != nil {
 		return out, err
 	}
-	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image, Time: h.Reports.Now()}
+	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image,
+		Time: h.Reports.Now(), Timestamp: h.requestTimestamp}
 	if request.File, err = h.Reports.readFile(r.Context(), a.Hash); err != nil {
 		return out, err
 	}

@@ -1,10 +1,13 @@
 package api
 
 import (
+	"crypto/rand"
 	"errors"
 	"io"
 
+	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/document/tsa"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
@@ -18,6 +21,24 @@ func (h *DocumentHandler) registerTrust(r *httpx.Router) {
 		httpx.Route{Summary: "Add a certificate or a revocation list", Role: roster.Administrator, Consumes: "binary"})
 	httpx.Handle(r, protocol.RemoveSignatureTrust, h.removeSignatureTrust,
 		httpx.Route{Summary: "Remove a certificate or a revocation list", Role: roster.Administrator})
+	httpx.Handle(r, protocol.SetTimestampServer, h.setTimestampServer,
+		httpx.Route{Summary: "Set and test the timestamp server", Role: roster.Administrator})
+}
+
+// setTimestampServer saves the address even if the test fails, because the server may be reachable only at times.
+func (h *DocumentHandler) setTimestampServer(r httpx.Request, body protocol.TimestampServer) (out protocol.TimestampServerStatus, err error) {
+	if body.URL != "" && !tsa.IsURL(body.URL) {
+		return out, httpx.NewBadRequestError("url")
+	}
+	if err := h.Documents.Trust().SetTimestampServer(r.Context(), body.URL, r.Caller.ID(), h.Now()); err != nil || body.URL == "" {
+		return out, err
+	}
+	token, _, testErr := h.Documents.Trust().Timestamp(r.Context(), []byte(rand.Text()))
+	out = protocol.TimestampServerStatus{Authority: document.CleanTitle(token.Authority), At: token.Time, Trusted: testErr == nil}
+	if token.Time.IsZero() {
+		out.Error = testErr.Error()
+	}
+	return out, nil
 }
 
 // listSignatureTrust returns the room's trusted certificates and revocation lists.
@@ -26,7 +47,8 @@ func (h *DocumentHandler) listSignatureTrust(r httpx.Request) (out protocol.Sign
 	if err != nil {
 		return out, err
 	}
-	return protocol.SignatureTrust{Entries: set.Entries()}, nil
+	url, err := h.Documents.Trust().TimestampServer(r.Context())
+	return protocol.SignatureTrust{Entries: set.Entries(), TimestampServer: url}, err
 }
 
 // addSignatureTrust stores the certificates and revocation lists in the request body, and returns the new list.

@@ -53,7 +53,7 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 		Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes,
 		MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts,
 		LegacyTextConverted: d.Info.LegacyTextConverted, MissingTextCount: d.Info.MissingTextCount,
-		SecrecyStamp: string(stamp), StampPending: isStampPending,
+		Omissions: d.Info.Omissions, SecrecyStamp: string(stamp), StampPending: isStampPending,
 	}
 	for _, loss := range d.Info.MissingText {
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})

@@ -183,7 +183,7 @@ function keepNewest(count) {
 
 // Constants of pdfium's API.
 const renderFlags = 0x01 | 0x10; // FPDF_ANNOT | FPDF_REVERSE_BYTE_ORDER
-const shapeSubtypes = [4, 7, 8]; // FPDF_ANNOT_LINE, FPDF_ANNOT_POLYGON, FPDF_ANNOT_POLYLINE
+const isMarkup = (subtype) => subtype >= 1 && subtype <= 15 && subtype !== 2; // FPDF_ANNOT_TEXT to _INK, without _LINK
 const imageObjectType = 3; // FPDF_PAGEOBJ_IMAGE
 const formFillInfoBytes = 512; // at least the size of FPDF_FORMFILLINFO
 
@@ -221,11 +221,11 @@ class PDFDocument {
     if (this.hasAnnotations) this.prepareForm();
   }
 
-  // checkAnnotation refuses lines and polygons without an appearance stream, which only the server can generate.
+  // checkAnnotation refuses markup without an appearance stream, which only the server can generate.
   checkAnnotation(index) {
     const api = this.api, annotation = api.FPDFPage_GetAnnot(this.page, index);
-    if (shapeSubtypes.includes(api.FPDFAnnot_GetSubtype(annotation)) && !api.FPDFAnnot_HasKey(annotation, this.appearanceKey)) {
-      throw new Error("page " + this.pageNumber + " has a shape without an appearance");
+    if (isMarkup(api.FPDFAnnot_GetSubtype(annotation)) && !api.FPDFAnnot_HasKey(annotation, this.appearanceKey)) {
+      throw new Error("page " + this.pageNumber + " has markup without an appearance");
     }
     api.FPDFPage_CloseAnnot(annotation);
   }

@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/library/librarytest"
 	"phonghop/client/internal/feature/officialdocs"
-	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
@@ -17,6 +16,7 @@ import (
 	"phonghop/shared/domain/roster"
 	desks "phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"
 )
 

@@ -71,6 +71,9 @@ func (r *Fake) change(request uitest.Request) any {
 	switch body := request.Body.(type) {
 	case roster.Person:
 		r.setPerson(body)
+	case protocol.TimestampServer:
+		r.Trust.TimestampServer = body.URL
+		return protocol.TimestampServerStatus{Error: "no route"}
 	case roster.SetRoomName:
 		r.Roster.RoomName = body.Name
 	case protocol.SuggestionList:

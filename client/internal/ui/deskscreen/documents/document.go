@@ -144,7 +144,7 @@ func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
 func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
 	h := d.host
 	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures)...)...)
+		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures, nil)...)...)
 	})
 }
 

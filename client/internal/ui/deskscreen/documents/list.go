@@ -141,6 +141,8 @@ func recognitionText(r protocol.Recognition) string {
 		return i18n.T("desk.recognizing", r.Recognized, r.Recognized+len(r.Pending))
 	case len(r.Pending) > 0:
 		return i18n.N("desk.scans_unread", len(r.Pending))
+	case len(r.Unreadable) > 0:
+		return i18n.N("desk.scans_unreadable", len(r.Unreadable))
 	case r.Recognized > 0:
 		return i18n.T("desk.recognized")
 	}

@@ -4,12 +4,12 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/letterhead"
 )
 
 // viewWithFileNameAsTitle has one document that is named after its file, in item i2.

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
-	"phonghop/client/internal/letterhead"
 	"phonghop/client/internal/ui/deskscreen/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -21,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	desks "phonghop/shared/domain/secretariat"
+	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"
 )
 

@@ -29,6 +29,8 @@ type trustPage struct {
 	service Service
 	trust   pane.Remote[protocol.SignatureTrust]
 
+	timestampTest protocol.TimestampServerStatus
+
 	isSaving     bool
 	wasSaved     bool
 	failedFile   string // name of the file that changeErr is about, if any
@@ -46,13 +48,13 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]admin.F
 		if p.isSaving {
 			add.Run = nil
 		}
-		return section.Actions{Next: add}
+		return section.Actions{Next: add, Buttons: []widget.MenuItem{section.Action("trust.timestamps", icons.Clock, p.openTimestampForm)}}
 	}
 	return view
 }
 
 func (p *trustPage) list() section.Listing {
-	l := section.Listing{Notes: append(p.trust.Status(), p.buildResultBanner()...), Columns: []table.Column{section.Column("trust.name", 220, 2),
+	l := section.Listing{Notes: slices.Concat(p.trust.Status(), p.buildResultBanner(), p.timestampNotes()), Columns: []table.Column{section.Column("trust.name", 220, 2),
 		section.Filter("audit.topic", 170, 0), section.Column("audit.column.detail", 220, 2), section.Column("schedule.state", 160, 0)}}
 	if p.trust.IsLoaded {
 		l.Empty = widget.EmptyState(icons.ShieldCheck, i18n.T("trust.no_certificates"), i18n.T("trust.help"), nil)

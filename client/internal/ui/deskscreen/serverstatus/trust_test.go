@@ -75,6 +75,24 @@ func TestRemoveTrustEntry(t *testing.T) {
 	})
 }
 
+func TestSetTimestampServer(t *testing.T) { // [H19b]
+	r := fakeWithHealthyServer()
+	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
+		if showTrustPage(b); !b.ShowsText(i18n.T("trust.timestamps_none")) {
+			t.Error("the page does not say what a missing server means")
+		}
+		b.PressButton(i18n.T("trust.timestamps"))
+		b.TextFieldAt(0).SetText("tsa.example.vn")
+		b.PressButton(i18n.T("trust.timestamps_save"))
+		b.AssertCalls()
+		b.TextFieldAt(0).SetText("http://tsa.example.vn")
+		b.PressButton(i18n.T("trust.timestamps_save"))
+		if r.PendingCallbacks[0](nil); !b.ShowsText(i18n.T("trust.timestamps_failed", "http://tsa.example.vn", "no route")) {
+			t.Error("the failed test is not shown")
+		}
+	})
+}
+
 func TestTrustPagesFitPhone(t *testing.T) {
 	suite.AssertFitsPhone(t, map[string]func(harness){"list": showTrustPage, "certificate": showTrustedCertificate})
 }

@@ -39,7 +39,39 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
-	return i18n.JoinWithDots(by, formatSigningTime(last.At), i18n.T(verificationResultTranslationKey(signatures)))
+	return i18n.JoinWithDots(by, formatSigningTime(signingTime(last)), i18n.T(verificationResultTranslationKey(signatures)))
+}
+
+// signingTime returns the time that the signature's own trusted timestamp certifies, or else the signer's claim.
+func signingTime(s protocol.Signature) time.Time {
+	if s.Timestamp.State == protocol.TimestampTrusted && !s.Timestamp.Later {
+		return s.Timestamp.At
+	}
+	return s.At
+}
+
+// timeLines says when a signature was made, and who states that.
+func timeLines(s protocol.Signature) (lines []string) {
+	const maxClockError = 5 * time.Minute
+	t, at := s.Timestamp, formatSigningTime(s.Timestamp.At)
+	if t.State == protocol.TimestampTrusted && !t.Later {
+		if lines = []string{i18n.T("signed.at_certified", at, t.Authority)}; !s.At.IsZero() && s.At.Sub(t.At).Abs() > maxClockError {
+			lines = append(lines, i18n.T("signed.clock_differs", formatSigningTime(s.At)))
+		}
+		return lines
+	}
+	if !s.At.IsZero() {
+		lines = []string{i18n.T("signed.at", formatSigningTime(s.At))}
+	}
+	switch t.State {
+	case protocol.TimestampTrusted:
+		return append(lines, i18n.T("signed.timestamp_later", at, t.Authority))
+	case protocol.TimestampUntrusted:
+		return append(lines, i18n.T("signed.timestamp_untrusted", at, t.Authority))
+	case protocol.TimestampInvalid:
+		return append(lines, i18n.T("signed.timestamp_invalid"))
+	}
+	return lines
 }
 
 func formatSigningTime(signedAt time.Time) string {
@@ -53,9 +85,10 @@ func formatSigningTime(signedAt time.Time) string {
 // verificationResultTranslationKey returns the translation key for the combined result of verifying all signatures. In
 // a signed PDF, the last signature also protects all earlier content and signatures.
 func verificationResultTranslationKey(signatures []protocol.Signature) string {
-	has, revoked := map[string]bool{}, false
+	has, revoked, hidesWords := map[string]bool{}, false, false
 	for _, s := range signatures {
 		has[signatureStateOrUnchecked(s)] = true
+		hidesWords = hidesWords || s.HiddenOnPage > 0
 		revoked = revoked || !s.RevokedAt.IsZero() && !s.Trusted
 	}
 	switch {
@@ -63,7 +96,7 @@ func verificationResultTranslationKey(signatures []protocol.Signature) string {
 		return "signed.invalid"
 	case has[protocol.SignatureRewritten]:
 		return "signed.rewritten"
-	case signatures[len(signatures)-1].State == protocol.SignatureChanged:
+	case hidesWords, signatures[len(signatures)-1].State == protocol.SignatureChanged:
 		return "signed.changed"
 	case revoked:
 		return "signed.revoked"
@@ -86,13 +119,14 @@ func SignatureIcon(signatures []protocol.Signature) icons.Name {
 	return icons.ShieldCheck
 }
 
-// SignatureDetails returns the check results for each signature, and notes on what could not be verified.
-func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
+// SignatureDetails returns the check results for each signature, and notes on what could not be verified. saveSigned saves the
+// version that the signature with a 1-based number has signed; it is nil if that is not offered.
+func SignatureDetails(signatures []protocol.Signature, saveSigned func(number int)) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		out = append(out, widget.NewText(i18n.T("signed.rewritten_help"), widget.StyleBody), widget.Divider())
 	}
-	for _, s := range signatures {
+	for i, s := range signatures {
 		name := s.Name
 		if name == "" {
 			name = i18n.T("signed.somebody")
@@ -105,14 +139,18 @@ func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 		}
 		add(s.Unit, widget.StyleSecondary)
 		add(i18n.T(labelKeysBySignatureState[signatureStateOrUnchecked(s)]), widget.StyleBody)
-		if !s.At.IsZero() {
-			add(i18n.T("signed.at", formatSigningTime(s.At)), widget.StyleSecondary)
+		if s.HiddenOnPage > 0 {
+			add(i18n.T("signed.hidden_words", s.HiddenOnPage), widget.StyleBody)
 		}
+		add(strings.Join(timeLines(s), "\n"), widget.StyleSecondary)
 		if s.Expired {
 			add(i18n.T("signed.expired"), widget.StyleBody)
 		}
 		add(revocationText(s), widget.StyleBody)
 		add(issuerText(s), widget.StyleSecondary)
+		if s.HasSignedVersion && saveSigned != nil {
+			lines = append(lines, widget.NewButton(i18n.T("signed.save_signed"), widget.ButtonTinted, func() { saveSigned(i + 1) }).WithIcon(icons.Download))
+		}
 		out = append(out, widget.Column(4, lines...), widget.Divider())
 	}
 	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool {

@@ -1,12 +1,15 @@
 package imagepdf
 
 import (
+	"crypto/sha256"
 	"fmt"
+	"hash"
 	"image"
 	"io"
 	"strings"
 
 	"phonghop/server/internal/document"
+	"phonghop/shared/typeset"
 )
 
 // A4 size in points.
@@ -18,19 +21,21 @@ const (
 	maxPageAspect = 2.2
 )
 
-// pdfWriter writes a PDF one page at a time.
+// pdfWriter writes a PDF/A-2b file one page at a time.
 type pdfWriter struct {
 	out               io.Writer
 	offset            int64
 	objectOffsets     []int64 // index 0 is object 1
 	pageObjectNumbers []int
+	fontResources     string    // an entry of each page's resources, or ""
+	contentSum        hash.Hash // for the file identifier
 	err               error
 }
 
 func (w *pdfWriter) print(format string, args ...any) {
 	if w.err == nil {
 		var n int
-		n, w.err = fmt.Fprintf(w.out, format, args...)
+		n, w.err = fmt.Fprintf(io.MultiWriter(w.out, w.contentSum), format, args...)
 		w.offset += int64(n)
 	}
 }
@@ -39,6 +44,7 @@ func (w *pdfWriter) print(format string, args ...any) {
 // tree.
 func (w *pdfWriter) beginObject() int {
 	if w.objectOffsets == nil {
+		w.contentSum = sha256.New()
 		w.print("%%PDF-1.5\n%%\xe2\xe3\xcf\xd3\n")
 		w.objectOffsets = make([]int64, 2)
 	}
@@ -54,7 +60,7 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 		return err
 	}
 	page, matrix := layoutPage(s)
-	return w.writePage(p, page, matrix)
+	return w.writePage(p, page, matrix, "")
 }
 
 // WritePages writes a PDF whose pages have the given sizes, and are each filled by one image. It calls render for each
@@ -68,7 +74,7 @@ func WritePages(out io.Writer, sizes []document.Size, render func(page int) (ima
 		}
 		p, err := encodeRenderedPage(img)
 		if err == nil {
-			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fmt.Sprintf("%.2f 0 0 %.2f 0 0", size.W, size.H))
+			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fillingMatrix(size), "")
 		}
 		if err != nil {
 			return err
@@ -77,15 +83,20 @@ func WritePages(out io.Writer, sizes []document.Size, render func(page int) (ima
 	return w.close()
 }
 
-// writePage writes a page of a size in points, on which matrix places the image.
-func (w *pdfWriter) writePage(p pdfImage, page [2]float64, matrix string) error {
+func fillingMatrix(size document.Size) string {
+	return fmt.Sprintf("%.2f 0 0 %.2f 0 0", size.W, size.H)
+}
+
+// writePage writes a page of a size in points, on which matrix places the image. The operators in text follow it.
+func (w *pdfWriter) writePage(p pdfImage, page [2]float64, matrix, text string) error {
 	imageObject := w.beginObject()
 	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.extraDictEntries, len(p.data), p.data)
-	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
+	content := fmt.Sprintf("q %s cm /P Do Q%s", matrix, text)
 	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
 	w.pageObjectNumbers = append(w.pageObjectNumbers, w.beginObject())
-	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>>>>>\nendobj\n", page[0], page[1], contentObject, imageObject)
+	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>%s>>>>\nendobj\n",
+		page[0], page[1], contentObject, imageObject, w.fontResources)
 	return w.err
 }
 
@@ -129,10 +140,19 @@ func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	return page, strings.Trim(fmt.Sprintf("%.2f", m), "[]")
 }
 
-// close writes the catalog, page tree, cross-reference table and trailer.
+func (w *pdfWriter) addPlainStream(entries string, data []byte) (number int) {
+	number = w.beginObject()
+	w.print("<<%s /Length %d>>\nstream\n%s\nendstream\nendobj\n", entries, len(data), data)
+	return number
+}
+
+// close writes the metadata, catalog, page tree, cross-reference table and trailer.
 func (w *pdfWriter) close() error {
+	metadata := w.addPlainStream("/Type /Metadata /Subtype /XML", typeset.XMPMetadata(typeset.Options{}))
+	profile := w.addPlainStream("/N 3", typeset.SRGBProfile())
 	w.objectOffsets[0] = w.offset
-	w.print("1 0 obj\n<</Type /Catalog /Pages 2 0 R>>\nendobj\n")
+	w.print("1 0 obj\n<</Type /Catalog /Pages 2 0 R /Metadata %d 0 R /OutputIntents [<</Type /OutputIntent /S /GTS_PDFA1 "+
+		"/OutputConditionIdentifier (sRGB) /DestOutputProfile %d 0 R>>]>>\nendobj\n", metadata, profile)
 	w.objectOffsets[1] = w.offset
 	w.print("2 0 obj\n<</Type /Pages /Count %d /Kids [", len(w.pageObjectNumbers))
 	for _, p := range w.pageObjectNumbers {
@@ -144,6 +164,6 @@ func (w *pdfWriter) close() error {
 	for _, at := range w.objectOffsets {
 		w.print("%010d 00000 n \n", at)
 	}
-	w.print("trailer\n<</Size %d /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, xrefOffset)
+	w.print("trailer\n<</Size %d /Root 1 0 R /ID [<%x> <%[2]x>]>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, w.contentSum.Sum(nil)[:16], xrefOffset)
 	return w.err
 }

@@ -12,6 +12,9 @@ import (
 // with text of equal length, so that the byte offsets in the PDF stay valid.
 var volatilePDFFields = []*regexp.Regexp{
 	regexp.MustCompile(`/CreationDate\(D:(\d{14})`),
+	regexp.MustCompile(`<xmp:CreateDate>([\dT:-]{19})`),
+	regexp.MustCompile(`<xmp:ModifyDate>([\dT:-]{19})`),
+	regexp.MustCompile(`<xmp:MetadataDate>([\dT:-]{19})`),
 	regexp.MustCompile(`/ID \[ <([0-9A-F]{32})>\s*<([0-9A-F]{32})> \]`),
 	regexp.MustCompile(`/DocChecksum /([0-9A-F]{32})`),
 }
@@ -37,9 +40,13 @@ func makeDeterministic(file string) error {
 	sum := sha256.Sum256(data)
 	id := bytes.ToUpper([]byte(hex.EncodeToString(sum[:16])))
 	for _, p := range fields {
-		if len(p) == len(id) {
+		const xmpDate = "2000-01-01T00:00:00"
+		switch len(p) {
+		case len(id):
 			copy(p, id)
-		} else {
+		case len(xmpDate):
+			copy(p, xmpDate)
+		default:
 			copy(p, "20000101")
 		}
 	}

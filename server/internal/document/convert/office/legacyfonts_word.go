@@ -13,7 +13,8 @@ import (
 type wordStyles struct {
 	fontByStyle           map[string]string // by style ID; "" is the document default
 	parentByStyle         map[string]string
-	defaultParagraphStyle string // ID of the default paragraph style
+	themeFonts            map[string]string // see readThemeFonts
+	defaultParagraphStyle string            // ID of the default paragraph style
 }
 
 // fontOf returns the font of a style, following inheritance, or "".
@@ -30,11 +31,11 @@ func (s wordStyles) fontOf(style string) string {
 	return ""
 }
 
-// highANSIFont returns the font that an rFonts element sets for characters above 127. It returns "-" for a theme font,
-// which is never a legacy font.
+// highANSIFont returns the font that an rFonts element sets for characters above 127. It returns "+major" or "+minor"
+// for a theme font, which is never a legacy font.
 func highANSIFont(token xmlToken) string {
-	if token.attr("hAnsiTheme") != "" {
-		return "-"
+	if theme := token.attr("hAnsiTheme"); theme != "" {
+		return "+" + theme[:min(len(theme), len("major"))]
 	}
 	if font := token.attr("hAnsi"); font != "" {
 		return font
@@ -50,6 +51,7 @@ func readWordStyles(file string) wordStyles {
 		return s
 	}
 	defer func() { _ = z.Close() }() // read-only
+	s.themeFonts = readThemeFonts(&z.Reader)
 	data, _ := readPart(&z.Reader, "word/styles.xml")
 	editor := &xmlEditor{data: data}
 	current := ""
@@ -118,8 +120,13 @@ func (t *wordTranscoder) visit(token xmlToken) {
 		t.inTextElement = false
 	case t.inTextElement && len(token.text) > 0:
 		name := t.font(*current)
-		t.paragraph.file.usedFonts[name] = true
 		t.paragraph.addToken(&t.xmlEditor, token, name)
+		if role, isTheme := strings.CutPrefix(name, "+"); isTheme {
+			name = t.styles.themeFonts[role]
+		}
+		if strings.TrimSpace(string(token.text)) != "" {
+			t.paragraph.file.usedFonts[name] = true
+		}
 	}
 }
 
@@ -203,6 +210,8 @@ func wordEditors(s wordStyles, name fileNameField, decoder *textDecoder) func(pa
 		switch {
 		case part == "word/settings.xml":
 			return hideTrackedDeletions
+		case path.Dir(part) == "word/theme":
+			return setThemeFonts(s.themeFonts)
 		case path.Dir(part) == "word" && path.Ext(part) == ".xml":
 			return func(data []byte) []byte { return transcode(convertWordFieldsToText(data, name)) }
 		}

@@ -25,9 +25,6 @@ func listFontFamilies(list *exec.Cmd) map[string]bool {
 	for _, name := range strings.FieldsFunc(strings.ReplaceAll(string(out), `\-`, "-"), func(r rune) bool { return r == '\n' || r == ',' }) {
 		all[strings.ToLower(strings.TrimSpace(name))] = true
 	}
-	for name := range fontAliases { // these have metric-compatible substitutes
-		all[strings.ToLower(name)] = true
-	}
 	return all
 }
 
@@ -56,7 +53,7 @@ func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
 }
 
 func (c *Converter) isFontMissing(font string) bool {
-	hasSubstitute := isSymbolFont(font) || hasAnyPrefix(font, ".vntime", ".vnarial", "vni-times", "vni-helve") // shaped like Times and Arial
-	known := font == "" || font == "-" || len(font) > 64 || c.installedFonts[strings.ToLower(font)] || hasSubstitute
+	hasSubstitute := hasMetricAlias(font) || isSymbolFont(font) || hasAnyPrefix(font, ".vntime", ".vnarial", "vni-times", "vni-helve") // shaped like Times and Arial
+	known := font == "" || len(font) > 64 || c.installedFonts[strings.ToLower(font)] || hasSubstitute
 	return c.installedFonts != nil && !known
 }

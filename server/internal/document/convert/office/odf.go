@@ -3,13 +3,15 @@ package office
 import "strings"
 
 // odfPartEditors returns the edits to apply to an OpenDocument file before conversion. The edits make the PDF show the
-// dates, times and text that the author saw.
+// dates, times and text that the author saw. They remove videos, which LibreOffice would store in the PDF.
 func odfPartEditors(f odfStyles, decoder *textDecoder) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if name != "content.xml" && name != "styles.xml" {
 			return nil
 		}
-		return func(data []byte) []byte { return f.transcode(freezeODFDatesAndChanges(data), decoder) }
+		return func(data []byte) []byte {
+			return f.transcode(freezeODFDatesAndChanges(removeElements(data, "plugin")), decoder)
+		}
 	}
 }
 

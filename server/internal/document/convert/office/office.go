@@ -11,10 +11,12 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/textcheck"
+	"phonghop/shared/protocol"
 )
 
 // runTimeout limits one run of LibreOffice.
@@ -139,7 +141,8 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 
 func (r *conversion) result() document.Conversion {
 	return document.Conversion{
-		PDF: r.currentFilePath(), ReplacedFonts: r.converter.missingFonts(r.decoder.usedFonts), LegacyTextConverted: r.decoder.converted, SourceText: r.sourceText,
+		PDF: r.currentFilePath(), ReplacedFonts: r.converter.missingFonts(r.decoder.usedFonts), LegacyTextConverted: r.decoder.converted,
+		SourceText: r.sourceText, Omissions: r.omissions,
 	}
 }
 
@@ -154,6 +157,7 @@ type conversion struct {
 	usedWarmProcess bool      // in the last step
 	fileName        fileNameField
 	decoder         *textDecoder
+	omissions       omissionList
 	sourceText      []textcheck.Passage // of the input of the last step
 }
 
@@ -261,7 +265,12 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 	if err != nil {
 		return err
 	}
-	if err := r.decoder.run(func() error { return rewriteArchive(r.currentFilePath(), path, r.withDateDetection(edit)) }); err != nil {
+	found := findOmissions(r.currentFilePath(), r.format)
+	err = r.decoder.run(func() error {
+		r.omissions = slices.Clone(found) // the edits add to it
+		return rewriteArchive(r.currentFilePath(), path, r.withDateDetection(edit))
+	})
+	if err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
 	r.advanceStep(r.format)
@@ -275,7 +284,11 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	case docx:
 		return wordEditors(readWordStyles(r.currentFilePath()), r.fileName, r.decoder)
 	case xlsx:
-		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name, fitColumnWidths(r.currentFilePath())))
+		recalculate := asksForRecalculation(r.currentFilePath())
+		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name, fitColumnWidths(r.currentFilePath()),
+			func(sheet []byte) []byte {
+				return editFormulas(sheet, recalculate, func(cell string) { r.omissions.add(protocol.OmittedValues, cell) })
+			}))
 	case pptx:
 		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.decoder)
 	case odt, odp:

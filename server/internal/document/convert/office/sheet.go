@@ -17,13 +17,14 @@ import (
 
 // workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
 // author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date,
-// and fileName the name of the temporary file. fittedWidths is the result of fitColumnWidths.
-func workbookPartEditors(savedAt time.Time, fileName string, fittedWidths map[string]map[int]float64) func(name string) func([]byte) []byte {
+// and fileName the name of the temporary file. fittedWidths is the result of fitColumnWidths. editFormulas runs first.
+func workbookPartEditors(savedAt time.Time, fileName string, fittedWidths map[string]map[int]float64, editFormulas func([]byte) []byte) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
+			data = editFormulas(data)
 			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt, fileName: fileName, fittedWidths: fittedWidths[name]}
 			if !s.walk(s.visit) {
 				return data
@@ -61,8 +62,6 @@ type sheetEditor struct {
 	pageSetupOffset                                                   int      // where to insert a pageSetup element
 	hasPageSetupOffset                                                bool
 	elementPath                                                       []string
-	formula                                                           textEdit
-	hasValue                                                          bool
 	columnCount                                                       int
 	widthByColumn                                                     map[int]float64
 	hasColumnBreaks                                                   bool // manual page breaks between columns
@@ -74,7 +73,9 @@ func (s *sheetEditor) visit(token xmlToken) {
 		s.elementPath = append(s.elementPath, token.start.Name.Local)
 		s.onStart(token)
 	case token.endTagName != "":
-		s.onEnd(token)
+		if token.endTagName == "worksheet" && !s.hasPageSetupOffset {
+			s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
+		}
 		s.elementPath = s.elementPath[:max(0, len(s.elementPath)-1)]
 	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-2] == "headerFooter":
 		codes := []string{"&&", "&&", "&Z", "", "&F", strings.ReplaceAll(s.fileName, "&", "&&")} // && is a literal ampersand
@@ -83,8 +84,6 @@ func (s *sheetEditor) visit(token xmlToken) {
 		}
 		header := fontSizeBeforeFieldPattern.ReplaceAllString(string(token.text), "$1&B&B$2")
 		s.replace(token.from, token.to, escapeXML(strings.NewReplacer(codes...).Replace(header)))
-	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-1] == "v" && len(token.text) > 0:
-		s.hasValue = true
 	}
 }
 
@@ -104,32 +103,14 @@ func (s *sheetEditor) onStart(token xmlToken) {
 	case "colBreaks":
 		s.hasColumnBreaks = true
 	case "c":
-		s.formula, s.hasValue = textEdit{}, false
 		if column, _, err := excelize.CellNameToCoordinates(token.attr("r")); err == nil {
 			s.columnCount = max(s.columnCount, column)
 		}
-	case "f":
-		s.formula.from = token.from
 	case "col":
 		s.recordColumnWidth(token)
 	}
 	if len(s.elementPath) == 2 && !s.hasPageSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
 		s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
-	}
-}
-
-func (s *sheetEditor) onEnd(token xmlToken) {
-	switch token.endTagName {
-	case "f":
-		s.formula.to = token.to
-	case "c": // drop the formula and keep its cached value, so that TODAY() does not change
-		if s.hasValue && s.formula.to > 0 {
-			s.replace(s.formula.from, s.formula.to, "")
-		}
-	case "worksheet":
-		if !s.hasPageSetupOffset {
-			s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
-		}
 	}
 }
 

@@ -2,11 +2,12 @@ package office
 
 import (
 	"path"
+	"slices"
 	"strings"
 )
 
 // presentationPartEditors returns the edits to apply to a presentation before conversion. The edits keep the dates and
-// text as the author saw them.
+// text as the author saw them. They leave only the picture of a video, because LibreOffice would store all of it in the PDF.
 func presentationPartEditors(t slideFontMap, decoder *textDecoder) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {
@@ -14,13 +15,17 @@ func presentationPartEditors(t slideFontMap, decoder *textDecoder) func(name str
 			return drawingEditor(name, decoder)
 		case folder == "ppt/slides":
 			return func(data []byte) []byte {
-				return transcodeDrawing(convertDateFieldsToText(data), t[name], decoder, decoder.usedFonts)
+				return transcodeDrawing(convertDateFieldsToText(withoutMedia(data)), t[name], decoder, decoder.usedFonts)
 			}
 		}
 		return func(data []byte) []byte {
-			return transcodeDrawing(convertDateFieldsToText(data), slideDefaultFonts{}, decoder, map[string]bool{})
+			return transcodeDrawing(convertDateFieldsToText(withoutMedia(data)), slideDefaultFonts{}, decoder, map[string]bool{})
 		} // layouts and masters hold only placeholder text
 	}
+}
+
+func withoutMedia(data []byte) []byte {
+	return removeElements(data, slices.Concat(mediaElements, []string{"media"})...)
 }
 
 // convertDateFieldsToText converts date fields to plain text (ECMA-376, Part 1, 21.1.2.2.4).

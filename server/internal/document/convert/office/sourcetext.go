@@ -216,21 +216,22 @@ func (r *wordTextReader) onNoteStart(e xmlToken) {
 	}
 }
 
-func readPresentationText(z *zip.Reader) []textcheck.Passage {
+// listSlides returns the parts of a presentation's slides, in order.
+func listSlides(z *zip.Reader) (slides []string) {
 	const presentation = "ppt/presentation.xml"
-	parts, r := readRelationships(z, presentation), &passageReader{place: textcheck.Slide}
-	var slides []string
-	walkPart(z, presentation, func(e xmlToken) {
-		if e.start != nil && e.start.Name.Local == "sldId" && parts[e.relationshipID()] != "" {
-			slides = append(slides, parts[e.relationshipID()])
+	parts, seen := readRelationships(z, presentation), map[string]bool{"": true}
+	visitElements(z, presentation, func(name string, e xmlToken) {
+		if part := parts[e.relationshipID()]; name == "sldId" && !seen[part] {
+			seen[part], slides = true, append(slides, part)
 		}
 	})
-	seen := map[string]bool{}
-	for n, slide := range slides {
-		if seen[slide] {
-			continue
-		}
-		seen[slide], r.ref = true, strconv.Itoa(n+1)
+	return slides
+}
+
+func readPresentationText(z *zip.Reader) []textcheck.Passage {
+	r := &passageReader{place: textcheck.Slide}
+	for n, slide := range listSlides(z) {
+		r.ref = strconv.Itoa(n + 1)
 		walkPart(z, slide, func(e xmlToken) {
 			r.visit(e)
 			if e.start == nil {
@@ -249,5 +250,11 @@ func readPresentationText(z *zip.Reader) []textcheck.Passage {
 			}
 		})
 	}
-	return r.passages
+	// Authors leave copies of a text box on top of each other, and the PDF's text has their words once.
+	seen := map[textcheck.Passage]bool{}
+	return slices.DeleteFunc(r.passages, func(p textcheck.Passage) bool {
+		isCopy := seen[p] && strings.Contains(strings.TrimSpace(p.Text), " ")
+		seen[p] = true
+		return isCopy
+	})
 }

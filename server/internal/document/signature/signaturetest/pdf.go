@@ -3,6 +3,7 @@ package signaturetest
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,7 +25,14 @@ type PDF struct {
 	SignatureEntries string // entries of the signature dictionary
 	FormEntries      string // entries of the AcroForm
 	OtherFields      string // references in the form's /Fields and the page's /Annots
+
+	// Appearance is what Sign draws. If it is zero, Sign draws a seal in an empty place.
+	Appearance Appearance
 }
+
+// Appearance is raw PDF text for a signature's widget. Content has the coordinates of the page, the font /F, and a graphics
+// state /T with 40 % opacity.
+type Appearance struct{ Rect, Content, Entries string }
 
 // Numbers of the objects that every file has.
 const (
@@ -130,13 +138,18 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 	}
 	catalogObject, pageObject := p.catalogAndPage()
 	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fieldObjectNumbers))
+	widget, box := p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)), "[0 0 160 50]"
+	if a := p.Appearance; a.Rect != "" {
+		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>", field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
+		seal, box = a.Content, a.Rect
+	}
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
 	p.AppendUpdate(map[int]string{
 		catalogObjectNumber: catalogObject,
 		page:                pageObject,
-		field:               p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
+		field:               widget,
 		next:                "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + p.SignatureEntries + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
-		next + 1:            fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),
+		next + 1:            fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox%s/Resources<</Font<</F 5 0 R>>/ExtGState<</T<</ca 0.4>>>>>>/Length %d>>\nstream\n%s\nendstream", box, len(seal), seal),
 	})
 	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
 	to := from + 2*maxSignatureBytes + 2

@@ -268,7 +268,7 @@ CREATE TABLE page (
     text             TEXT NOT NULL, -- plain, for rebuilding the search index
     encoded_text     BLOB NOT NULL, -- words with bounding boxes; see codec.EncodePageText
     renderer_version INTEGER NOT NULL, -- the document.RendererVersion that extracted the text
-    scan_state       INTEGER NOT NULL, -- document.ScanState: 0 typed, 1 waiting for text recognition, 2 recognised
+    scan_state       INTEGER NOT NULL, -- document.ScanState: 0 typed, 1 waiting for text recognition, 2 recognised, 3 unreadable
     UNIQUE (document, number)
 ) STRICT;
 

@@ -10,5 +10,5 @@ import (
 )
 
 func main() {
-	os.Exit(pdf.WorkerMain(signing.PrepareJob, signing.VerifyJob, signing.OverlayJob, orgsheet.ReadJob))
+	os.Exit(pdf.WorkerMain(append(signing.Jobs, orgsheet.ReadJob)...))
 }

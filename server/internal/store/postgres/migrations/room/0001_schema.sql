@@ -268,7 +268,7 @@ CREATE TABLE page (
     blank            boolean NOT NULL, -- the page has no text, as in a scan
     encoded_text     bytea NOT NULL, -- words with bounding boxes; see codec.EncodePageText
     renderer_version integer NOT NULL, -- the document.RendererVersion that extracted the text
-    scan_state       integer NOT NULL, -- document.ScanState: 0 typed, 1 waiting for text recognition, 2 recognised
+    scan_state       integer NOT NULL, -- document.ScanState: 0 typed, 1 waiting for text recognition, 2 recognised, 3 unreadable
     PRIMARY KEY (document, number)
 );
 

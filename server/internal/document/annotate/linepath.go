@@ -1,50 +1,40 @@
-package pdf
+package annotate
 
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
-
-	"github.com/klippa-app/go-pdfium/structs"
-
-	"phonghop/server/internal/document/annotate"
 )
 
-// linePath is the geometry of a line or polygon annotation.
+// linePath is the geometry of a line, a polygon or a stroke of ink.
 type linePath struct {
-	annotate.LineStyle
-	points []structs.FPDF_FS_POINTF
-	closed bool
-	filled bool // it has an interior colour
+	points  []vec // at least two
+	width   float64
+	endings [2]string // such as "OpenArrow"; "" or "None" for none
+	closed  bool
+	filled  bool // it has an interior colour
 }
-
-// maxLineWidth caps an annotation's line width, in points.
-const maxLineWidth = 100
-
-func (l linePath) width() float64 { return min(max(l.Width, 0), maxLineWidth) }
 
 // arrowSize returns the length of an arrowhead. The PDF standard does not define this length, so each viewer chooses
 // one.
-func (l linePath) arrowSize() float64 { return 4 + 5*l.width() }
+func (l linePath) arrowSize() float64 { return 4 + 5*l.width }
 
 // padding returns how far the drawing can extend beyond its points.
-func (l linePath) padding() float32 { return float32(l.arrowSize() + 2*l.width()) }
+func (l linePath) padding() float64 { return l.arrowSize() + 2*l.width }
 
 // drawingOperators returns the content stream operators that draw the path.
 func (l linePath) drawingOperators() string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "%.2f w 1 j 1 J ", l.width())
-	path := make([]vec, len(l.points))
-	for i, p := range l.points {
-		path[i] = vec{float64(p.X), float64(p.Y)}
-	}
+	fmt.Fprintf(&out, "%.2f w 1 j 1 J ", l.width)
+	path := slices.Clone(l.points)
 	if l.closed {
 		out.WriteString(l.closedPathOperators(path))
 		return out.String()
 	}
 	last := len(path) - 1
-	first, firstBack := l.lineEndingOperators(l.LineEndings[0], path[0], path[1])
-	final, finalBack := l.lineEndingOperators(l.LineEndings[1], path[last], path[last-1])
+	first, firstBack := l.lineEndingOperators(l.endings[0], path[0], path[1])
+	final, finalBack := l.lineEndingOperators(l.endings[1], path[last], path[last-1])
 	path[0], path[last] = firstBack, finalBack
 	out.WriteString(pathOperators(path) + "S " + first + final)
 	return out.String()

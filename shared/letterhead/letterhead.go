@@ -76,7 +76,7 @@ var (
 // Read finds the letterhead on the first page of a document. It finds none on a scan, because text recognition misreads
 // handwritten numbers in ways that look right.
 func Read(page protocol.PageText) (out Letterhead) {
-	if page.Recognized || page.Pending {
+	if page.Recognized || page.Pending || page.Unreadable {
 		return out
 	}
 	rows, isDraft := withoutDraftMarks(rowsOf(page))

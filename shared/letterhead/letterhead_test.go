@@ -6,8 +6,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"phonghop/client/internal/letterhead"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"
 )
 
@@ -78,5 +78,23 @@ func TestScanHasNoLetterhead(t *testing.T) {
 	page.Recognized = true
 	if got := letterhead.Read(page); got.Title() != "" {
 		t.Errorf("recognised text gives %+v", got)
+	}
+}
+
+func TestReadOrigin(t *testing.T) {
+	const top = "SỞ TÀI CHÍNH|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\n|Độc lập - Tự do - Hạnh phúc\n"
+	for page, want := range map[string]letterhead.Origin{
+		top + "Số: 12/TTr-STC|An Phú, ngày 5 tháng 12 năm 2026\nTỜ TRÌNH\nVề dự toán":                       {Number: "12/TTr-STC", Date: "2026-12-05", Issuer: "SỞ TÀI CHÍNH"},
+		top + "Số: /TTr-STC|An Phú, ngày tháng 12 năm 2026\nTỜ TRÌNH\n>Họp tại xã, ngày 1 tháng 2 năm 2026": {Issuer: "SỞ TÀI CHÍNH"},
+		top + "Số: 7/BC-STC|An Phú, ngày 31 tháng 2 năm 2026\nBÁO CÁO\nTình hình":                           {Number: "7/BC-STC", Issuer: "SỞ TÀI CHÍNH"},
+		"PHỤ LỤC\nKèm theo Tờ trình số 12/TTr-STC, ngày 5 tháng 12 năm 2026":                                {},
+	} {
+		text := layOut(page)
+		if got := letterhead.ReadOrigin(text); got != want {
+			t.Errorf("%q: got %+v, want %+v", page, got, want)
+		}
+		if text.Recognized = true; letterhead.ReadOrigin(text) != (letterhead.Origin{}) {
+			t.Errorf("%q was read from a scan", page)
+		}
 	}
 }

@@ -1,0 +1,108 @@
+//go:build !no_desk
+
+package exportscreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/dropdown"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// openArchiveForm asks the server what the package would have and lack, and then opens the form.
+func (t *tab) openArchiveForm() {
+	t.isCreating = true
+	pane.Fetch(t.Shell.Host, protocol.GetArchiveContents.At(t.request.Meeting), func(contents protocol.ArchiveContents, err error) {
+		t.isCreating = false
+		if t.Shell.ShowErrorToast(err); err == nil {
+			t.showArchiveForm(contents)
+		}
+		t.Shell.Update()
+	})
+	t.Shell.Update()
+}
+
+// showArchiveForm asks for the facts that only the office knows. It proposes those of the last dossier, except its number.
+func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
+	f, last := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting), t.Exports.LastDossier()
+	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
+	number := f.AddInput(i18n.T("export.number"), "", t.archive.Number, true, protocol.MaxDossierCode)
+	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
+	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
+	labels := []string{i18n.T("export.permanent")}
+	for _, years := range []int{70, 50, 30, 20, 10} {
+		labels = append(labels, i18n.T("export.years", years))
+	}
+	retention := dropdown.New(i18n.T("export.retention"), dropdown.Labels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
+	objects := warningBanners(contents.Warnings, "export.expect.")
+	if len(t.missing) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
+	}
+	objects = append(objects, widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention)
+	if t.model.HasRestricted {
+		objects = append(objects, checkbox("export.restricted", &t.request.Restricted))
+	}
+	fields, confirmed := addDocumentFields(f, contents.Documents)
+	f.Save = func() error {
+		for _, in := range []*form.Input{office, number} {
+			if !protocol.ValidDossierCode(in.Value()) {
+				f.ShowFieldError(in, i18n.T("export.bad_code", protocol.MaxDossierCode))
+				return nil
+			}
+		}
+		t.request.Dossier = protocol.Dossier{Office: office.Value(), Number: number.Value(), Retention: retention.Selected() + 1}
+		t.request.Documents = confirmed()
+		f.Close()
+		t.start(protocol.ExportArchive)
+		return nil
+	}
+	f.Open(i18n.T("export.archive"), i18n.T("export.save_archive"), append(objects, fields...)...)
+}
+
+// addDocumentFields adds the number, date and issuer of each document to a form. values returns them as the user has left them.
+func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (objects []fyne.CanvasObject, values func() []protocol.DossierDocument) {
+	inputs := make([]struct{ number, date, issuer *form.Input }, len(documents))
+	for i, d := range documents {
+		if i == 0 {
+			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("export.documents"), widget.StyleHeading),
+				widget.NewText(i18n.T("export.documents_help"), widget.StyleSecondary))
+		}
+		in, shownDate := &inputs[i], ""
+		if day, err := time.ParseInLocation(time.DateOnly, d.Date, time.Local); err == nil {
+			shownDate = form.FormatDate(day)
+		}
+		in.number = f.AddInput(i18n.T("export.document_number"), "", d.Number, false, protocol.MaxDossierNumber)
+		in.date = f.AddInput(i18n.T("export.document_date"), "", shownDate, false, len("00/00/0000"))
+		in.issuer = f.AddInput(i18n.T("export.document_issuer"), "", d.Issuer, false, protocol.MaxDossierIssuer)
+		in.date.Validate = func(text string) string {
+			if (protocol.DossierDocument{Hash: d.Hash, Date: isoDate(text)}).IsValid() {
+				return ""
+			}
+			return i18n.T("desk.date_bad")
+		}
+		objects = append(objects, widget.NewText(d.Title, widget.StyleStrong), form.NewFieldPair(in.number.Field, in.date.Field), in.issuer.Field)
+	}
+	return objects, func() (out []protocol.DossierDocument) {
+		for i, in := range inputs {
+			out = append(out, protocol.DossierDocument{Hash: documents[i].Hash, Number: in.number.Value(), Date: isoDate(in.date.Value()), Issuer: in.issuer.Value()})
+		}
+		return out
+	}
+}
+
+// isoDate converts a date such as 5/3/1998 to the form 2006-01-02, and returns any other text unchanged. form.ParseDate would
+// guess a missing year, and takes none before 2000.
+func isoDate(text string) string {
+	for _, layout := range []string{"2/1/2006", "2-1-2006", "2.1.2006"} {
+		if day, err := time.Parse(layout, text); err == nil {
+			return day.Format(time.DateOnly)
+		}
+	}
+	return text
+}

@@ -1,0 +1,291 @@
+package annotate
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/notetext"
+	"phonghop/shared/protocol"
+)
+
+// IDs of the notes that the server adds to an exported copy.
+const (
+	CopyLabelID    = "copy"
+	LeftBehindID   = "left-behind"
+	SpeakingNoteID = "speaking-note"
+)
+
+// sheetDictKey marks a blank page that Write has inserted.
+const sheetDictKey = "PhonghopBlankPage"
+
+const readOnlyFlag = 64 // ISO 32000-1, table 165
+
+// ErrOtherDocument means that a file does not have the pages of the document that it should be a copy of.
+var ErrOtherDocument = errors.New("annotate: the file is not a copy of the document")
+
+// place is where a page of a copy lies on the paper of the original.
+type place struct {
+	original *filePage
+	sheet    int // as in ink.Paper.Sheet
+}
+
+// importer converts annotations to strokes.
+type importer struct {
+	*File
+	out        protocol.ImportedNotes
+	seen       map[string]bool   // IDs
+	marginEnds map[place]float64 // below the last note in the margin
+}
+
+// MarksOn converts the annotations that a copy has and the original lacks to strokes on version 1 of the original. Colours and
+// widths become the nearest of ours, and comments become notes in the margin. The same annotation always gets the same ID.
+// pages holds the copy's page number for each page of the original. The error is ErrOtherDocument if their sizes differ.
+func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []int, err error) {
+	defer recoverAsError(&err)
+	places, pages := f.placeOn(original)
+	if len(pages) != len(original.pages) {
+		return marks, nil, ErrOtherDocument
+	}
+	inOriginal := map[string]bool{}
+	for _, a := range original.annotations {
+		inOriginal[a.identity(a.page.number)] = true
+	}
+	im := &importer{File: f, seen: map[string]bool{}, marginEnds: map[place]float64{}}
+	groupTexts := map[string]bool{} // a highlight repeats the text of its note
+	for _, a := range f.annotations {
+		groupTexts[a.text] = groupTexts[a.text] || f.name(a.dict["RT"]) == "Group"
+	}
+	for _, a := range f.annotations {
+		at := places[a.page.number-1]
+		if inOriginal[a.identity(at.original.number)] {
+			continue
+		}
+		if groupTexts[a.text] && a.subtype != "FreeText" && a.subtype != "Text" {
+			a.text = ""
+		}
+		im.importAnnotation(a, at)
+	}
+	return im.out, pages, nil
+}
+
+// placeOn returns the place of each page, and the numbers of the pages that are not blank. It returns nil if one does not fit.
+func (f *File) placeOn(original *File) (places []place, pages []int) {
+	const tolerance = 2 // points
+	for _, page := range f.pages {
+		if n := len(places); n > 0 && page.dict[sheetDictKey] != nil && len(f.pages) > len(original.pages) {
+			places = append(places, place{places[n-1].original, min(places[n-1].sheet+1, ink.MaxBlankPages)})
+			continue
+		}
+		if len(pages) == len(original.pages) {
+			return nil, nil
+		}
+		want := original.pages[len(pages)]
+		if math.Abs(page.height-want.height) > tolerance ||
+			min(math.Abs(page.width-want.width), math.Abs(page.width-want.width*(1+ink.MarginRatio))) > tolerance {
+			return nil, nil
+		}
+		places, pages = append(places, place{want, 0}), append(pages, page.number)
+	}
+	return places, pages
+}
+
+// identity is equal for an annotation and its copy in a file that another program has saved.
+func (a *annotation) identity(page int) string {
+	return fmt.Sprintf("%d %s %.0f %s", page, a.subtype, a.box, a.text)
+}
+
+func (im *importer) importAnnotation(a *annotation, at place) {
+	switch im.text(a.dict["NM"]) {
+	case CopyLabelID, LeftBehindID:
+		return
+	case SpeakingNoteID:
+		im.out.SpeakingNote = a.text
+		return
+	}
+	if a.subtype == "Stamp" && int(im.number(a.dict["F"], 0))&readOnlyFlag != 0 { // not a person's mark, such as the cover of a margin
+		return
+	}
+	shapes, isOwn := im.uneditedStroke(a, at)
+	if !isOwn {
+		shapes = im.shapesOf(a, at)
+	}
+	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" {
+		im.out.Skipped++
+	}
+	highlightID := ""
+	for _, s := range shapes {
+		if id := im.add(s, at); s.Tool.UsesMultiplyBlend() {
+			highlightID = id
+		}
+	}
+	if !isOwn || shapes[0].Tool != ink.Note {
+		im.addNotes(a, at, highlightID)
+	}
+}
+
+// uneditedStroke returns the stroke that Write stored in an annotation, unless another program has moved or rewritten that since.
+func (im *importer) uneditedStroke(a *annotation, at place) ([]ink.Stroke, bool) {
+	const tolerance = 3 // points
+	s, ok := im.ownStroke(a)
+	b, top := s.Bounds(), at.top()
+	isMoved := max(math.Abs(b.MinX-a.box.MinX), math.Abs(b.MinY-top-a.box.MinY), math.Abs(b.MaxX-a.box.MaxX), math.Abs(b.MaxY-top-a.box.MaxY)) > tolerance
+	return []ink.Stroke{s.Stroke}, ok && !isMoved && (s.Tool != ink.Note || cleanText(s.Text) == a.text)
+}
+
+func (p place) top() float64 { return float64(p.sheet) * p.original.height }
+
+// add appends a stroke, and returns its ID. A stroke that is not valid counts as skipped.
+func (im *importer) add(s ink.Stroke, at place) string {
+	s.Page, s.Version = at.original.number, 1
+	if s.ID == "" {
+		s.ID = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, s.Page, s.Tool, s.Ink, s.Text)))[:32]
+	}
+	s, err := s.Normalize()
+	switch {
+	case err != nil || len(im.out.Strokes) == protocol.MaxImportedStrokes:
+		im.out.Skipped++
+	case !im.seen[s.ID]:
+		im.seen[s.ID], im.out.Strokes = true, append(im.out.Strokes, s)
+	}
+	return s.ID
+}
+
+// shapesOf returns the strokes that draw an annotation without its text.
+func (im *importer) shapesOf(a *annotation, at place) (shapes []ink.Stroke) {
+	add := func(tool ink.Tool, path ...vec) {
+		points := make([]ink.Point, len(path))
+		for i, p := range path {
+			points[i] = ink.Point{X: p.x, Y: p.y + at.top()}
+		}
+		s := nearestStyle(tool, *cmp.Or(a.colour, &black), a.width)
+		s.Ink, _ = ink.Pack(points, false) // add skips a stroke without points
+		shapes = append(shapes, s)
+	}
+	b := a.box.Grow(-a.width / 2)
+	switch a.subtype {
+	case "Square", "Circle":
+		add(map[string]ink.Tool{"Square": ink.Rect, "Circle": ink.Ellipse}[a.subtype], vec{b.MinX, b.MinY}, vec{b.MaxX, b.MaxY})
+	case "Caret":
+		add(ink.Pen, vec{b.MinX, b.MaxY}, vec{(b.MinX + b.MaxX) / 2, b.MinY}, vec{(b.MinX + b.MaxX) / 2, b.MinY}, vec{b.MaxX, b.MaxY})
+	case "Highlight":
+		for lines := range slices.Chunk(a.paths, ink.MaxHighlightLines) {
+			var corners []vec
+			for _, line := range lines {
+				b := boundsOf(line)
+				corners = append(corners, vec{b.MinX, b.MinY}, vec{b.MaxX, b.MaxY})
+			}
+			add(ink.TextHighlight, corners...)
+		}
+	default:
+		for _, path := range a.paths {
+			im.splitPath(a, path, add)
+		}
+	}
+	return shapes
+}
+
+// splitPath calls add for each stroke that one path of ink, of a line or of marked text needs.
+func (im *importer) splitPath(a *annotation, path []vec, add func(ink.Tool, ...vec)) {
+	switch a.subtype {
+	case "Ink":
+		for part := range slices.Chunk(path, ink.MaxStrokePoints) {
+			add(map[bool]ink.Tool{false: ink.Pen, true: ink.Highlighter}[im.isHighlighter(a)], part...)
+		}
+	case "Line", "PolyLine", "Polygon":
+		endings := im.lineEndings(a)
+		if a.subtype == "Polygon" {
+			path = append(slices.Clip(path), path[0])
+		}
+		for i := 1; i < min(len(path), ink.MaxStrokesPerCommand); i++ {
+			switch {
+			case i == len(path)-1 && strings.HasSuffix(endings[1], "Arrow"):
+				add(ink.Arrow, path[i-1], path[i])
+			case i == 1 && strings.HasSuffix(endings[0], "Arrow"):
+				add(ink.Arrow, path[i], path[i-1])
+			default:
+				add(ink.Line, path[i-1], path[i])
+			}
+		}
+	default:
+		add(ink.Line, lineAlongText(a.subtype, path)...)
+	}
+}
+
+// nearestStyle returns a stroke with the colour and the thickness of the tool that are closest to the given ones.
+func nearestStyle(tool ink.Tool, colour ink.RGB, thickness float64) (best ink.Stroke) {
+	distance := func(s ink.Stroke) float64 {
+		return colourDistance(s.RGB(), colour) + math.Abs(s.Thickness()-thickness)
+	}
+	best.Tool = tool
+	for i := range ink.ColourCount * ink.WidthCount {
+		if s := (ink.Stroke{Tool: tool, Colour: i / ink.WidthCount, Width: i % ink.WidthCount}); distance(s) < distance(best) {
+			best = s
+		}
+	}
+	return best
+}
+
+// colourDistance compares hues and not brightness, because our highlighters are pale and our pens are dark.
+func colourDistance(a, b ink.RGB) float64 {
+	hue := func(c ink.RGB) vec {
+		v := vec{float64(c.R) - (float64(c.G)+float64(c.B))/2, (float64(c.G) - float64(c.B)) * math.Sqrt(3) / 2}
+		const gray = 40 // the chroma below which a colour has no clear hue
+		return vec{}.addScaled(1/max(math.Hypot(v.x, v.y), gray), v)
+	}
+	d := hue(a).addScaled(-1, hue(b))
+	return math.Hypot(d.x, d.y)
+}
+
+// addNotes adds the text of an annotation: a typed note in its place, and a comment in the margin beside its place.
+func (im *importer) addNotes(a *annotation, at place, highlightID string) {
+	const gap = 6
+	page := at.original
+	sheet := ink.Paper{Width: page.width, Height: page.height, HasMargin: true}.Sheet(at.sheet)
+	note := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}
+	x, y, width := page.width+gap, max(a.box.MinY+at.top(), im.marginEnds[at]), sheet.MaxX-page.width-2*gap
+	if a.subtype == "FreeText" {
+		size, colour := im.textStyle(a)
+		note = nearestStyle(ink.Note, colour, size)
+		x, y, width = a.box.MinX, a.box.MinY+at.top(), a.box.MaxX-a.box.MinX+2*ink.NotePadding
+	}
+	for _, note.Text = range splitNoteText(a.text) {
+		placed, err := notetext.Fit(note, x, y, width, sheet)
+		if err != nil {
+			im.out.Skipped++
+			continue
+		}
+		if y = placed.Bounds().MaxY + gap; a.subtype != "FreeText" {
+			im.marginEnds[at] = y
+		}
+		im.add(placed, at)
+	}
+}
+
+// splitNoteText splits a text into parts within the limits of a note, at a space if it has one.
+func splitNoteText(text string) (parts []string) {
+	for runes := []rune(text); len(runes) > 0; {
+		end, lines, lastSpace := 0, 1, 0
+		for ; end < min(len(runes), ink.MaxText) && lines < ink.MaxNoteLines; end++ {
+			if runes[end] == '\n' {
+				lines++
+			}
+			if runes[end] == '\n' || runes[end] == ' ' {
+				lastSpace = end + 1
+			}
+		}
+		if end < len(runes) && lastSpace > 0 {
+			end = lastSpace
+		}
+		if part := strings.TrimSpace(string(runes[:end])); part != "" {
+			parts = append(parts, part)
+		}
+		runes = runes[end:]
+	}
+	return parts
+}

@@ -1,0 +1,118 @@
+package export
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/signing"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/letterhead"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// ArchiveContents lists the incoming documents of a meeting's archive package with what their letterheads say, and what the
+// package would lack. It writes nothing, and needs no Dossier and no Warn.
+func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents, err error) {
+	s, err := j.authorizeMeeting(ctx)
+	if err != nil {
+		return out, err
+	}
+	data, err := j.Record(ctx)
+	if err != nil {
+		return out, err
+	}
+	j.Warn = func(code, what string) {
+		if w := (protocol.ExportWarning{Code: code, What: what}); len(out.Warnings) < protocol.MaxDossierDocuments && !slices.Contains(out.Warnings, w) {
+			out.Warnings = append(out.Warnings, w)
+		}
+	}
+	entries, err := j.listArchive(s, data)
+	if err != nil {
+		return out, err
+	}
+	for _, e := range entries {
+		switch {
+		case e.issued.IsSignedDigitally():
+			err = j.checkSignatureSupport(ctx, e)
+		case e.isIncoming && len(out.Documents) < protocol.MaxDossierDocuments &&
+			!slices.ContainsFunc(out.Documents, func(d protocol.DossierDocument) bool { return d.Hash == e.hash }):
+			err = j.propose(ctx, e, &out)
+		}
+		if isFaultOfFile(err) {
+			j.Warn(protocol.WarningFileOmitted, e.Subject)
+		} else if err != nil {
+			return out, err
+		}
+		err = nil
+	}
+	return out, nil
+}
+
+// propose adds a document with the facts of its letterhead.
+func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.ArchiveContents) error {
+	f, err := j.Documents.Open(ctx, e.hash)
+	if err != nil {
+		return err
+	}
+	_ = f.Close() // it was opened only to find a damaged file
+	page, err := j.Documents.Text(ctx, e.hash, 1)
+	if err != nil {
+		return err
+	}
+	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
+	if isScan(scans.Scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
+		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
+	}
+	origin := letterhead.ReadOrigin(page.PageText(1))
+	d := protocol.DossierDocument{Hash: e.hash, Title: e.Subject, Number: origin.Number, Date: origin.Date, Issuer: origin.Issuer}
+	if !d.IsValid() {
+		d = protocol.DossierDocument{Hash: e.hash, Title: e.Subject}
+	}
+	out.Documents = append(out.Documents, d)
+	return err
+}
+
+func isScan(scans document.Scans, pages int) bool { return 2*scans.Count() > pages }
+
+// checkSignatureSupport warns of what the room lacks to extend the signatures of an issued document.
+func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
+	url, err := j.Documents.Trust().TimestampServer(ctx)
+	if err != nil {
+		return err
+	}
+	if url == "" && e.issued.Extension.Timestamp.IsZero() {
+		j.Warn(protocol.WarningNoTimestamp, e.Subject)
+	}
+	set, err := j.Documents.Trust().Current(ctx)
+	if err != nil {
+		return err
+	}
+	signatures, err := j.Documents.Signatures(ctx, e.hash)
+	if signing.ValidationDataOf(set, signatures).Incomplete {
+		j.Warn(protocol.WarningNoValidationData, e.Subject)
+	}
+	return err
+}
+
+// addConfirmedFacts copies what the secretary has confirmed about an incoming document.
+func (j *Job) addConfirmedFacts(e *dossierEntry) {
+	for _, d := range j.ExportRequest.Documents {
+		if d.Hash == e.hash {
+			number, _ := text.CleanLine(d.Number, 0, protocol.MaxDossierNumber) // checkDossier has checked both
+			e.Issuer, _ = text.CleanLine(d.Issuer, 0, protocol.MaxDossierIssuer)
+			e.Number, e.Symbol = splitNumber(number)
+			e.Date = official.Number{Date: d.Date}.Day()
+		}
+	}
+}
+
+// splitNumber splits "12/TTr-STC", "12/2026/QĐ-UBND" or the Party's "12-NQ/ĐU" after the serial number.
+func splitNumber(full string) (number, symbol string) {
+	if at := strings.IndexAny(full, "/-"); at >= 0 {
+		return strings.TrimSpace(full[:at]), strings.TrimSpace(full[at+1:])
+	}
+	return full, ""
+}

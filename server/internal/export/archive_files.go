@@ -1,0 +1,161 @@
+package export
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/convert/imagepdf"
+	"phonghop/server/internal/export/sip"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// archiveWriter adds documents to a package, and collects its index.
+type archiveWriter struct {
+	*Job
+	out   *sip.Writer
+	index [][]string
+	share float64 // for Progress
+}
+
+func (a *archiveWriter) add(e dossierEntry, write func(io.Writer) error) (isPDFA bool, err error) {
+	a.index = append(a.index, e.indexRow(a.Now.Location()))
+	return a.out.Add(e.Document, write)
+}
+
+func (a *archiveWriter) addGenerated(e dossierEntry) (err error) {
+	var pdf bytes.Buffer
+	if e.Pages, err = e.generated.PDFWithPageCount(&pdf); err == nil {
+		_, err = a.add(e, copyFrom(&pdf))
+	}
+	return err
+}
+
+func copyFrom(r io.Reader) func(io.Writer) error {
+	return func(w io.Writer) error {
+		_, err := io.Copy(w, r)
+		return err
+	}
+}
+
+// addStored writes a stored file, and a searchable copy of an incoming scan. A damaged file ends the export, because a
+// dossier must be whole.
+func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
+	if err := a.checkMayArchive(ctx, e); err != nil {
+		return err
+	}
+	if e.issued.IsSignedDigitally() {
+		if err := a.extend(ctx, &e); err != nil {
+			return err
+		}
+	}
+	f, err := a.openFile(ctx, e.hash, e.Subject)
+	if err != nil {
+		if isFaultOfFile(err) {
+			a.Warn(protocol.WarningFileOmitted, e.Subject)
+		}
+		return err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	scans, err := a.Documents.RecognitionProgress(ctx, e.hash)
+	if err != nil {
+		return err
+	}
+	e.Scanned = e.Scanned || isScan(scans.Scans, e.Pages)
+	isPDFA, err := a.add(e, a.copyVerified(f))
+	switch {
+	case err != nil:
+		return err
+	case e.Scanned && e.isIncoming:
+		return a.addSearchableCopy(ctx, e, scans.Scans)
+	case !isPDFA && !e.Scanned: // an issued scan is followed by the approved PDF/A
+		a.Warn(protocol.WarningNotPDFA, e.Subject)
+	}
+	return nil
+}
+
+// checkMayArchive fails if the person has lost access to a file, or it has become confidential, since the export started.
+func (a *archiveWriter) checkMayArchive(ctx context.Context, e dossierEntry) error {
+	if a.Registry.IsConfidential(e.hash) {
+		return refuse(meeting.ChangedSinceRead, "document")
+	}
+	return a.checkStillReadable(ctx, e.item, e.hash)
+}
+
+// extend makes e the issued file with validation data and a timestamp, as far as they can be had.
+func (a *archiveWriter) extend(ctx context.Context, e *dossierEntry) error {
+	file, result, err := a.Extend(ctx, e.issued)
+	switch {
+	case isFaultOfFile(err):
+		a.Warn(protocol.WarningNoTimestamp, e.Subject)
+		return nil
+	case err != nil:
+		return err
+	case result.TimestampErr != nil:
+		a.Warn(protocol.WarningNoTimestamp, e.Subject)
+	}
+	if e.hash = file.Hash; result.LacksValidationData {
+		a.Warn(protocol.WarningNoValidationData, e.Subject)
+	}
+	return nil
+}
+
+// addSearchableCopy adds a PDF/A file with the images of a scan and its recognised words.
+func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, scans document.Scans) error {
+	if len(scans.PendingPages) > 0 || scans.RecognizedCount == 0 {
+		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
+		return nil
+	}
+	folder, err := a.Documents.MkdirTemp()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(folder) }()                  // the next start removes leftovers
+	f, err := os.Create(filepath.Join(folder, "searchable.pdf")) //nolint:gosec // in our own temporary directory
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }() // it is deleted
+	if err := a.writeSearchable(ctx, f, e.hash); isFaultOfFile(err) {
+		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if _, err := f.Seek(0, io.SeekStart); err != nil {
+		return err
+	}
+	if err := a.checkMayArchive(ctx, e); err != nil { // rendering may have taken minutes
+		return err
+	}
+	e.Remark = "bản sao tìm kiếm được của bản quét ở trên; chữ do máy nhận dạng, không có chữ ký số"
+	_, err = a.add(e, copyFrom(f))
+	return err
+}
+
+func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, hash string) error {
+	const bytesPerPage = 1 << 20
+	record, err := a.Documents.Document(ctx, hash)
+	if err != nil {
+		return err
+	}
+	if err := document.CheckTempSpace(filepath.Dir(f.Name()), int64(record.Info.PageCount())*bytesPerPage); err != nil {
+		return err
+	}
+	w := bufio.NewWriter(f)
+	err = imagepdf.WriteSearchable(w, record.Info.PageSizes, func(page int) (document.Image, []document.Line, error) {
+		if err := a.Progress(a.share); err != nil { // so that others get a turn
+			return document.Image{}, nil, err
+		}
+		text, textErr := a.Documents.Text(ctx, hash, page)
+		rendered, err := a.Documents.Page(ctx, hash, page, document.WidthXL) // over 200 dpi on A4 in both orientations
+		return rendered.Image, text.Lines, errors.Join(textErr, err)
+	})
+	return errors.Join(err, w.Flush())
+}

@@ -1,0 +1,92 @@
+package signing
+
+import (
+	"context"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/pades"
+	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/document/tsa"
+)
+
+// renewalAge is the age from which a document timestamp is followed by a new one. Timestamp certificates last several years.
+const renewalAge = 365 * 24 * time.Hour
+
+// Extension is a signed file with the updates that keep its signatures verifiable (PAdES B-LT and B-LTA).
+type Extension struct {
+	File []byte
+	// Timestamp is the certified time of the document timestamp at the end of File, or zero if it ends without one.
+	Timestamp time.Time
+	// TimestampErr says why Extend could not add a timestamp; see trust.Store.Timestamp.
+	TimestampErr error
+	// LacksValidationData is trust.ValidationData.Incomplete.
+	LacksValidationData bool
+}
+
+// Extender extends signed files. Set the exported fields. After its timestamp server has failed once, it does not wait for it
+// again. It is not safe for concurrent use.
+type Extender struct {
+	Worker document.JobRunner
+	Trust  *trust.Store
+	Now    time.Time
+
+	timestampErr error
+}
+
+// Extend appends the room's certificates and revocation lists for the signatures of old.File, and a document timestamp. It
+// returns the same file if that has all of them and a recent timestamp. A failing timestamp server is not an error: a file that
+// never had a timestamp then gets only the validation data.
+func (x *Extender) Extend(ctx context.Context, old Extension, signatures []document.Signature) (Extension, error) {
+	set, err := x.Trust.Current(ctx)
+	if err != nil {
+		return old, err
+	}
+	data, out := ValidationDataOf(set, signatures), old
+	// The second round adds the certificates of the first round's timestamp.
+	for range 2 {
+		out.LacksValidationData = data.Incomplete
+		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
+		if err != nil || len(file) == len(out.File) && x.Now.Sub(out.Timestamp) < renewalAge {
+			return out, err
+		}
+		stamped, token, err := x.addTimestamp(ctx, file)
+		if out.TimestampErr = x.timestampErr; x.timestampErr != nil {
+			if out.Timestamp.IsZero() {
+				out.File = file
+			}
+			return out, nil
+		} else if err != nil {
+			return out, err
+		}
+		out.File, out.Timestamp = stamped, token.Time
+		set.AddValidationData(&data, token.Certificates, token.Time)
+	}
+	return out, nil
+}
+
+// ValidationDataOf returns what a set has for the signers and their timestamps.
+func ValidationDataOf(set *trust.Set, signatures []document.Signature) (data trust.ValidationData) {
+	for _, s := range signatures {
+		set.AddValidationData(&data, s.Certificates, s.Time())
+		for _, t := range s.Timestamps {
+			set.AddValidationData(&data, t.Certificates, t.Time)
+		}
+	}
+	return data
+}
+
+func (x *Extender) addTimestamp(ctx context.Context, file []byte) (stamped []byte, token tsa.Token, err error) {
+	if x.timestampErr != nil {
+		return nil, token, x.timestampErr
+	}
+	prepared, err := x.Worker.RunJob(ctx, TimestampJob, file, nil)
+	if err != nil {
+		return nil, token, err
+	}
+	stamped, err = pades.AttachTimestamp(prepared, func(data []byte) (der []byte, _ error) {
+		token, der, x.timestampErr = x.Trust.Timestamp(ctx, data)
+		return der, x.timestampErr
+	})
+	return stamped, token, err
+}

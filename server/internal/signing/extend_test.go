@@ -1,0 +1,149 @@
+package signing
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+	"phonghop/test/prereq"
+	"phonghop/test/signtest"
+)
+
+// longTermFixture has a signer whose certificate expires within two years of the machine's clock, which OpenSSL uses.
+type longTermFixture struct {
+	t                 *testing.T
+	signer, authority signtest.Identity
+	store             *trust.Store
+}
+
+func newLongTermFixture(t *testing.T) *longTermFixture {
+	t.Helper()
+	f := &longTermFixture{t, signtest.NewUntil("Ủy ban", signtest.RSA(2048), time.Now().Year()+2), signtest.NewTimestampAuthority(),
+		trust.NewStore(sqlitetest.New(t).KVStore(), "")}
+	for _, id := range []signtest.Identity{f.signer, f.authority} {
+		f.must(errors.Join(f.store.Add(t.Context(), id.Issuer.Raw, "admin", now), f.store.Add(t.Context(), id.RevocationListAt(time.Now().Add(-time.Hour)), "admin", now)))
+	}
+	return f
+}
+
+func (f *longTermFixture) must(err error) {
+	f.t.Helper()
+	if err != nil {
+		f.t.Fatal(err)
+	}
+}
+
+func (f *longTermFixture) useServer(url string) {
+	f.must(f.store.SetTimestampServer(f.t.Context(), url, "admin", now))
+}
+
+// seal returns minutes with two signatures, each with a token if the store gives one.
+func (f *longTermFixture) seal() []byte {
+	file, v := approvedMinutes(f.t)
+	s, err := Begin(f.t.Context(), pool, Request{File: file, Version: v, Role: official.Seal, Certificates: f.signer.Chain()[:1], Image: signtest.SealImage(), Time: time.Now(),
+		Timestamp: func(ctx context.Context, data []byte) ([]byte, error) {
+			_, token, err := f.store.Timestamp(ctx, data)
+			return token, err
+		}})
+	f.must(err)
+	digest, signed := s.Progress()
+	for ; signed == nil; digest, signed = s.Progress() {
+		f.must(s.Attach(f.t.Context(), protocol.SignedDigest{Digest: digest, Signature: f.signer.Sign(digest)}))
+	}
+	return signed
+}
+
+func (f *longTermFixture) signatures(file []byte) []document.Signature {
+	info, err := pool.Inspect(f.t.Context(), signtest.WriteFile(f.t, "a.pdf", file))
+	set, setErr := f.store.Current(f.t.Context())
+	f.must(errors.Join(err, setErr))
+	for i := range info.Signatures {
+		if info.Signatures[i].CheckTrust(set); info.Signatures[i].State != document.SignatureIntact {
+			f.t.Fatalf("signature %d is %s", i+1, info.Signatures[i].State)
+		}
+	}
+	return info.Signatures
+}
+
+func (f *longTermFixture) extend(old Extension, at time.Time) Extension {
+	out, err := (&Extender{Worker: pool, Trust: f.store, Now: at}).Extend(f.t.Context(), old, f.signatures(old.File))
+	if f.must(err); !bytes.HasPrefix(out.File, old.File) {
+		f.t.Fatal("the issued bytes have changed")
+	}
+	return out
+}
+
+func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
+	f := newLongTermFixture(t)
+	server := f.authority.ServeTimestamps(t, time.Now)
+	issued := f.seal()
+	offline := f.extend(Extension{File: issued}, time.Now())
+	if !errors.Is(offline.TimestampErr, trust.ErrNoTimestampServer) || !bytes.Contains(offline.File, []byte("/CRLs")) || offline.LacksValidationData {
+		t.Errorf("without a server: %v", offline.TimestampErr)
+	}
+	f.useServer(signtest.NewTimestampAuthority().ServeTimestamps(t, time.Now).URL)
+	if got := f.extend(offline, time.Now()); !errors.Is(got.TimestampErr, trust.ErrUntrustedAuthority) || len(got.File) != len(offline.File) {
+		t.Errorf("with an unknown authority: %v", got.TimestampErr)
+	}
+	f.useServer(server.URL)
+	stamped := f.extend(offline, time.Now())
+	if s := f.signatures(stamped.File)[1]; stamped.TimestampErr != nil || stamped.Timestamp.IsZero() || !s.Certified.OfDocument {
+		t.Errorf("with a server: %v, %+v", stamped.TimestampErr, s.Certified)
+	}
+	if again := f.extend(stamped, time.Now()); len(again.File) != len(stamped.File) {
+		t.Error("a complete file was extended again")
+	}
+	if later := f.extend(stamped, time.Now().AddDate(1, 1, 0)); len(later.File) == len(stamped.File) {
+		t.Error("an old timestamp was not renewed")
+	}
+	server.Close()
+	if got := f.extend(stamped, time.Now().AddDate(1, 1, 0)); got.TimestampErr == nil || len(got.File) != len(stamped.File) || got.Timestamp != stamped.Timestamp {
+		t.Errorf("after the server has gone: %v", got.TimestampErr)
+	}
+	if f.signatures(f.seal())[1].IsCertified() {
+		t.Error("a signature has a timestamp from a server that has gone")
+	}
+}
+
+func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) { // [O19]
+	requireCondaProgram(t, "pyhanko")
+	requireCondaProgram(t, "verapdf")
+	prereq.RequirePrograms(t, "faketime")
+	f := newLongTermFixture(t)
+	withoutTokens := f.seal()
+	f.useServer(f.authority.ServeWithOpenSSL(t).URL)
+	withTokens := f.seal()
+	if s := f.signatures(withTokens); !s[0].IsCertified() || !s[1].IsCertified() {
+		t.Fatalf("got %+v", s)
+	}
+	validate := func(file []byte, options ...string) string {
+		args := []string{fmt.Sprintf("%d-01-01", time.Now().Year()+10), "pyhanko", "sign", "validate", "--trust-replace"}
+		for _, id := range []signtest.Identity{f.signer, f.authority} {
+			args = append(args, "--trust", signtest.WriteFile(t, "root.pem", signtest.PEM(id.Issuer)))
+		}
+		out, _ := exec.CommandContext(t.Context(), "faketime", append(append(args, options...), signtest.WriteFile(t, "a.pdf", file))...).CombinedOutput()
+		return string(out)
+	}
+	if out := validate(withoutTokens); strings.Count(out, "INTACT:UNTRUSTED") != 2 {
+		t.Errorf("as issued without timestamps: %s", out)
+	}
+	for name, issued := range map[string][]byte{"with tokens": withTokens, "without tokens": withoutTokens} {
+		file := f.extend(Extension{File: issued}, time.Now()).File
+		if out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Count(out, "INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
+			t.Errorf("%s: %s", name, out)
+		}
+		if out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", signtest.WriteFile(t, "a.pdf", file)); !strings.Contains(out, "PASS ") {
+			t.Errorf("%s: %s", name, out)
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/admission"
+	"phonghop/server/internal/confidential"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
+)
+
+// readAnnotatedCopy returns the marks of an annotated copy as strokes. It stores nothing: the client adds them to the
+// person's notes, with the commands that it uses for its own strokes. See [H22d].
+func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.ImportedNotes, err error) {
+	file, err := h.authorizeDocument(r, confidential.FormExact)
+	if err != nil {
+		return out, err
+	}
+	ticket, err := h.Admission.Open(admission.Rewrite, r.Caller.ID())
+	if err != nil {
+		return out, err
+	}
+	defer ticket.Close()
+	folder, err := h.Documents.MkdirTemp()
+	if err != nil {
+		return out, err
+	}
+	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
+	annotated := filepath.Join(folder, "annotated.pdf")
+	if err := receiveFile(r, annotated); err != nil {
+		return out, err
+	}
+	httpx.SetDeadlines(r.Writer, exportTimeout, exportTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
+	defer cancel()
+	if err := ticket.Acquire(ctx); err != nil {
+		return out, err
+	}
+	original, err := h.Documents.Open(ctx, file.hash)
+	if err != nil {
+		return out, err
+	}
+	defer func() { _ = original.Close() }() // read-only
+	return h.Annotator.ReadMarks(ctx, original.Name(), annotated)
+}
+
+func receiveFile(r httpx.Request, path string) error {
+	if err := document.CheckTempSpace(filepath.Dir(path), protocol.MaxAnnotatedCopy); err != nil {
+		return err
+	}
+	f, err := os.Create(path) //nolint:gosec // in our own temporary directory
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(f, limitBody(r, protocol.MaxAnnotatedCopy))
+	return errors.Join(err, f.Close())
+}

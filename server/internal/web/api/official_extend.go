@@ -1,0 +1,78 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net/http"
+
+	"phonghop/server/internal/document/trust"
+	"phonghop/server/internal/signing"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// timestampOfficial adds validation data and a document timestamp to an issued version. See [O19].
+func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
+	version, _ := o.document.Version(body.Version)
+	if url, err := h.Documents.Trust().TimestampServer(r.Context()); err != nil || url == "" {
+		return timestampError(errors.Join(err, trust.ErrNoTimestampServer))
+	}
+	httpx.SetDeadlines(r.Writer, exportTimeout, 0)
+	_, result, err := h.extendOfficial(r.Context(), h.newExtender(), o.meetingID, o.viewer.Person, meeting.OfficialVersion{Ref: o.ref, Version: version})
+	if err == nil && result.TimestampErr != nil {
+		return timestampError(result.TimestampErr)
+	}
+	return err
+}
+
+func timestampError(err error) error {
+	switch {
+	case errors.Is(err, trust.ErrNoTimestampServer):
+		return httpx.NewError(http.StatusConflict, protocol.CodeTimestampServerMissing, "")
+	case errors.Is(err, trust.ErrUntrustedAuthority):
+		return httpx.NewError(http.StatusConflict, protocol.CodeTimestampUntrusted, "")
+	}
+	return httpx.NewError(http.StatusConflict, protocol.CodeTimestampFailed, "")
+}
+
+func (h *ReportHandler) newExtender() *signing.Extender {
+	return &signing.Extender{Worker: h.Worker, Trust: h.Documents.Trust(), Now: h.Now()}
+}
+
+// extendOfficial extends the signatures of an issued version as far as it can, and returns the version's archival file.
+func (h *ReportHandler) extendOfficial(ctx context.Context, x *signing.Extender, meetingID string, by meeting.PersonID,
+	v meeting.OfficialVersion,
+) (file official.File, result signing.Extension, err error) {
+	state, err := h.Registry.UnfilteredState(ctx, meetingID)
+	if err != nil {
+		return file, result, err
+	}
+	file = v.ArchivalFile()
+	cmd := meeting.ExtendOfficial{OfficialRef: v.Ref, Version: v.Version.Version, PreviousHash: file.Hash, File: placeholderFile}
+	if _, err := meeting.Decide(state, meeting.Actor{Person: by, IsServer: true}, cmd, h.Registry.Now()); err != nil {
+		return file, result, err
+	}
+	if h.Registry.IsConfidential(v.LatestFile().Hash) || h.Registry.IsConfidential(file.Hash) { // a longer copy would have no rules
+		return file, result, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
+	}
+	signatures, err := h.Documents.Signatures(ctx, file.Hash)
+	if err != nil {
+		return file, result, err
+	}
+	old := signing.Extension{Timestamp: v.Extension.Timestamp}
+	if old.File, err = h.readFile(ctx, file.Hash); err != nil {
+		return file, result, err
+	}
+	if result, err = x.Extend(ctx, old, signatures); err != nil || len(result.File) == len(old.File) {
+		return file, result, err
+	}
+	stored, err := h.Documents.Upload(ctx, "extended.pdf", bytes.NewReader(result.File))
+	if err != nil {
+		return file, result, err
+	}
+	cmd.File, cmd.Timestamp = official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, result.Timestamp
+	return cmd.File, result, h.Registry.ExecuteTrusted(ctx, meetingID, by, cmd)
+}

@@ -1,0 +1,108 @@
+package web_test
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+	"phonghop/test/signtest"
+)
+
+func (d *testDevice) setTimestampServer(url string) (status protocol.TimestampServerStatus) {
+	d.t.Helper()
+	if code := d.callJSON("PUT", "/v1/timestamp-server", protocol.TimestampServer{URL: url}, &status); code != http.StatusOK {
+		d.t.Fatalf("set %q: %d", url, code)
+	}
+	return status
+}
+
+func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b] [O12] [O19]
+	f, authority := newApprovedMinutes(t, servertest.New(t)), signtest.NewTimestampAuthority()
+	desk, server := f.secretary, authority.ServeTimestamps(t, f.room.Now)
+	refuseTimestamp := func(status int, code string) {
+		t.Helper()
+		desk.expectError("POST", f.path(minutesRef, "/timestamp"), protocol.OfficialFile{Version: 1}, status, code)
+	}
+	desk.expectError("PUT", "/v1/timestamp-server", protocol.TimestampServer{URL: "file:///etc/hosts"}, 400, protocol.CodeInvalid)
+	if status := desk.setTimestampServer(server.URL); status.Trusted || status.Authority == "" {
+		t.Errorf("an unknown authority: %+v", status)
+	}
+	f.wantSigned("with an unknown authority", f.signWithKey(desk, official.SecretarySigner, secretaryKey), "", "secretary")
+	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.Issuer.Raw))
+	f.wantSigned("with a trusted authority", f.signWithKey(f.chair, official.ChairSigner, chairKey), "", "secretary chair")
+	refuseTimestamp(409, string(meeting.BadState))
+	server.Close()
+	f.step(desk, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
+	f.wantSigned("without a connection", f.signWithKey(desk, official.Seal, officeKey), "", "secretary chair seal")
+	v := f.step(desk, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
+	if got := fmt.Sprint(v.Revisions[0].Signatures[0].Timestamped, v.Revisions[1].Signatures[0].Timestamped, v.Revisions[2].Signatures[0].Timestamped,
+		v.LacksTimestamp()); got != "false true false true" {
+		t.Errorf("timestamps of the three signatures, and whether one lacks: %s", got)
+	}
+
+	refuseTimestamp(409, protocol.CodeTimestampFailed)
+	if _, status := desk.export(archiveRequest); !slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool { return w.Code == protocol.WarningNoTimestamp }) {
+		t.Errorf("archive without a connection: %+v", status.Warnings)
+	}
+	desk.setTimestampServer("")
+	refuseTimestamp(409, protocol.CodeTimestampServerMissing)
+	desk.setTimestampServer(authority.ServeTimestamps(t, f.room.Now).URL)
+	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
+	issued, extended := f.read(f.delegate, minutesRef, v.LatestFile().Hash), f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
+	if later.LacksTimestamp() || later.LatestFile() != v.LatestFile() || len(extended) <= len(issued) || !bytes.HasPrefix(extended, issued) {
+		t.Errorf("extended from %d to %d bytes: %+v", len(issued), len(extended), later.Extension)
+	}
+}
+
+func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
+	f := newOfficialFixture(t, servertest.New(t))
+	early, _ := f.secretary.export(archiveRequest)
+	f.room.AdvanceClock(protocol.SigningTimeout)
+	f.issue(minutesRef, 1)
+	f.room.AdvanceClock(protocol.SigningTimeout)
+	problems := func(file []byte) string {
+		t.Helper()
+		report, err := app.VerifyExport(t.Context(), app.RoomStorageLocation{Dir: f.room.Dir()}, "", saveExport(t, file))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.Join(report.Problems, "\n")
+	}
+	archive, _ := f.secretary.export(archiveRequest)
+	data, _ := f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData})
+	ofGuest, _ := f.guest.export(protocol.ExportRequest{Kind: protocol.ExportData})
+	if got := problems(early) + problems(archive) + problems(data) + problems(ofGuest); got != "" {
+		t.Errorf("true exports: %s", got)
+	}
+
+	files := unzip(t, data)
+	for name := range files {
+		if strings.Contains(name, "/official/") {
+			delete(files, name)
+		}
+	}
+	files.rewriteChecksums()
+	wantTexts(t, strings.Join(verifyExport(t, files.zip(t)).Problems, "\n"), "lacks the issued documents")
+	wantTexts(t, problems(files.zip(t)), "lacks the issued documents")
+
+	// A consistent package that claims to be from after the minutes were issued.
+	files, createdAt := unzip(t, early), func(z zipFiles) (name, attribute string) {
+		name = z.find(t, "/METS.xml")
+		return name, z[name][strings.Index(z[name], "CREATEDATE="):][:len(`CREATEDATE="2006-01-02T15:04:05`)]
+	}
+	name, old := createdAt(files)
+	_, recent := createdAt(unzip(t, archive))
+	files[name] = strings.Replace(files[name], old, recent, 1)
+	if report := verifyExport(t, files.zip(t)); len(report.Problems) > 0 {
+		t.Fatalf("by itself: %q", report.Problems)
+	}
+	wantTexts(t, problems(files.zip(t)), "the package lacks")
+}
