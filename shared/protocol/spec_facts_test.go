@@ -148,6 +148,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes = append(codes, constantValues(t, "units.go", "Code")...)
 	codes = append(codes, constantValues(t, "confidential.go", "Code")...)
 	codes = append(codes, constantValues(t, "integration.go", "Code")...)
+	codes = append(codes, constantValues(t, "documents.go", "Code")...)
 	codes = append(codes, "last_secretary", "own_access") // defined by package roster
 	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {
@@ -207,6 +208,7 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxMarksSize": official.MaxMarksSize, "MaxStreamMarksSize": official.MaxStreamMarksSize,
 		"MaxOfficialVersions": official.MaxVersions, "MaxSerial": official.MaxSerial, "MaxSymbol": org.MaxSymbol, "MaxRemarkText": official.MaxRemarkText, "MaxRemarksSize": official.MaxRemarksSize, "MaxCommentsPerPerson": official.MaxCommentsPerPerson,
 		"MaxServiceAccounts": protocol.MaxServiceAccounts, "MaxAPIKeys": protocol.MaxAPIKeys, "MaxWebhooks": protocol.MaxWebhooks, "MaxWebhookURL": protocol.MaxWebhookURL,
+		"MaxAnnotatedCopy": protocol.MaxAnnotatedCopy, "MaxImportedStrokes": protocol.MaxImportedStrokes,
 		"MaxSignatureImage": protocol.MaxSignatureImage, "MaxSignedFile": protocol.MaxSignedFile, "SigningTimeout": protocol.SigningTimeout,
 		"MaxText": task.MaxText, "MaxSourceTitleLen": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxTasksInTree": task.MaxTasksInTree, "MaxFormerAssignees": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxListSize": task.MaxListSize, "MaxAdvanceReminders": task.MaxAdvanceReminders, "MaxReminderDays": task.MaxReminderDays,

@@ -146,11 +146,11 @@ type staleIndexStore struct {
 	listings int
 }
 
-func (s *staleIndexStore) ScannedPages(context.Context, string) (pending []int, recognized int, err error) {
+func (s *staleIndexStore) ScannedPages(context.Context, string) (Scans, error) {
 	if s.listings++; s.listings > 100 {
-		return nil, 0, nil // ends a busy loop
+		return Scans{}, nil // ends a busy loop
 	}
-	return []int{1}, 0, nil
+	return Scans{PendingPages: []int{1}}, nil
 }
 
 func TestPageThatStaysListedAsPendingIsSkipped(t *testing.T) {

@@ -139,7 +139,7 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 	}
 	for name, issued := range map[string][]byte{"with tokens": withTokens, "without tokens": withoutTokens} {
 		file := f.extend(Extension{File: issued}, time.Now()).File
-		if out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Count(out, "INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
+		if out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Count(out, ":INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
 			t.Errorf("%s: %s", name, out)
 		}
 		if out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", signtest.WriteFile(t, "a.pdf", file)); !strings.Contains(out, "PASS ") {

@@ -36,7 +36,7 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 				t.Errorf("the %s export lacks %s", request.Kind, warning.What)
 			}
 		}
-		if request != packRequest {
+		if request.Kind != protocol.ExportPack {
 			if report := verifyExport(t, data); len(report.Problems)+len(report.Unchecked) > 0 {
 				t.Errorf("the %s export: %+v", request.Kind, report)
 			}

@@ -45,7 +45,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 		"no pages": "%PDF-1.7\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF",
 		"a header": "%PDF-1.4", "nothing": "", "words": "Đề nghị", "no root": "%PDF-1.4\ntrailer\n<< /Size 1 >>\nstartxref\n9\n%%EOF",
 	} {
-		if _, err := Read(strings.NewReader(data)); !errors.Is(err, ErrCannotAnnotate) {
+		if _, err := Open(strings.NewReader(data)); !errors.Is(err, ErrCannotAnnotate) {
 			t.Errorf("read %s: %v", name, err)
 		}
 		if err := Write(strings.NewReader(data), io.Discard, nil); !errors.Is(err, ErrCannotAnnotate) {

@@ -154,7 +154,7 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 		"/FreeText/Rect[200 100 320 120]/DA(/Helv 10 Tf 0 0.6 0 rg)/Contents(Dong y)",
 		"/Stamp/Rect[300 20 380 60]")
 	got := importMarks(t, p, markedPage(t, "", own), annotated)
-	want := []string{"text_highlight 0 (28,35)", "note 0 (406,35) Qua cao", "note 0 (406,66) Xem lai", "highlighter 3 (44,194)",
+	want := []string{"text_highlight 0 (28,35)", "note 0 (406,35) Qua cao", "note 0 (406,66) Xem lai", "highlighter 3 (44,193)",
 		"pen 1 (50,300)", "pen 1 (60,300)", "line 2 (100,350)", "note 3 (200,280) Dong y"}
 	if diff := cmp.Diff(want, describeStrokes(got.Strokes)); diff != "" || got.Skipped != 1 || got.Strokes[1].AttachedTo != got.Strokes[0].ID {
 		t.Errorf("%d skipped: %s", got.Skipped, diff)

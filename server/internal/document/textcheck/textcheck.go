@@ -118,13 +118,14 @@ func matchWholeWords(source []Passage, result *suffixarray.Index, unmatched map[
 	return missing, sourceCount
 }
 
-// countSplitWords counts the words that two neighbouring tokens form, if the result has more of both than the source. A narrow
-// cell breaks "2024" into "20" and "24", which may also be words of their own elsewhere.
+// countSplitWords counts the words that two or three neighbouring tokens form, if the result has more of each than the source. A
+// narrow cell breaks "2024" into "20" and "24", which may also be words of their own elsewhere.
 func countSplitWords(result []token, unmatched map[string]int) map[string]int {
+	const maxPieces = 3
 	counts := map[string]int{}
-	for i := 1; i < len(result); i++ {
-		if a, b := result[i-1].key, result[i].key; unmatched[a] > 0 && unmatched[b] > 0 {
-			counts[a+b]++
+	for from := range result {
+		for to := from; to < min(from+maxPieces, len(result)) && unmatched[result[to].key] > 0; to++ {
+			counts[joinKeys(result[from:to+1])] += min(to-from, 1)
 		}
 	}
 	return counts
