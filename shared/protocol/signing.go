@@ -51,6 +51,7 @@ const (
 const (
 	CodeTimestampServerMissing = "timestamp_server_missing" // the room has no timestamp server
 	CodeTimestampUntrusted     = "timestamp_untrusted"      // the room does not trust the server's certificate
+	CodeTimestampIncomplete    = "timestamp_incomplete"     // it was added, but a certificate has expired or the room lacks validation data
 	CodeTimestampFailed        = "timestamp_failed"         // the server sent no valid token in time
 )
 

@@ -12,7 +12,8 @@ import (
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held_open", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected", "vote.annulled",
 		"vote.voters_reminded", "consultation.sent", "rsvp.invited_reminded", "submission.submitter_reminded", "followers.recalled", "chair.disconnected", "chair.reconnected", "clock.doubted", "clock.corrected",
-		"official.version_submitted", "official.version_approved", "official.version_signed", "official.version_scanned", "official.version_numbered", "official.version_issued"}
+		"official.version_submitted", "official.version_approved", "official.version_signed", "official.version_scanned", "official.version_numbered", "official.version_issued",
+		"official.version_extended"}
 	tap := []string{"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "rsvp.given", "chair.passed", "document.attached", "document.moved", "document.removed", "document.replaced",
 		"document.retitled", "document.handling_set", "floor.requested", "floor.cleared", "floor.speaker_list_closed", "floor.request_cancelled", "floor.speech_ended", "floor.given", "floor.speech_limited", "floor.request_moved", "floor.requests_sorted", "question.asked", "question.state_set", "questions.enabled",
 		"followers.held", "guest.presence_set", "ink.closed", "layer.cleared", "layer.hidden", "layer.locked", "ink.opened", "service.requested", "conclusion.recorded", "conclusion.approved", "service.state_set", "announcement.made", "note.edited", "note.removed", "note.taken", "submission.requested", "submission.submitted", "submission.resolved", "item.added", "item.audience_set", "item.details_set",

@@ -23,7 +23,7 @@ func TestImportAddsMoreStrokesThanTheOutboxHoldsAndOnlyOnce(t *testing.T) { // [
 	strokes := make([]ink.Stroke, replica.MaxPendingCommands+20)
 	for i := range strokes {
 		strokes[i] = penStroke(t, 10, 10)
-		strokes[i].ID, strokes[i].Page = "s"+strconv.Itoa(i), 1+i%10
+		strokes[i].ID, strokes[i].Page = "s"+strconv.Itoa(i), 1+i%5
 	}
 	d.mustSucceed(json.NewEncoder(original).Encode(strokes)) // as the fake renderer annotates
 	for _, want := range []annotations.ImportResult{{Added: len(strokes)}, {Known: len(strokes)}} {

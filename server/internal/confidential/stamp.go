@@ -21,7 +21,7 @@ func (s *Service) FindStamp(ctx context.Context, hash string) (grade meeting.Gra
 		}
 		isPending = isPending || text.Scan == document.ScanPending
 		for _, line := range text.Lines {
-			if grade := stampInLine(line.Words, text.Scan == document.ScanRecognized); grade != "" {
+			if grade := stampInLine(line.Words, text.IsRecognized()); grade != "" {
 				return grade, false
 			}
 		}

@@ -104,7 +104,7 @@ type Converter interface {
 	ToDOCX(ctx context.Context, data []byte) ([]byte, error)
 }
 
-// ErrIllegible is returned by a Recognizer for a page with writing that it cannot read.
+// ErrIllegible is returned by a Recognizer for a page with writing that it cannot read, together with the lines that it can.
 var ErrIllegible = errors.New("the page cannot be read")
 
 // Recognizer reads the text of scanned pages (OCR).

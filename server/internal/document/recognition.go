@@ -176,6 +176,7 @@ func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err
 		})
 	})
 	if errors.Is(err, ErrIllegible) {
+		text = withRecognizedLines(text, lines)
 		text.Scan = ScanUnreadable
 		return s.config.Store.PutText(ctx, hash, page, text)
 	}

@@ -43,7 +43,7 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 		return nil, errors.New("crashed")
 	}
 	if string(img.Data) == "handwriting1" {
-		return nil, ErrIllegible
+		return textOf(100, "MẬT").Lines, ErrIllegible
 	}
 	if string(img.Data) == "panic1" {
 		panic("index out of range")
@@ -117,7 +117,7 @@ func TestFailingPageIsSkippedUntilRestart(t *testing.T) {
 	})
 }
 
-func TestIllegiblePageHasNoWordsAndSaysSo(t *testing.T) { // [H22a]
+func TestIllegiblePageSaysSoAndKeepsItsPrintedWords(t *testing.T) { // [H22a]
 	synctest.Test(t, func(t *testing.T) {
 		f, _ := newScanService(t, nil)
 		hash := f.uploadScan(t, "2 pages handwriting")
@@ -125,7 +125,7 @@ func TestIllegiblePageHasNoWordsAndSaysSo(t *testing.T) { // [H22a]
 		f.assertProgress(t, hash, "{[] 1 false}")
 		progress, _ := f.RecognitionProgress(t.Context(), hash)
 		text, err := f.Text(t.Context(), hash, 1)
-		if page := text.PageText(1); err != nil || !page.Unreadable || len(page.Lines) > 0 || fmt.Sprint(progress.UnreadablePages) != "[1]" {
+		if page := text.PageText(1); err != nil || !page.Unreadable || !page.Recognized || len(page.Lines) != 1 || fmt.Sprint(progress.UnreadablePages) != "[1]" {
 			t.Errorf("got %+v, %+v, %v", page, progress, err)
 		}
 	})

@@ -20,7 +20,8 @@ const (
 	ScanPending ScanState = 1
 	// ScanRecognized is a page whose words were read by a machine, and may be wrong.
 	ScanRecognized ScanState = 2
-	// ScanUnreadable is a page with writing that recognition cannot read, such as handwriting. It has lines like ScanPending.
+	// ScanUnreadable is a page with writing that recognition cannot read, such as handwriting. Its lines are the printed ones,
+	// as in ScanRecognized.
 	ScanUnreadable ScanState = 3
 )
 
@@ -174,4 +175,9 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 
 func overlapArea(a, b Box) float32 {
 	return max(min(a.X+a.W, b.X+b.W)-max(a.X, b.X), 0) * max(min(a.Y+a.H, b.Y+b.H)-max(a.Y, b.Y), 0)
+}
+
+// IsRecognized reports whether the page has words that a machine has read.
+func (t Text) IsRecognized() bool {
+	return t.Scan == ScanRecognized || t.Scan == ScanUnreadable && len(t.Lines) > 0
 }

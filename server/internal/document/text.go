@@ -111,7 +111,7 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 // PageText returns the text of a page (1-based) in the form of the protocol.
 func (t Text) PageText(page int) protocol.PageText {
 	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(t.Lines)),
-		Pending: t.Scan == ScanPending, Recognized: t.Scan == ScanRecognized, Unreadable: t.Scan == ScanUnreadable,
+		Pending: t.Scan == ScanPending, Recognized: t.IsRecognized(), Unreadable: t.Scan == ScanUnreadable,
 		Comments: ToProtocolComments(t.Comments)}
 	for _, line := range t.Lines {
 		words := make([]protocol.TextWord, 0, len(line.Words))

@@ -68,7 +68,7 @@ func (j *Job) listArchive(s meeting.State, data report.MeetingData) ([]dossierEn
 		entries = append(entries, ofItem...)
 	}
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
+		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash) || e.issued.IsSignedDigitally() && j.Registry.IsConfidential(e.issued.LatestFile().Hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}

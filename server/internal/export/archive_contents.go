@@ -91,7 +91,7 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 		return err
 	}
 	signatures, err := j.Documents.Signatures(ctx, e.hash)
-	if signing.ValidationDataOf(set, signatures).Incomplete {
+	if signing.ValidationDataOf(set, signatures, j.Now).Incomplete {
 		j.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
 	return err

@@ -9,11 +9,13 @@ import (
 	"io"
 	"os"
 	"slices"
+	"time"
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export/bundle"
 	"phonghop/server/internal/export/hashzip"
 	"phonghop/server/internal/export/sip"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -56,11 +58,14 @@ func Verify(path string, room bundle.RoomLog) (Report, error) {
 
 // comparePackage requires the files that the meeting had when the package was made. Restricted items are optional.
 func comparePackage(a *hashzip.Archive, header sip.Header, room bundle.RoomLog) {
-	s, entries, err := room.Replay(header.Meeting, header.Created)
+	s, entries, err := room.Replay(header.Meeting, header.Created.Add(time.Second)) // the package states whole seconds
 	roomEntries, roomErr := room(protocol.RoomStream)
 	if err != nil || roomErr != nil {
 		a.AddProblem("%v", errors.Join(err, roomErr))
 		return
+	}
+	if s.Phase != meeting.Closed {
+		a.AddProblem("the meeting was not closed at the time that the package states")
 	}
 	a.Logs, a.Events = 1, len(entries)
 	isPresent := func(hash string) bool { return slices.Contains(header.Files, hash) }

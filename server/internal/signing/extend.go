@@ -1,6 +1,7 @@
 package signing
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -42,7 +43,7 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	if err != nil {
 		return old, err
 	}
-	data, out := ValidationDataOf(set, signatures), old
+	data, out := ValidationDataOf(set, signatures, x.Now), old
 	// The second round adds the certificates of the first round's timestamp.
 	for range 2 {
 		out.LacksValidationData = data.Incomplete
@@ -65,10 +66,13 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	return out, nil
 }
 
-// ValidationDataOf returns what a set has for the signers and their timestamps.
-func ValidationDataOf(set *trust.Set, signatures []document.Signature) (data trust.ValidationData) {
+// ValidationDataOf returns what a set has for the signers and their timestamps. A signature whose time is not certified must be
+// shown to be valid now.
+func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.Time) (data trust.ValidationData) {
 	for _, s := range signatures {
-		set.AddValidationData(&data, s.Certificates, s.Time())
+		at := cmp.Or(s.Certified.Time, now)
+		set.AddValidationData(&data, s.Certificates, at)
+		data.Incomplete = data.Incomplete || at.After(s.ValidUntil)
 		for _, t := range s.Timestamps {
 			set.AddValidationData(&data, t.Certificates, t.Time)
 		}

@@ -91,6 +91,9 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 	if !errors.Is(offline.TimestampErr, trust.ErrNoTimestampServer) || !bytes.Contains(offline.File, []byte("/CRLs")) || offline.LacksValidationData {
 		t.Errorf("without a server: %v", offline.TimestampErr)
 	}
+	if late := f.extend(Extension{File: issued}, time.Now().AddDate(3, 0, 0)); !late.LacksValidationData {
+		t.Error("the data is complete although the certificate has expired")
+	}
 	f.useServer(signtest.NewTimestampAuthority().ServeTimestamps(t, time.Now).URL)
 	if got := f.extend(offline, time.Now()); !errors.Is(got.TimestampErr, trust.ErrUntrustedAuthority) || len(got.File) != len(offline.File) {
 		t.Errorf("with an unknown authority: %v", got.TimestampErr)

@@ -37,7 +37,7 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 			}
 		}
 		if request.Kind != protocol.ExportPack {
-			if report := verifyExport(t, data); len(report.Problems)+len(report.Unchecked) > 0 {
+			if report := verifyExport(t, data); len(report.Problems) > 0 || len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive {
 				t.Errorf("the %s export: %+v", request.Kind, report)
 			}
 		}

@@ -184,7 +184,7 @@ func issuedArchive(t *testing.T) (data []byte, status protocol.ExportStatus, sca
 
 func TestArchivePackage(t *testing.T) { // [X5]
 	data, status, scanHash := issuedArchive(t)
-	if !regexp.MustCompile(`^SIP_H26\.12\.\d{4}\.07\.VP\.zip$`).MatchString(status.Name) || len(status.Warnings) != 2 || status.Warnings[1] != (protocol.ExportWarning{Code: protocol.WarningNotPDFA, What: "Báo cáo"}) {
+	if !regexp.MustCompile(`^SIP_H26\.12\.\d{4}\.07\.VP\.zip$`).MatchString(status.Name) || len(status.Warnings) != 1 || status.Warnings[0] != (protocol.ExportWarning{Code: protocol.WarningNotPDFA, What: "Báo cáo"}) {
 		t.Errorf("got %+v", status)
 	}
 	files := unzip(t, data)

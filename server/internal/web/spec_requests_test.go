@@ -53,8 +53,8 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "CredentialRequest" || body == "SecretBallot" {
 			continue // the examples belong to another vote's key; see votes_test.go
 		}
-		if body == "XLSX" {
-			continue // not JSON; see units_test.go
+		if body == "XLSX" || route == protocol.ReadAnnotatedCopy.Pattern() {
+			continue // not JSON; see units_test.go and package officetest
 		}
 		if body == "MailSettings" {
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer

@@ -55,6 +55,8 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	desk.setTimestampServer("")
 	refuseTimestamp(409, protocol.CodeTimestampServerMissing)
 	desk.setTimestampServer(authority.ServeTimestamps(t, f.room.Now).URL)
+	refuseTimestamp(409, protocol.CodeTimestampIncomplete)
+	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.RevocationListAt(f.room.Now())))
 	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
 	issued, extended := f.read(f.delegate, minutesRef, v.LatestFile().Hash), f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
 	if later.LacksTimestamp() || later.LatestFile() != v.LatestFile() || len(extended) <= len(issued) || !bytes.HasPrefix(extended, issued) {

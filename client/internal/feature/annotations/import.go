@@ -2,6 +2,7 @@ package annotations
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -49,8 +50,9 @@ func (svc *Service) addImported(ctx context.Context, meetingID string, at agenda
 	}
 	svc.pushUndo(meetingID, target, edit)
 	out.Added, out.Skipped = len(edit.added), marks.Skipped
-	if err == nil && marks.SpeakingNote != "" && own.SpeakingNote(at.Item) == "" {
-		out.Added, err = out.Added+1, svc.SetSpeakingNote(meetingID, at.Item, marks.SpeakingNote)
+	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
+	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) { // either may be the newer one
+		out.Added, err = out.Added+1, svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
 	}
 	return out, err
 }

@@ -76,7 +76,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 		t.Errorf("top view = %T", s.TopView())
 	}
 	s.Tap(i18n.N("search_meetings.pages", 14))
-	if s.TopViewTypeName() != "*readerscreen.searchScreen" || f.SearchedMeetingID != "o0" {
+	if s.TopViewTypeName() != "*docsearch.Screen" || f.SearchedMeetingID != "o0" {
 		t.Errorf("the button for all hits opens %T", s.TopView())
 	}
 	s.Pop()

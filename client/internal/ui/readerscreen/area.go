@@ -52,7 +52,7 @@ func (a *Area) Open(meetingID string) { a.Shell.Push(newPage(a, meetingID)) }
 func (a *Area) OpenSearch(meetingID string) {
 	v := newSearchScreen(a, meetingID)
 	a.Shell.Push(v)
-	v.finder.FocusQueryField()
+	v.Panel.FocusQueryField()
 }
 
 // OpenSearchResults is like OpenSearch for a search that has already started. It does not focus the field.

@@ -1,31 +1,15 @@
 package readerscreen
 
 import (
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/docsearch"
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 )
 
-// searchScreen searches all documents of a meeting.
-type searchScreen struct {
-	*Area
-	shell.FullWindowView
-	finder    *docsearch.SearchPanel
-	scroll    *widget.Scroll
-	meetingID string
-}
-
-func newSearchScreen(a *Area, meetingID string) *searchScreen {
-	v := &searchScreen{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
-	v.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
+func newSearchScreen(a *Area, meetingID string) *docsearch.Screen {
+	panel := docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
 		if h.Official.Type != "" {
 			a.OpenOfficial(meetingID, h.Official, at.Page)
@@ -39,31 +23,8 @@ func newSearchScreen(a *Area, meetingID string) *searchScreen {
 		r.documentFinder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
-	v.finder.SearchAllDocuments, v.finder.OpenItem = true, a.OpenItem
-	return v
-}
-
-type searchModel struct {
-	View                           reader.SearchView
-	CurrentHitIndex, MaxListedHits int
-}
-
-func (v *searchScreen) Model() any {
-	return searchModel{v.finder.Model(), v.finder.CurrentHitIndex, v.finder.MaxListedHits}
-}
-
-func (v *searchScreen) Title() string { return i18n.T("search.title") }
-
-func (v *searchScreen) Close() { v.finder.Close() }
-
-func (v *searchScreen) TypedRune(r rune) {
-	v.finder.FocusQueryField()
-	v.finder.QueryField.Focusable().TypedRune(r)
-}
-
-func (v *searchScreen) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar(display.ReaderBackLabel(v.meetingID), v.Shell.Pop, i18n.T("search.title"))
-	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
+	panel.SearchAllDocuments, panel.OpenItem = true, a.OpenItem
+	return docsearch.NewScreen(a.Shell, panel, meetingID)
 }
 
 func (r *Page) newFinder() *docsearch.SearchPanel {

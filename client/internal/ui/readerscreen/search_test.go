@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/docsearch"
 	"phonghop/client/internal/ui/kit/excerpt"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -80,7 +81,7 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 			opened++
 		}
 	}
-	newSearchScreen(a, "m").finder.GoToAdjacentHit(1)
+	newSearchScreen(a, "m").Panel.GoToAdjacentHit(1)
 	newPage(a, "m").documentFinder.GoToAdjacentHit(1)
 	if opened != 2 {
 		t.Errorf("opened %d times, want once from the search screen and once from the reader", opened)
@@ -109,15 +110,15 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.OpenAgenda("m")
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
-	v, ok := s.TopView().(*searchScreen)
+	v, ok := s.TopView().(*docsearch.Screen)
 	if !ok {
 		t.Fatalf("top view = %T", s.TopView())
 	}
-	if v.finder.QueryField.Text() != "đầu tư" || !v.finder.SearchAllDocuments {
-		t.Errorf("the running search is not restored: %q", v.finder.QueryField.Text())
+	if v.Panel.QueryField.Text() != "đầu tư" || !v.Panel.SearchAllDocuments {
+		t.Errorf("the running search is not restored: %q", v.Panel.QueryField.Text())
 	}
 	var rows []*excerpt.Row
-	for _, o := range v.finder.BuildResultList() {
+	for _, o := range v.Panel.BuildResultList() {
 		c, ok := o.(*fyne.Container)
 		if !ok {
 			continue
@@ -150,15 +151,15 @@ func TestSearchShowsErrors(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	v := newSearchScreen(screensUnderTest(s), "m")
 	s.Push(v)
-	v.finder.QueryField.SetText("…")
-	v.finder.Search()
+	v.Panel.QueryField.SetText("…")
+	v.Panel.Search()
 	f.CommandErr = nil
 	f.SearchView = reader.SearchView{Phrase: "x", ErrorCode: session.CodeNetwork}
 	s.Update()
-	if n := len(v.finder.BuildResultList()); n == 0 {
+	if n := len(v.Panel.BuildResultList()); n == 0 {
 		t.Error("a failed search shows no message")
 	}
-	v.finder.Search()
+	v.Panel.Search()
 	if !s.HasRecordedCommand(`search "…" in ""`) {
 		t.Errorf("commands: %v", f.RecordedCommands)
 	}

@@ -179,18 +179,8 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 		w.reader.Shell.ShowSuccess(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
-	return widget.Column(theme.Gap/2, widget.NewText(truncateURL(address), widget.StyleBody),
+	return widget.Column(theme.Gap/2, widget.NewText(display.TruncateURL(address), widget.StyleBody),
 		widget.NewWrappingRow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
-}
-
-// truncateURL shortens a very long URL for display. Copying still uses the full URL.
-func truncateURL(address string) string {
-	const limit = 160
-	runes := []rune(address)
-	if len(runes) <= limit {
-		return address
-	}
-	return string(runes[:limit]) + "…"
 }
 
 // followLink goes to the target page of a link. A back button stays visible until the user turns to another page.

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -135,10 +136,10 @@ func TestTappingLinksInDocument(t *testing.T) {
 
 func TestTruncateURL(t *testing.T) {
 	long := "https://example.vn/" + strings.Repeat("ủ", 2000)
-	if got := []rune(truncateURL(long)); len(got) != 161 || got[160] != '…' {
+	if got := []rune(display.TruncateURL(long)); len(got) != 161 || got[160] != '…' {
 		t.Errorf("%d runes", len(got))
 	}
-	if got := truncateURL("https://a.vn"); got != "https://a.vn" {
+	if got := display.TruncateURL("https://a.vn"); got != "https://a.vn" {
 		t.Errorf("got %q", got)
 	}
 }

@@ -222,7 +222,8 @@ func (f *File) Strokes() (out []Stroke) {
 // Comments returns the words of the annotations, in page and drawing order.
 func (f *File) Comments() (out []document.Comment) {
 	for _, a := range f.annotations {
-		if a.text != "" && f.name(a.dict["RT"]) != "Group" { // a group has the text of its first annotation
+		isLabel := a.subtype == "Square" && a.width == 0 && a.fill == nil // drawing programs make their lettering searchable this way
+		if a.text != "" && !isLabel && f.name(a.dict["RT"]) != "Group" {  // a group has the text of its first annotation
 			b := a.box
 			out = append(out, document.Comment{Page: a.page.number, Author: a.author, Text: a.text,
 				Box: document.Box{X: float32(b.MinX), Y: float32(b.MinY), W: float32(b.MaxX - b.MinX), H: float32(b.MaxY - b.MinY)}})

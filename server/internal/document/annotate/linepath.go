@@ -96,7 +96,12 @@ func regularPolygon(at, first vec, radius float64, corners int) []vec {
 
 // closedPathOperators returns the operators for a closed outline, filled if there is an interior colour.
 func (l linePath) closedPathOperators(corners []vec) string {
-	if l.filled {
+	switch { // a width of 0 would draw the thinnest line, but for an annotation it means none (ISO 32000-1, 12.5.4)
+	case l.width == 0 && l.filled:
+		return pathOperators(corners) + "f "
+	case l.width == 0:
+		return ""
+	case l.filled:
 		return pathOperators(corners) + "b "
 	}
 	return pathOperators(corners) + "s "

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
@@ -46,6 +48,7 @@ type importer struct {
 // MarksOn converts the annotations that a copy has and the original lacks to strokes on version 1 of the original. Colours and
 // widths become the nearest of ours, and comments become notes in the margin. The same annotation always gets the same ID.
 // pages holds the copy's page number for each page of the original. The error is ErrOtherDocument if their sizes differ.
+// f must not be used afterwards.
 func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []int, err error) {
 	defer recoverAsError(&err)
 	places, pages := f.placeOn(original)
@@ -57,21 +60,32 @@ func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []in
 		inOriginal[a.identity(a.page.number)] = true
 	}
 	im := &importer{File: f, seen: map[string]bool{}, marginEnds: map[place]float64{}}
-	groupTexts := map[string]bool{} // a highlight repeats the text of its note
+	f.annotations = slices.DeleteFunc(f.annotations, func(a *annotation) bool { return inOriginal[a.identity(places[a.page.number-1].original.number)] })
+	f.removeRepeatedTexts()
 	for _, a := range f.annotations {
-		groupTexts[a.text] = groupTexts[a.text] || f.name(a.dict["RT"]) == "Group"
-	}
-	for _, a := range f.annotations {
-		at := places[a.page.number-1]
-		if inOriginal[a.identity(at.original.number)] {
-			continue
-		}
-		if groupTexts[a.text] && a.subtype != "FreeText" && a.subtype != "Text" {
-			a.text = ""
-		}
-		im.importAnnotation(a, at)
+		im.importAnnotation(a, places[a.page.number-1])
 	}
 	return im.out, pages, nil
+}
+
+// removeRepeatedTexts keeps the text of a group once: in its typed note, or else in its first annotation.
+func (f *File) removeRepeatedTexts() {
+	byReference := map[types.IndirectRef]*annotation{}
+	for _, a := range f.annotations {
+		if ref, ok := a.page.annots[a.index].(types.IndirectRef); ok {
+			byReference[ref] = a
+		}
+	}
+	for _, a := range f.annotations {
+		ref, _ := a.dict["IRT"].(types.IndirectRef)
+		switch first := byReference[ref]; {
+		case first == nil || first == a || first.text != a.text || f.name(a.dict["RT"]) != "Group":
+		case a.subtype == "FreeText":
+			first.text = ""
+		default:
+			a.text = ""
+		}
+	}
 }
 
 // placeOn returns the place of each page, and the numbers of the pages that are not blank. It returns nil if one does not fit.

@@ -43,7 +43,7 @@ func HidesLetters(before, after *image.Gray) bool {
 		if h := s.box.Dy(); h < minLetterHeight || h > maxLetterHeight || !s.box.In(before.Rect.Inset(1)) {
 			continue
 		}
-		if s.isErased(after, paper) {
+		if s.isErased(before, after, paper) {
 			return true
 		}
 		if s.contrast(after, ink)/s.contrast(before, ink) < minKeptContrast {
@@ -57,11 +57,11 @@ func HidesLetters(before, after *image.Gray) bool {
 
 func distance(a, b uint8) uint8 { return max(a, b) - min(a, b) }
 
-// isErased reports whether a third of the shape has become paper. Another letter in its place covers the rest by chance.
-func (s shape) isErased(img *image.Gray, paper uint8) bool {
+// isErased reports whether a third of the shape has become paper, or pale. Another letter in its place covers the rest by chance.
+func (s shape) isErased(before, after *image.Gray, paper uint8) bool {
 	erased := 0
 	for _, i := range s.pixels {
-		if distance(img.Pix[i], paper) < maxNoise {
+		if left := distance(after.Pix[i], paper); left < maxNoise || left < minContrast && distance(before.Pix[i], after.Pix[i]) >= minContrast {
 			erased++
 		}
 	}

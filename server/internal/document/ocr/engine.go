@@ -2,6 +2,7 @@ package ocr
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -21,7 +22,7 @@ import (
 // workerArg is the hidden first argument that makes the binary a worker. The second is a workerRequest in JSON.
 const workerArg = "ocr-worker"
 
-// exitIllegible is the worker's exit status for document.ErrIllegible.
+// exitIllegible is the worker's exit status for document.ErrIllegible. It still prints the lines.
 const exitIllegible = 65
 
 // pageTimeout limits the work on one page. It is long, because a busy server leaves the worker little CPU time.
@@ -120,7 +121,8 @@ func (e *Engine) callWorker(ctx context.Context, request workerRequest) (lines [
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if err := e.runWorker(cmd); cmd.ProcessState.ExitCode() == exitIllegible {
-		return nil, document.ErrIllegible
+		err = cmp.Or(json.Unmarshal(stdout.Bytes(), &lines), document.ErrIllegible)
+		return lines, err
 	} else if err != nil {
 		return nil, fmt.Errorf("run the recognition worker: %w: %.1000s", err, stderr.Bytes())
 	}
@@ -156,8 +158,5 @@ func serveRequest(argument string) error {
 		return fmt.Errorf("decode page image: %w", err)
 	}
 	lines, err := request.Tesseract.readPage(context.Background(), toGray(img), request.PageSize)
-	if err != nil {
-		return err
-	}
-	return json.NewEncoder(os.Stdout).Encode(lines)
+	return cmp.Or(json.NewEncoder(os.Stdout).Encode(lines), err)
 }

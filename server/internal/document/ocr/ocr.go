@@ -51,7 +51,7 @@ func ImageWidth(size document.Size) int {
 	return max(int(min(max(long*dotsPerInch/72, minSidePixels), maxSidePixels)*float64(size.W)/long), minWidth)
 }
 
-// readPage returns the lines of a page of the given size, or document.ErrIllegible. It changes the image.
+// readPage returns the lines of a page of the given size, possibly with document.ErrIllegible. It changes the image.
 func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document.Size) ([]document.Line, error) {
 	whiten(page)
 	l, err := t.findUprightLayout(ctx, page)
@@ -61,9 +61,7 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 	if err := t.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
 		return nil, err
 	}
-	if err := l.dropHandwriting(); err != nil {
-		return nil, err
-	}
+	illegible := l.dropHandwriting()
 	if err := t.rereadNumbers(ctx, l); err != nil {
 		return nil, err
 	}
@@ -71,11 +69,11 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 		return nil, err
 	}
 	l.restoreDots()
-	return l.result(size), nil
+	return l.result(size), illegible
 }
 
 // dropHandwriting removes the words of all doubtful lines if a third of the page is doubtful, because some lines of handwriting
-// pass minLineConfidence by chance. It returns document.ErrIllegible if less than a fifth remains. On real pages, print has a
+// pass minLineConfidence by chance. It then returns document.ErrIllegible. On real pages, print has a
 // confidence of about 90, and handwriting 10 to 40.
 func (l *layout) dropHandwriting() error {
 	var doubtful []*textLine
@@ -88,15 +86,13 @@ func (l *layout) dropHandwriting() error {
 			doubtful = append(doubtful, line)
 		}
 	}
-	if total >= minRunes && 5*legible < total {
-		return document.ErrIllegible
+	if total < minRunes || 3*legible >= 2*total {
+		return nil
 	}
-	if 3*legible < 2*total {
-		for _, line := range doubtful {
-			line.words = nil
-		}
+	for _, line := range doubtful {
+		line.words = nil
 	}
-	return nil
+	return document.ErrIllegible
 }
 
 // findUprightLayout returns the layout in the orientation whose sample Tesseract reads best. The sample has been read.

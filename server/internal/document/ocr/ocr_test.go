@@ -198,14 +198,14 @@ func TestHandwritingIsNotReadAsWords(t *testing.T) { // [H22a]
 	}
 	page := newWhiteImage(1240, 900)
 	draw.Draw(page, img.Bounds().Add(image.Pt(0, 300)), img, image.Point{}, draw.Src)
-	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) {
+	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) || len(got.Lines) > 0 {
 		t.Errorf("got %q, %v", got.String(), err)
 	}
 	const printed = "BIEN BAN hop ban chi dao so 12 trong nam 2026 tai phong 3"
 	for row := range 4 {
 		drawText(t, page, color.Black, 60, 80+60*row, printed)
 	}
-	if got, err := recognize(t, e, page); err != nil || len(got.Lines) != 4 {
+	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) || len(got.Lines) != 4 {
 		t.Errorf("under four printed lines: %q, %v", got.String(), err)
 	}
 }

@@ -53,8 +53,15 @@ func (o *openFile) findHiddenWordsOnPage(widgets []signature.Widget) (hiding []s
 			return nil, err
 		}
 	}
+	// One widget could change the shapes of letters so that the next may erase them, so each is also compared with the bare page.
+	bare := make([]*image.Gray, len(widgets))
+	for i := 1; i < len(widgets); i++ {
+		if _, _, bare[i], err = o.renderSurroundings(widgets[i]); err != nil {
+			return nil, err
+		}
+	}
 	for i, w := range widgets {
-		hides, err := o.hidesWords(w, flags[i]&enums.FPDF_ANNOT_FLAG_HIDDEN) // one that is only printed counts too
+		hides, err := o.hidesWords(w, bare[i], flags[i]&enums.FPDF_ANNOT_FLAG_HIDDEN) // one that is only printed counts too
 		if err != nil {
 			return nil, err
 		}
@@ -63,19 +70,24 @@ func (o *openFile) findHiddenWordsOnPage(widgets []signature.Widget) (hiding []s
 		}
 		if hides {
 			hiding = append(hiding, w)
+			clear(bare) // later widgets are not to blame for this one
 		}
 	}
 	return hiding, nil
 }
 
-// hidesWords gives a hidden widget the flags, and reports whether letters disappear.
-func (o *openFile) hidesWords(w signature.Widget, flags enums.FPDF_ANNOT_FLAG) (bool, error) {
-	region, inner, err := o.surroundings(w)
-	if err != nil || inner.Empty() {
-		return false, err
+// renderSurroundings renders the result of surroundings. img is nil if the widget is not on its page.
+func (o *openFile) renderSurroundings(w signature.Widget) (region renderRegion, inner image.Rectangle, img *image.Gray, err error) {
+	if region, inner, err = o.surroundings(w); err == nil && !inner.Empty() {
+		img, err = o.renderGray(region)
 	}
-	before, err := o.renderGray(region)
-	if err != nil {
+	return region, inner, img, err
+}
+
+// hidesWords gives a hidden widget the flags, and reports whether letters of the page or of bare disappear. bare may be nil.
+func (o *openFile) hidesWords(w signature.Widget, bare *image.Gray, flags enums.FPDF_ANNOT_FLAG) (bool, error) {
+	region, inner, before, err := o.renderSurroundings(w)
+	if err != nil || before == nil {
 		return false, err
 	}
 	if _, err := o.swapFlags(w, flags); err != nil {
@@ -88,7 +100,7 @@ func (o *openFile) hidesWords(w signature.Widget, flags enums.FPDF_ANNOT_FLAG) (
 	if w.IsFilled {
 		legibility.Fill(after, inner)
 	}
-	return legibility.HidesLetters(before, after), nil
+	return legibility.HidesLetters(before, after) || bare != nil && legibility.HidesLetters(bare, after), nil
 }
 
 // surroundings returns the region of a widget with a margin, so that the letters at its edge are whole. inner is the widget's

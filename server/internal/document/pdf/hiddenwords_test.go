@@ -32,6 +32,7 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 	}{
 		"a white box":                       {line, white, "", true},
 		"another number on a white box":     {line, white + "0 g" + text(115, 700, "75"), "", true},
+		"another number on a pale box":      {line, "0.82 g 114 695 29 28 re f 0 g" + text(115, 700, "75"), "", true},
 		"a black box":                       {line, "0 g 114 695 29 28 re f", "", true},
 		"a red box":                         {line, "0.8 0 0 rg 114 695 29 28 re f", "", true},
 		"the same letters in white":         {line, "1 g 1 G 2 Tr" + text(72, 700, "Chi 15"), "", true},
@@ -67,6 +68,19 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 		if _, err := p.VerifyAdded(testContext(t), paper.Bytes(), len(signed)); errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) != c.hides {
 			t.Errorf("%s: as a signature on our own document: %v", name, err)
 		}
+	}
+}
+
+func TestWordsCannotBeHiddenInTwoSteps(t *testing.T) {
+	paper, at := signaturetest.New(t, "Chi 15 ty"), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
+	paper.Sign(signer, at)
+	for _, content := range []string{"0 G 1 w 123 690 m 123 730 l 135 690 m 135 730 l S", "1 g 114 688 29 44 re f"} {
+		paper.Appearance = signaturetest.Appearance{Rect: "[0 400 595 800]", Content: content} // its size alone is a change
+		paper.Sign(signer, at)
+	}
+	if info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes())); err != nil || info.Signatures[0].HiddenOnPage != 1 {
+		t.Errorf("got %+v, %v", info.Signatures, err)
 	}
 }
 

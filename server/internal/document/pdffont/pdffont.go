@@ -99,11 +99,24 @@ func (f *Subset) Encode(line string) (hex string, width float64) {
 
 // Embed adds the font to the file on first use, and returns its reference.
 func (f *Subset) Embed(ctx *model.Context) (*types.IndirectRef, error) {
-	return f.EmbedWith(ctx.IndRefForNewObject)
+	return f.embedWith(ctx.IndRefForNewObject)
 }
 
-// EmbedWith is like Embed for a file that add appends objects to. Streams are encoded.
-func (f *Subset) EmbedWith(add func(types.Object) (*types.IndirectRef, error)) (*types.IndirectRef, error) {
+// WriteObjects is like Embed for a file that is written without pdfcpu. add writes the body of an indirect object and returns
+// its number. The result is the number of the font.
+func (f *Subset) WriteObjects(add func(body string) (number int, err error)) (last int, err error) {
+	_, err = f.embedWith(func(o types.Object) (_ *types.IndirectRef, err error) {
+		body := o.PDFString()
+		if stream, ok := o.(types.StreamDict); ok {
+			body = fmt.Sprintf("%s\nstream\n%s\nendstream", stream.Dict.PDFString(), stream.Raw)
+		}
+		last, err = add(body)
+		return types.NewIndirectRef(last, 0), err
+	})
+	return last, err
+}
+
+func (f *Subset) embedWith(add func(types.Object) (*types.IndirectRef, error)) (*types.IndirectRef, error) {
 	if f.ref != nil {
 		return f.ref, nil
 	}

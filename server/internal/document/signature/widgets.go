@@ -26,14 +26,14 @@ type Renderer interface {
 
 // markHiddenWords reports a signature as changed if the appearance of a later one hides words.
 func (r *revision) markHiddenWords(renderer Renderer, all []*foundSignature) error {
-	first := 1 + slices.IndexFunc(all, func(s *foundSignature) bool { return s.State == document.SignatureIntact })
+	first := 1 + slices.IndexFunc(all, func(s *foundSignature) bool { return s.SignedBytes > 0 })
 	if first == 0 {
 		return nil
 	}
 	hiding, err := r.findHiddenWords(renderer, all, first)
 	for _, w := range hiding {
 		for _, s := range all[:w.Signature] {
-			if s.State == document.SignatureIntact {
+			if s.SignedBytes > 0 && s.HiddenOnPage == 0 {
 				s.State, s.HiddenOnPage = document.SignatureChanged, w.Page
 			}
 		}
@@ -52,7 +52,7 @@ func (r *revision) findHiddenWords(renderer Renderer, all []*foundSignature, fir
 		}
 		for widget, area := range f.drawnAreas {
 			if area != 0 && f.value != nil && !isTimestamp(f.value) {
-				signatureByObjectNumber[widget] = i
+				signatureByObjectNumber[widget] = max(signatureByObjectNumber[widget], i) // several fields may claim it
 			}
 		}
 	}

@@ -91,6 +91,8 @@ func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []en
 	}
 	if len(missing) > omitted {
 		v.AddProblem("%q lacks the issued documents %s", folder, strings.Join(missing, "; "))
+	} else if len(missing) > 0 {
+		v.AddUnchecked("%q lacks the issued documents %s; its manifest lists files as omitted", folder, strings.Join(missing, "; "))
 	}
 }
 

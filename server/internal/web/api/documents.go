@@ -323,7 +323,7 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 		return out, err
 	}
 	out = protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Unreadable: p.UnreadablePages, Running: p.IsRunning}
-	if p.RecognizedCount > 0 {
+	if p.RecognizedCount+len(p.UnreadablePages) > 0 {
 		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
 		out.SecrecyStamp = string(stamp)
 	}

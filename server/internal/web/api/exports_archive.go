@@ -22,7 +22,10 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	if request.Kind != protocol.ExportArchive {
 		return
 	}
-	confirmed, _ := json.Marshal(request.Documents) // it has only strings
+	// Another person may have confirmed the documents of items that the caller does not see.
+	earlier, _ := h.confirmedDocuments(ctx, request.Meeting)
+	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool { return indexOfHash(request.Documents, d.Hash) >= 0 }))
+	confirmed, _ := json.Marshal(all[:min(len(all), protocol.MaxDossierDocuments)]) // it has only strings
 	record := kvstore.File{Name: archiveKeyPrefix + request.Meeting, Title: request.Dossier.Number, By: caller.ID(),
 		At: h.Reports.Registry.Now(), Data: confirmed}
 	if err := h.Reports.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
@@ -59,14 +62,22 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 	if out, err = h.newJob(r.Caller, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true}).ArchiveContents(r.Context()); err != nil {
 		return protocol.ArchiveContents{}, err
 	}
-	record, _, err := h.Reports.KV.Open(r.Context(), archiveKeyPrefix+id)
-	var confirmed []protocol.DossierDocument
-	_ = json.Unmarshal(record.Data, &confirmed) // there are none without a record
+	confirmed, err := h.confirmedDocuments(r.Context(), id)
 	for i, d := range out.Documents {
-		if at := slices.IndexFunc(confirmed, func(c protocol.DossierDocument) bool { return c.Hash == d.Hash }); at >= 0 {
+		if at := indexOfHash(confirmed, d.Hash); at >= 0 {
 			out.Documents[i] = confirmed[at]
 			out.Documents[i].Title, out.Documents[i].Confirmed = d.Title, true
 		}
 	}
 	return out, err
+}
+
+func (h *ExportHandler) confirmedDocuments(ctx context.Context, meetingID string) (out []protocol.DossierDocument, err error) {
+	record, _, err := h.Reports.KV.Open(context.WithoutCancel(ctx), archiveKeyPrefix+meetingID)
+	_ = json.Unmarshal(record.Data, &out) // there are none without a record
+	return out, err
+}
+
+func indexOfHash(all []protocol.DossierDocument, hash string) int {
+	return slices.IndexFunc(all, func(d protocol.DossierDocument) bool { return d.Hash == hash })
 }

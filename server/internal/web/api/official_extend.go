@@ -25,6 +25,9 @@ func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, bo
 	if err == nil && result.TimestampErr != nil {
 		return timestampError(result.TimestampErr)
 	}
+	if err == nil && result.LacksValidationData {
+		return httpx.NewError(http.StatusConflict, protocol.CodeTimestampIncomplete, "")
+	}
 	return err
 }
 

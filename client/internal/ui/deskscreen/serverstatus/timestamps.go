@@ -9,25 +9,34 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
-// timestampNotes says which timestamp server the room has, and how its latest test ended.
+// timestampServerID is the ID of the row that opens the form.
+const timestampServerID = "timestamp-server"
+
+func timestampServerRow(address string) table.Row {
+	detail := ""
+	if address == "" {
+		address, detail = i18n.T("trust.timestamps_unset"), i18n.T("trust.timestamps_none")
+	}
+	return table.Row{ID: timestampServerID, Cells: []table.Cell{{Text: address}, {Text: i18n.T("trust.timestamps")}, {Text: detail}, {}}}
+}
+
+// timestampNotes says how the latest test of the timestamp server ended.
 func (p *trustPage) timestampNotes() []fyne.CanvasObject {
-	address, test := p.trust.Value.TimestampServer, p.timestampTest
-	kind, text := widget.BannerInfo, i18n.T("trust.timestamps_server", address)
-	switch {
-	case !p.trust.IsLoaded:
-		return nil
-	case address == "":
-		text = i18n.T("trust.timestamps_none")
+	kind, text := widget.BannerError, ""
+	switch test := p.timestampTest; {
 	case test.Trusted:
 		kind, text = widget.BannerSuccess, i18n.T("trust.timestamps_work", test.Authority, display.FormatDateTime(test.At))
 	case test.Error != "":
-		kind, text = widget.BannerError, i18n.T("trust.timestamps_failed", address, test.Error)
+		text = i18n.T("trust.timestamps_failed", p.trust.Value.TimestampServer, test.Error)
 	case !test.At.IsZero():
-		kind, text = widget.BannerError, i18n.T("trust.timestamps_untrusted", test.Authority)
+		text = i18n.T("trust.timestamps_untrusted", test.Authority)
+	default:
+		return nil
 	}
 	return []fyne.CanvasObject{widget.NewBanner(kind, text, "", nil)}
 }

@@ -48,7 +48,7 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]admin.F
 		if p.isSaving {
 			add.Run = nil
 		}
-		return section.Actions{Next: add, Buttons: []widget.MenuItem{section.Action("trust.timestamps", icons.Clock, p.openTimestampForm)}}
+		return section.Actions{Next: add, Menu: []widget.MenuItem{section.Action("trust.timestamps", icons.Clock, p.openTimestampForm)}}
 	}
 	return view
 }
@@ -68,6 +68,9 @@ func (p *trustPage) list() section.Listing {
 			overdue = ""
 		}
 		l.Rows = append(l.Rows, table.Row{ID: e.ID, Cells: []table.Cell{{Text: e.Name}, {Text: kind}, {Text: entrySummary(e)}, table.ChipCell(overdue, widget.ChipNegative)}})
+	}
+	if address := p.trust.Value.TimestampServer; address != "" || len(l.Rows) > 0 {
+		l.Rows = append(l.Rows, timestampServerRow(address))
 	}
 	return l
 }
@@ -110,6 +113,10 @@ func entrySummary(e protocol.TrustEntry) string {
 
 // openEntry shows the details of an entry, and lets the user remove it.
 func (p *trustPage) openEntry(id string) {
+	if id == timestampServerID {
+		p.openTimestampForm()
+		return
+	}
 	e := p.trust.Value.Entries[slices.IndexFunc(p.trust.Value.Entries, func(e protocol.TrustEntry) bool { return e.ID == id })]
 	h := p.host
 	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {

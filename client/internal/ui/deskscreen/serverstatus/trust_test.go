@@ -81,7 +81,7 @@ func TestSetTimestampServer(t *testing.T) { // [H19b]
 		if showTrustPage(b); !b.ShowsText(i18n.T("trust.timestamps_none")) {
 			t.Error("the page does not say what a missing server means")
 		}
-		b.PressButton(i18n.T("trust.timestamps"))
+		b.TapCard(i18n.T("trust.timestamps_unset"))
 		b.TextFieldAt(0).SetText("tsa.example.vn")
 		b.PressButton(i18n.T("trust.timestamps_save"))
 		b.AssertCalls()

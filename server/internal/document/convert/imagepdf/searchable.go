@@ -7,8 +7,6 @@ import (
 	"io"
 	"strings"
 
-	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
-
 	"phonghop/assets/fonts"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/pdffont"
@@ -23,11 +21,11 @@ func WriteSearchable(out io.Writer, sizes []document.Size, page func(number int)
 	if err != nil {
 		return err
 	}
-	ref, err := font.EmbedWith(w.addObject)
+	number, err := font.WriteObjects(w.addObject)
 	if err != nil {
 		return err
 	}
-	w.fontResources = "/Font <</F " + ref.PDFString() + ">>"
+	w.fontResources = fmt.Sprintf("/Font <</F %d 0 R>>", number)
 	for i, size := range sizes {
 		rendered, lines, err := page(i + 1)
 		if err != nil {
@@ -89,13 +87,9 @@ func invisibleText(font *pdffont.Subset, page document.Size, lines []document.Li
 	return "\nBT 3 Tr /F 1 Tf\n" + b.String() + "ET"
 }
 
-// addObject writes a dictionary or an encoded stream.
-func (w *pdfWriter) addObject(o types.Object) (*types.IndirectRef, error) {
+// addObject writes an indirect object, and returns its number.
+func (w *pdfWriter) addObject(body string) (int, error) {
 	number := w.beginObject()
-	if stream, ok := o.(types.StreamDict); ok {
-		w.print("%s\nstream\n%s\nendstream\nendobj\n", stream.Dict.PDFString(), stream.Raw)
-	} else {
-		w.print("%s\nendobj\n", o.PDFString())
-	}
-	return types.NewIndirectRef(number, 0), w.err
+	w.print("%s\nendobj\n", body)
+	return number, w.err
 }

@@ -12,6 +12,7 @@ import (
 const (
 	maxFittedWidth = 70
 	dateWidth      = 11
+	resultWidth    = 18 // of a formula whose result is not known yet
 )
 
 // fitColumnWidths returns the widths that show all text, by archive part and 1-based column. It covers only the sheets
@@ -23,7 +24,7 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 		return nil // refused in a later step
 	}
 	defer func() { _ = z.Close() }() // read-only
-	out := map[string]map[int]float64{}
+	out, recalculate := map[string]map[int]float64{}, asksForRecalculation(file)
 	var r *workbookTextReader
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "xl/worksheets" {
@@ -35,12 +36,12 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 		if r == nil {
 			r = newWorkbookTextReader(&z.Reader)
 		}
-		out[f.Name] = r.fitColumns(f.Name)
+		out[f.Name] = r.fitColumns(f.Name, recalculate)
 	}
 	return out
 }
 
-func (r *workbookTextReader) fitColumns(part string) map[int]float64 {
+func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]float64 {
 	cells, _, merged := readCells(r.archive, part)
 	merged = merged[:min(len(merged), maxRangesPerCell)]
 	widths := map[int]float64{}
@@ -55,6 +56,9 @@ func (r *workbookTextReader) fitColumns(part string) map[int]float64 {
 		width := 1.3 * float64(utf8.RuneCountInString(text)) // allows for capitals and thousands separators
 		if isNumber && text == "" && c.style != "" && c.style != "0" {
 			width = dateWidth
+		}
+		if isNumber && recalculate && text == "0" {
+			width = resultWidth
 		}
 		if width > max(widths[c.column], defaultColumnWidth) && !slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {
 			widths[c.column] = min(width, maxFittedWidth)

@@ -20,7 +20,10 @@ func asksForRecalculation(file string) (asks bool) {
 }
 
 // uncomputablePattern matches a formula that refers to another workbook, or has a function that LibreOffice 7.4 lacks.
-var uncomputablePattern = regexp.MustCompile(`\[\d+\]|\b(?:XLOOKUP|XMATCH|FILTER|SORT|SORTBY|UNIQUE|SEQUENCE|LET|LAMBDA|TEXTSPLIT|TEXTBEFORE|TEXTAFTER|VSTACK|HSTACK)\(`)
+var uncomputablePattern = regexp.MustCompile(`\[\d+\]|\b(?:XLOOKUP|XMATCH|FILTER|SORT|SORTBY|UNIQUE|SEQUENCE|LET|LAMBDA|TEXTSPLIT|TEXTBEFORE|TEXTAFTER|VSTACK|HSTACK|TAKE|DROP|CHOOSECOLS|CHOOSEROWS|TOCOL|TOROW)\(`)
+
+// macroPattern matches a call of a macro or an add-in, such as those that spell an amount. Excel saves its own functions in capitals.
+var macroPattern = regexp.MustCompile(`[a-z]\w*\(|_xll\.|_xludf\.|\bVND\(`)
 
 // formulaEditor leaves each cell of a worksheet with either its formula or its stored value.
 type formulaEditor struct {
@@ -81,7 +84,7 @@ func (f *formulaEditor) endCell() {
 	}
 	hasValue := f.value.text != "" && (!f.recalculate || f.value.text != "0")
 	isUncomputable := (f.recalculate || !hasValue) && uncomputablePattern.MatchString(f.formula.text)
-	if hasValue && (!f.recalculate || isUncomputable) {
+	if hasValue && (!f.recalculate || isUncomputable || macroPattern.MatchString(f.formula.text)) {
 		f.replace(f.formula.from, f.formula.to, "")
 		return
 	}

@@ -64,7 +64,7 @@ func TestLegacyTextOutsideParagraphs(t *testing.T) {
 		return wordEditors(wordStyles{}, fileNameField{}, d)
 	}
 	excel := func(d *textDecoder) func(string) func([]byte) []byte {
-		return (&cellFonts{decoder: d}).addTranscodingToEditors(workbookPartEditors(sampleSaveTime, "", nil))
+		return (&cellFonts{decoder: d}).addTranscodingToEditors(workbookPartEditors(sampleSaveTime, "", nil, func(sheet []byte) []byte { return editFormulas(sheet, false, func(string) {}) }))
 	}
 	for _, c := range []struct {
 		editors         func(*textDecoder) func(string) func([]byte) []byte

@@ -1,0 +1,72 @@
+// Package filecomments is the reader's part for annotations from other PDF programs. [List] shows those that came with a
+// document, and [Import] adds those of an annotated copy to the user's notes.
+package filecomments
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
+)
+
+// List returns a document's comments with their authors, as far as the user may read ahead. A tap on one calls show.
+func List(doc display.Document, v reader.View, show func(protocol.Comment)) []fyne.CanvasObject {
+	comments, count := doc.Comments()
+	var cards []fyne.CanvasObject
+	for _, c := range comments {
+		if v.LastAllowedPage > 0 && c.Page > v.LastAllowedPage {
+			continue
+		}
+		subtitle := i18n.JoinWithDots(c.Author, i18n.T("comments.page", c.Page))
+		cards = append(cards, widget.NewCard(widget.CardData{Title: c.Text, Subtitle: subtitle, Selected: c.Page == v.Page}, func() { show(c) }))
+	}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("comments.help"), widget.StyleSecondary), widget.Column(0, cards...)}
+	if more := count - len(comments); more > 0 {
+		out = append(out, widget.NewText(i18n.T("comments.more", i18n.FormatNumber(more)), widget.StyleSecondary))
+	}
+	return out
+}
+
+// Importer is implemented by annotations.Service.
+type Importer interface {
+	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))
+}
+
+// Import lets the user choose an annotated copy of the meeting's open document, and says what became of its marks.
+func Import(s *shell.Shell, notes Importer, meetingID string) {
+	s.Options.PickFiles(s.Window, func(files []admin.File) {
+		if len(files) == 0 {
+			return
+		}
+		s.ShowToast(i18n.T("ink.importing"))
+		file := session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open}
+		notes.Import(meetingID, file, func(result annotations.ImportResult, err error) {
+			mainthread.DoAfterTap(func() { showResult(s, result, err) })
+		})
+	})
+}
+
+func showResult(s *shell.Shell, result annotations.ImportResult, err error) {
+	skipped := ""
+	if result.Skipped > 0 {
+		skipped = i18n.T("ink.import_skipped", i18n.FormatNumber(result.Skipped))
+	}
+	switch {
+	case err != nil:
+		s.ShowErrorToast(err)
+	case result.Added > 0:
+		s.ShowSuccess(i18n.Join(" ", i18n.T("ink.imported", i18n.FormatNumber(result.Added)), skipped))
+	case result.Known > 0:
+		s.ShowToast(i18n.Join(" ", i18n.T("ink.import_known"), skipped))
+	default:
+		s.ShowToast(i18n.Join(" ", i18n.T("ink.import_empty"), skipped))
+	}
+}
