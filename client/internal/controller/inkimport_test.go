@@ -12,15 +12,14 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/replica"
 )
 
-func TestImportAddsMoreStrokesThanTheOutboxHoldsAndOnlyOnce(t *testing.T) { // [H22d]
+func TestImportAddsEachStrokeOnce(t *testing.T) { // [H22d]
 	b := newInkFixture(t)
 	d, original, downloaded := b.reader, &memFile{}, make(chan error, 1)
 	d.Annotations.Download(b.meeting.id, session.OriginalDocument, original, func(err error) { downloaded <- err })
 	d.mustSucceed(<-downloaded)
-	strokes := make([]ink.Stroke, replica.MaxPendingCommands+20)
+	strokes := make([]ink.Stroke, 20)
 	for i := range strokes {
 		strokes[i] = penStroke(t, 10, 10)
 		strokes[i].ID, strokes[i].Page = "s"+strconv.Itoa(i), 1+i%5

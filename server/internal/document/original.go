@@ -94,7 +94,7 @@ func (s *Service) putFile(ctx context.Context, path, comment string) (blob.HashA
 	if at := bytes.LastIndex(tail, []byte("startxref")); comment != "" && at >= 0 {
 		tail = slices.Insert(tail, at, []byte("%"+comment+"\n")...)
 	} else if comment != "" {
-		tail = append(tail, "\n%"+comment+"\n"...)
+		tail = slices.Concat(tail, []byte("\n%"+comment+"\n"))
 	}
 	info, err := s.config.Blobs.Put(ctx, io.MultiReader(head, bytes.NewReader(tail)), s.config.MaxUploadBytes)
 	return info, s.mapBlobError(err)

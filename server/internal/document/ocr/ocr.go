@@ -82,7 +82,8 @@ func (l *layout) dropHandwriting() error {
 		confidence, runes := meanConfidence(line.words)
 		if total += runes; confidence >= minPrintConfidence {
 			legible += runes
-		} else {
+		}
+		if confidence < minUprightConfidence || runes < len([]rune("MẬT")) { // the shortest line that matters is a secrecy stamp
 			doubtful = append(doubtful, line)
 		}
 	}

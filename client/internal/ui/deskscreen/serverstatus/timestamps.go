@@ -27,7 +27,8 @@ func timestampServerRow(address string) table.Row {
 
 // timestampNotes says how the latest test of the timestamp server ended.
 func (p *trustPage) timestampNotes() []fyne.CanvasObject {
-	kind, text := widget.BannerError, ""
+	var text string
+	kind := widget.BannerError
 	switch test := p.timestampTest; {
 	case test.Trusted:
 		kind, text = widget.BannerSuccess, i18n.T("trust.timestamps_work", test.Authority, display.FormatDateTime(test.At))
