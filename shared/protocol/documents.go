@@ -46,7 +46,7 @@ const CodeNotACopy = "not_a_copy"
 // OmissionKind is something in an office file that a PDF does not show.
 type OmissionKind string
 
-// Kinds of Omission. The comments say what is counted, and what the places are.
+// Kinds of Omission. The comments define Count and Places for each.
 const (
 	OmittedComments   OmissionKind = "comments"   // no places
 	OmittedChanges    OmissionKind = "changes"    // marks of tracked changes, which are shown as accepted; no places
@@ -183,7 +183,7 @@ type (
 		HasSignedVersion bool `json:"has_signed_version,omitempty"`
 	}
 
-	// Timestamp is what a timestamp authority says about a signature (RFC 3161). An invalid one has only a state.
+	// Timestamp describes a signature's timestamp token (RFC 3161). An invalid one has only a state.
 	Timestamp struct {
 		State     string    `json:"state"`
 		At        time.Time `json:"at,omitzero"`

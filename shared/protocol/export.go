@@ -90,7 +90,7 @@ func (d DossierDocument) IsValid() bool {
 // ArchiveContents is what the caller checks before an archive package is made. It includes the restricted items that they may see.
 type ArchiveContents struct {
 	Documents []DossierDocument `json:"documents,omitempty"`
-	// Warnings says what the package would lack. It has at most MaxDossierDocuments entries.
+	// Warnings lists what the package would lack. It has at most MaxDossierDocuments entries.
 	Warnings []ExportWarning `json:"warnings,omitempty"`
 }
 

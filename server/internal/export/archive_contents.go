@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// ArchiveContents lists the incoming documents of a meeting's archive package with what their letterheads say, and what the
+// ArchiveContents lists the incoming documents of a meeting's archive package with their letterhead fields, and what the
 // package would lack. It writes nothing, and needs no Dossier and no Warn.
 func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents, err error) {
 	s, err := j.authorizeMeeting(ctx)

@@ -40,7 +40,7 @@ type Importer interface {
 	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))
 }
 
-// Import lets the user choose an annotated copy of the meeting's open document, and says what became of its marks.
+// Import lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
 func Import(s *shell.Shell, notes Importer, meetingID string) {
 	s.Options.PickFiles(s.Window, func(files []admin.File) {
 		if len(files) == 0 {

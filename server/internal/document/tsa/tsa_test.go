@@ -40,7 +40,7 @@ func TestVerify(t *testing.T) {
 	}
 }
 
-// A damaged token is invalid, or still says what its authority said.
+// A damaged token is invalid, or has the same content as the original.
 func FuzzVerify(f *testing.F) {
 	f.Add(authority.Timestamp(data, at))
 	f.Fuzz(func(t *testing.T, token []byte) {

@@ -88,7 +88,7 @@ func (w *Writer) representationMETS() []byte {
 			element("div", "ID", newID(), "LABEL", "Data").add(element("fptr", "FILEID", groupID)))).document()
 }
 
-// Header is what a package says about itself.
+// Header holds the metadata of a package, unverified.
 type Header struct {
 	Meeting string // its ID
 	Created time.Time
