@@ -16,7 +16,7 @@ func TestCompare(t *testing.T) {
 		{"decomposed accents and ligatures", "Ha\u0300 office", "Hà oﬃce", nil},
 		{"other separators and added decimals", "1234567|1,250|40", "1.234.567 1.250 40,00", nil},
 		{"number split over lines", "1.234.567.000|000", "1.234.567.\n000 000", nil},
-		{"split into numbers that occur elsewhere", "20 xã|24 thôn|01/2024", "20 xã 24 thôn 01/20\n24", nil},
+		{"split into numbers that occur elsewhere", "20 xã|24 thôn|01/2024", "20 xã trang 24 thôn 01/20\n24", nil},
 		{"spaced letters and a footnote mark", "LỆNH|năm 2027", "L Ệ N H năm 20271", nil},
 		{"cut number", "Phường 1|7.234.567.000", "Phường 1 7.23", []string{"1: 7.234.567.000"}},
 		{"one of two equal numbers", "9.234.567|9.234.567", "9.234.567", []string{"1: 9.234.567"}},
