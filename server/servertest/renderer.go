@@ -179,7 +179,7 @@ func (Renderer) WriteFragment(_ context.Context, file, out string, part pdfjoin.
 			return pdfjoin.Fragment{}, document.Refuse(document.CodeBroken, "%v", err)
 		}
 		d := typeset.New(typeset.Options{Unnumbered: true})
-		d.Text(typeset.Sanitize(title, 30))
+		d.Text(typeset.Sanitize(title))
 		for d.Pages() < pages {
 			d.NewPage()
 		}

@@ -1,7 +1,6 @@
 package typeset
 
 import (
-	"strings"
 	"time"
 
 	"phonghop/shared/datefmt"
@@ -67,13 +66,9 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 func (d *Doc) drawIssuerColumn(y float64, lines []string, style string) float64 {
 	width := d.ContentWidth() * issuerWidthFraction
 	for _, line := range lines {
-		for words := strings.Fields(line); len(words) > 0; y += LineHeight(letterheadFontSize) - 0.4 {
-			n := 1
-			for n < len(words) && d.TextWidth(strings.Join(words[:n+1], " "), style, nationalTitleFontSize) <= width {
-				n++
-			}
-			d.DrawTextInBox(d.LeftMargin(), y, width, strings.Join(words[:n], " "), style, nationalTitleFontSize, "C")
-			words = words[n:]
+		for _, part := range d.WrapText(line, style, nationalTitleFontSize, width) {
+			d.DrawTextInBox(d.LeftMargin(), y, width, part, style, nationalTitleFontSize, "C")
+			y += LineHeight(letterheadFontSize) - 0.4
 		}
 	}
 	return y

@@ -27,7 +27,7 @@ func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	d := New(opt)
 	d.DrawLetterhead(Letterhead{Issuer: []string{"ỦY BAN NHÂN DÂN"}, Draft: true})
 	d.Section("I. NỘI DUNG", 0)
-	d.Text("Thường, **đậm, __cả hai__**, __nghiêng__, 5\u00a0m² … " + Sanitize("Nguye\u0302\u0303n 会议 ✅ 😀 \x01 \uf0b7", 30))
+	d.Text("Thường, **đậm, __cả hai__**, __nghiêng__, 5\u00a0m² … " + Sanitize("Nguye\u0302\u0303n 会议 ✅ 😀 \x01 \uf0b7"))
 	d.DrawTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}}}, []Row{{Cells: []string{"An"}}})
 	d.RegisterImage("picture", picture.Bytes())
 	d.DrawImage("picture", 10, 10, 5, 5)

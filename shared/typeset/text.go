@@ -1,8 +1,10 @@
 package typeset
 
 import (
+	"cmp"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"codeberg.org/go-pdf/fpdf"
 )
@@ -206,8 +208,7 @@ func styleOf(bold, italic bool) string {
 	return s
 }
 
-// breakLines wraps words greedily. A word wider than the line is recorded as an error, because text is never
-// truncated.
+// breakLines wraps words greedily. A word wider than the line continues on the next, because text is never truncated.
 func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word {
 	var lines [][]word
 	var line []word
@@ -221,8 +222,11 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 			lines = append(lines, line)
 			line, used, gap, available = nil, 0, 0, width-p.Hang
 		}
-		if w.width > available+0.01 {
-			d.fail("%q is wider (%.1f mm) than its column (%.1f mm)", w.text, w.width, available)
+		for w.width > available+0.01 && utf8.RuneCountInString(w.text) > 1 {
+			var head word
+			head, w = d.splitWord(w, p.Size, available-used)
+			lines = append(lines, append(line, head))
+			line, used, available = nil, 0, width-p.Hang
 		}
 		line = append(line, w)
 		used += gap + w.width
@@ -231,6 +235,35 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+// WrapText breaks text without markup into lines of at most a width, in millimetres.
+func (d *Doc) WrapText(text, style string, size, width float64) (lines []string) {
+	for _, line := range d.breakLines(d.parseWords(text, style, size), ParagraphStyle{Size: size}, width) {
+		words := make([]string, len(line))
+		for i, w := range line {
+			words[i] = w.text
+		}
+		lines = append(lines, strings.Join(words, " "))
+	}
+	return lines
+}
+
+// splitWord splits a word of several runes so that head fits a width, or has one rune. It prefers the place after a slash or a
+// hyphen, as in a document's number.
+func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
+	end, preferredEnd := 0, 0
+	for i := range w.text {
+		if end > 0 && d.TextWidth(w.text[:i], w.style, size) > width {
+			break
+		}
+		if end = i; i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') {
+			preferredEnd = i
+		}
+	}
+	end = cmp.Or(preferredEnd, end)
+	head = word{w.text[:end], w.style, d.TextWidth(w.text[:end], w.style, size), w.noSpaceBefore}
+	return head, word{w.text[end:], w.style, w.width - head.width, false}
 }
 
 // drawLine draws one line at d.y.

@@ -30,14 +30,6 @@ func TestDecimal(t *testing.T) {
 	}
 }
 
-func TestWordWiderThanItsCellIsAnError(t *testing.T) {
-	d := New(Options{Title: "Bảng"})
-	d.DrawTable(Table{Columns: []Column{{Width: 4}, {Width: 150}}}, []Row{{Cells: []string{"nghiêng", "x"}}})
-	if err := d.Write(&bytes.Buffer{}); err == nil || !strings.Contains(err.Error(), "nghiêng") {
-		t.Errorf("the error is %v", err)
-	}
-}
-
 func TestRowWithWrongNumberOfCellsIsAnError(t *testing.T) {
 	d := New(Options{Title: "Bảng"})
 	d.DrawTable(Table{Columns: []Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}}}, []Row{{Cells: []string{"một"}}})
@@ -152,5 +144,16 @@ func TestTallRowContinuesOnNextPage(t *testing.T) {
 	}
 	if err := d.Write(io.Discard); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestOnlyAWordWiderThanItsColumnIsSplit(t *testing.T) {
+	d := New(Options{})
+	for text, want := range map[string]string{
+		"1.500.000.000": "1.500.000.000|", "Số 185/VKTQG-QLKH": "Số|185/VKTQG-|QLKH|", "WWWWWWWWWW": "WWWWWW|WWWW|", "____": "_ _ _ _|",
+	} {
+		if got := strings.Join(d.WrapText(Sanitize(text), "", 12, 27.8), "|") + "|"; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }

@@ -7,12 +7,6 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// Maximum word lengths in runes, for a line and for a table cell.
-const (
-	maxWordRunes     = 30
-	maxCellWordRunes = 10
-)
-
 // PDF writes the document for printing.
 func (p Document) PDF(w io.Writer) error { return p.layOut(false).Write(w) }
 
@@ -34,13 +28,13 @@ func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 	d := typeset.New(typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
 		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
-	head := typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
+	head := typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: typeset.Sanitize(p.Head.Number), DateLine: typeset.Sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
 		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks}
 	if p.Kind == "" {
 		head.Subject = sanitizeAll(p.Subject)
 	}
 	if d.DrawLetterhead(head); p.Kind != "" {
-		d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
+		d.Title(typeset.Sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	}
 	for _, b := range p.blocks() {
 		drawBlock(d, b)
@@ -49,12 +43,10 @@ func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 	return d
 }
 
-func sanitize(text string) string { return typeset.Sanitize(text, maxWordRunes) }
-
 func sanitizeAll(lines []string) []string {
 	out := make([]string, len(lines))
 	for i, line := range lines {
-		out[i] = sanitize(line)
+		out[i] = typeset.Sanitize(line)
 	}
 	return out
 }
@@ -71,18 +63,18 @@ func drawBlock(d *typeset.Doc, b Block) {
 			d.KeepWithNext()
 		}
 	case Heading:
-		d.Section(sanitize(b.Text), b.Level-1)
+		d.Section(typeset.Sanitize(b.Text), b.Level-1)
 	case BlankLines:
 		d.DrawDottedLines(int(b))
 	case Table:
 		t := typeset.Table{Size: tableFontSize, PlainHeader: true}
 		for _, c := range b.Columns {
-			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
+			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
 		}
 		rows := make([]typeset.Row, len(b.Rows))
 		for i, cells := range b.Rows {
 			for _, c := range cells {
-				rows[i].Cells = append(rows[i].Cells, typeset.Sanitize(c, maxCellWordRunes))
+				rows[i].Cells = append(rows[i].Cells, typeset.Sanitize(c))
 			}
 		}
 		d.DrawTable(t, rows)
@@ -103,7 +95,7 @@ func toMarkup(runs []Run) string {
 		if strings.HasPrefix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
-		b.WriteString(mark + sanitize(r.Text) + mark)
+		b.WriteString(mark + typeset.Sanitize(r.Text) + mark)
 		if strings.HasSuffix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
@@ -115,10 +107,10 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 	if p.isUnsigned() {
 		return
 	}
-	right := typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: sanitizeAll(p.Recipients)}
+	right := typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: typeset.Sanitize(p.Right.Name), Recipients: sanitizeAll(p.Recipients)}
 	if len(p.Left.Lines) == 0 {
 		d.DrawSignatureBlock(right)
 		return
 	}
-	d.DrawTwoSignatures(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, right)
+	d.DrawTwoSignatures(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: typeset.Sanitize(p.Left.Name)}, right)
 }

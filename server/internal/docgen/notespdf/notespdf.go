@@ -33,7 +33,6 @@ const (
 	labelWidth          = 22
 	maxPictureHeight    = 190
 	millimetresPerPoint = 25.4 / 72
-	longestWord         = 24 // runes
 )
 
 // Access is what a summary may contain about a file.
@@ -100,13 +99,13 @@ type writer struct {
 }
 
 func (w *writer) heading(text string, size float64) {
-	w.Paragraph(typeset.Sanitize(text, longestWord), typeset.ParagraphStyle{Style: "B", Size: size, Align: "L"})
+	w.Paragraph(typeset.Sanitize(text), typeset.ParagraphStyle{Style: "B", Size: size, Align: "L"})
 	w.KeepWithNext()
 }
 
 func (w *writer) text(text string, style typeset.ParagraphStyle) {
 	for line := range strings.Lines(text) {
-		w.Paragraph(typeset.Sanitize(line, longestWord), style)
+		w.Paragraph(typeset.Sanitize(line), style)
 	}
 }
 

@@ -59,17 +59,17 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		return ErrNoOpinion
 	}
 	const kind = "PHIẾU LẤY Ý KIẾN"
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: typeset.Sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
 		BodySize: 13, Unnumbered: true})
 	for i, who := range all {
 		if i > 0 {
 			d.NewPage()
 		}
 		if len(all) > 1 {
-			d.AddBookmark(sanitize(o.name(who)), 0)
+			d.AddBookmark(typeset.Sanitize(o.name(who)), 0)
 		}
 		d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Unnumbered: true})
-		d.Title(kind, sanitize(o.Voting.Plan.Question))
+		d.Title(kind, typeset.Sanitize(o.Voting.Plan.Question))
 		o.drawPerson(d, who)
 		o.drawSubject(d)
 		o.drawAnswer(d, who)
@@ -84,8 +84,8 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 // drawPerson prints the person's name and position.
 func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 	p := o.People[who]
-	d.Text("Họ và tên: **" + sanitize(o.name(who)) + "**")
-	position := sanitize(p.FullPosition())
+	d.Text("Họ và tên: **" + typeset.Sanitize(o.name(who)) + "**")
+	position := typeset.Sanitize(p.FullPosition())
 	if position == "" {
 		position = blank + blank + blank + blank
 	}
@@ -94,9 +94,9 @@ func (o WrittenOpinionReport) drawPerson(d *typeset.Doc, who meeting.PersonID) {
 
 // drawSubject prints the subject and the deadline.
 func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
-	d.Text("Nội dung " + sanitize(o.Number) + ": " + sanitize(o.Item) + ", " + sanitize(o.Meeting) + ".")
+	d.Text("Nội dung " + typeset.Sanitize(o.Number) + ": " + typeset.Sanitize(o.Item) + ", " + typeset.Sanitize(o.Meeting) + ".")
 	if o.Document != "" {
-		d.Text(fmt.Sprintf("Tài liệu lấy ý kiến: %s, bản %d.", sanitize(o.Document), o.Voting.TextVersion))
+		d.Text(fmt.Sprintf("Tài liệu lấy ý kiến: %s, bản %d.", typeset.Sanitize(o.Document), o.Voting.TextVersion))
 	}
 	if until := o.Voting.Deadline; !until.IsZero() {
 		d.Text("Thời hạn trả lời: " + datefmt.LongTimeAndDate(until.In(o.Zone)) + ".")
@@ -118,7 +118,7 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 	remarkDrawn := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
-		d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), ticked)
+		d.Checkbox(typeset.Sanitize(o.translatePhrase(option.LabelPhrase())), ticked)
 		switch {
 		case ticked && b.Remark != "":
 			remarkDrawn = true
@@ -138,11 +138,11 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 func (o WrittenOpinionReport) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
 	if !given {
 		for _, option := range o.Voting.Plan.Poll.Options {
-			d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), false)
+			d.Checkbox(typeset.Sanitize(o.translatePhrase(option.LabelPhrase())), false)
 		}
 		return
 	}
-	d.Text(sanitize(o.choiceText(who)) + ".")
+	d.Text(typeset.Sanitize(o.choiceText(who)) + ".")
 	if remark := o.ballot(who).Remark; remark != "" {
 		o.drawRemark(d, "Ý kiến", remark)
 	}
@@ -160,7 +160,7 @@ func remarkTitle(option poll.Option) string {
 func (o WrittenOpinionReport) drawRemark(d *typeset.Doc, title, remark string) {
 	first := title + ": "
 	for line := range strings.Lines(remark) {
-		if text := sanitize(line); text != "" {
+		if text := typeset.Sanitize(line); text != "" {
 			d.Text(first + text)
 			first = ""
 		}
@@ -176,7 +176,7 @@ func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID
 	}
 	d.AddVerticalSpace(2)
 	d.DrawPlaceAndDate(o.Letterhead.Place, at)
-	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
+	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: typeset.Sanitize(o.name(who))})
 }
 
 // Summary writes the table of all opinions. It returns ErrNoResult before the vote is counted.
@@ -189,22 +189,22 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	}
 	const kind = "BẢNG TỔNG HỢP Ý KIẾN"
 	day := o.Voting.Closed.In(o.Zone)
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: typeset.Sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
 		Margins: [4]float64{20, 18, 18, 25}})
 	d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Symbol: "/BTH", Place: o.Letterhead.Place, Date: day})
-	d.Title(kind, sanitize(o.Voting.Plan.Question))
+	d.Title(kind, typeset.Sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
 	d.Text("Gửi lấy ý kiến: " + datefmt.LongTimeAndDate(o.Voting.Opened.In(o.Zone)) + ". Kết thúc: " + datefmt.LongTimeAndDate(o.Voting.Closed.In(o.Zone)) + ".")
 	d.Text(o.countsSentence())
-	d.Paragraph(sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
-	d.Text(sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
+	d.Paragraph(typeset.Sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
+	d.Text(typeset.Sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
 	for _, text := range append(o.correctionTexts(), o.remarks...) {
-		d.Text(sanitize(text))
+		d.Text(typeset.Sanitize(text))
 	}
 	if o.Voting.Choices.Len() > 0 {
 		o.drawTable(d)
 	}
-	d.DrawTwoSignatures(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: sanitize(o.Presiding.Name)})
+	d.DrawTwoSignatures(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: typeset.Sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: typeset.Sanitize(o.Presiding.Name)})
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("opinion summary: %w", err)
 	}
@@ -220,7 +220,7 @@ func (o WrittenOpinionReport) countsSentence() string {
 		if i == 0 {
 			end = " "
 		}
-		parts = append(parts, fmt.Sprintf("%s%s: %d", end, sanitize(l.label), l.count))
+		parts = append(parts, fmt.Sprintf("%s%s: %d", end, typeset.Sanitize(l.label), l.count))
 	}
 	return strings.Join(parts, "") + fmt.Sprintf(". Chưa có ý kiến: %d.", max(0, r.Voters-r.Cast))
 }
@@ -239,7 +239,7 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 			when = datefmt.Stamp(at.In(o.Zone))
 		}
 		p := o.People[who]
-		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), sanitizeCell(o.name(who)), sanitizeCell(p.FullPosition()), sanitizeCell(choice), sanitizeCell(remark), when, ""}}
+		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), typeset.Sanitize(o.name(who)), typeset.Sanitize(p.FullPosition()), typeset.Sanitize(choice), typeset.Sanitize(remark), when, ""}}
 	}
 	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{{Title: "STT", Width: 12, Align: "C"}, {Title: "Họ và tên", Width: 40},
 		{Title: "Chức vụ, đơn vị", Width: 46}, {Title: "Ý kiến", Width: 28}, {Title: "Lý do, nội dung ý kiến", Width: 72}, {Title: "Thời điểm", Width: 24},

@@ -31,25 +31,25 @@ func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, 
 	d.DrawLetterhead(s.unnumberedLetterhead())
 	d.AddVerticalSpace(50)
 	d.Paragraph("TÀI LIỆU HỌP", typeset.ParagraphStyle{Size: 24, Style: "B", Align: "C", After: 8})
-	d.Paragraph(sanitize(s.Meeting.Title), typeset.ParagraphStyle{Size: 18, Style: "B", Align: "C", After: 12})
+	d.Paragraph(typeset.Sanitize(s.Meeting.Title), typeset.ParagraphStyle{Size: 18, Style: "B", Align: "C", After: 12})
 	for _, line := range s.scheduleLines() {
-		d.Paragraph(sanitize(line), typeset.ParagraphStyle{Align: "C"})
+		d.Paragraph(typeset.Sanitize(line), typeset.ParagraphStyle{Align: "C"})
 	}
 	d.AddVerticalSpace(max(10, d.RemainingHeight()-30))
-	d.Paragraph(sanitize(fmt.Sprintf("%s xuất tập tài liệu này lúc %s. Tài liệu có thể được thay sau thời điểm đó. "+
+	d.Paragraph(typeset.Sanitize(fmt.Sprintf("%s xuất tập tài liệu này lúc %s. Tài liệu có thể được thay sau thời điểm đó. "+
 		"Đây là bản sao để đọc, không mang chữ ký số của bản gốc.", madeBy, s.formatDateTime(at))), typeset.ParagraphStyle{Size: 11, Style: "I", Align: "C"})
 	d.NewPage()
 	d.Title("CHƯƠNG TRÌNH VÀ TÀI LIỆU")
 	d.Paragraph("Chân mỗi trang ghi số hiệu tài liệu và số trang, đúng như số trang trên màn hình.", typeset.ParagraphStyle{Size: 12, Style: "I", Align: "C", After: 5})
 	places := make([]typeset.Anchor, len(entries))
 	for i, e := range entries {
-		text, style := sanitize(e.Title), typeset.ParagraphStyle{Size: 13, Align: "L", Hang: 7 * float64(e.Level)}
+		text, style := typeset.Sanitize(e.Title), typeset.ParagraphStyle{Size: 13, Align: "L", Hang: 7 * float64(e.Level)}
 		if e.IsItem {
 			text = "**" + text + "**"
 			d.EnsureSpace(4 * typeset.LineHeight(style.Size)) // stays with its first document
 		}
 		if e.Note != "" {
-			text += " __(" + sanitize(e.Note) + ")__"
+			text += " __(" + typeset.Sanitize(e.Note) + ")__"
 		}
 		places[i] = d.LocatedParagraph(text, style)
 	}
@@ -81,7 +81,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	start := func(title string) {
 		d.AddBookmark(title, 0)
 		d.DrawLetterhead(s.unnumberedLetterhead())
-		d.Title(title, sanitize(s.Meeting.Title))
+		d.Title(title, typeset.Sanitize(s.Meeting.Title))
 	}
 	start(attendanceTitle)
 	s.drawAttendanceSheet(d)
@@ -102,13 +102,13 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 	const spareRows = 5 // for stand-ins and unexpected guests
 	for _, line := range s.scheduleLines() {
-		d.Text(sanitize(line) + ".")
+		d.Text(typeset.Sanitize(line) + ".")
 	}
 	var rows []typeset.Row
 	for _, isMember := range []bool{true, false} {
 		for _, p := range s.Meeting.People {
 			if p.Member == isMember {
-				rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), sanitizeCell(p.Name), sanitizeCell(p.FullPosition()), map[bool]string{true: "x"}[p.Member], "", ""}})
+				rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), typeset.Sanitize(p.Name), typeset.Sanitize(p.FullPosition()), map[bool]string{true: "x"}[p.Member], "", ""}})
 			}
 		}
 	}
@@ -131,7 +131,7 @@ func (s MeetingData) drawCountSheet(d *typeset.Doc, votes []PaperVote) {
 	for i, v := range votes {
 		const textHeight = 55 // of a usual question and the lines around it
 		d.EnsureSpace(min(textHeight+handwritingRowHeight*float64(len(v.Plan.Poll.Options)), 2*textHeight))
-		d.Section(fmt.Sprintf("Phiếu số %d, nội dung %s", i+1, sanitize(v.ItemNumber)), -1)
+		d.Section(fmt.Sprintf("Phiếu số %d, nội dung %s", i+1, typeset.Sanitize(v.ItemNumber)), -1)
 		drawQuestion(d, truncate(v.Plan.Question))
 		if v.Voters > 0 {
 			d.Text(fmt.Sprintf("Có %d người được biểu quyết. Nếu bỏ phiếu, cần in %[1]d bản.", v.Voters))
@@ -144,7 +144,7 @@ func (s MeetingData) drawCountSheet(d *typeset.Doc, votes []PaperVote) {
 
 func (s MeetingData) drawBallot(d *typeset.Doc, v PaperVote) {
 	p := v.Plan.Poll
-	d.Section("Nội dung "+sanitize(v.ItemNumber), -1)
+	d.Section("Nội dung "+typeset.Sanitize(v.ItemNumber), -1)
 	drawQuestion(d, v.Plan.Question)
 	instruction := map[poll.Method]string{poll.ChooseMany: fmt.Sprintf("Đánh dấu X vào nhiều nhất %d ô.", p.MaxChoices), poll.Grade: "Ở mỗi dòng, đánh dấu X vào một ô."}[p.Method]
 	d.Text("__" + cmp.Or(instruction, "Đánh dấu X vào một ô.") + "__")
@@ -166,7 +166,7 @@ func drawQuestion(d *typeset.Doc, question string) {
 		d.DrawDottedLines(2)
 	}
 	for line := range strings.Lines(question) {
-		d.Text(sanitize(strings.TrimSpace(line)))
+		d.Text(typeset.Sanitize(strings.TrimSpace(line)))
 	}
 }
 
@@ -174,7 +174,7 @@ func drawQuestion(d *typeset.Doc, question string) {
 func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn string) {
 	columns := []typeset.Column{{Title: "Phương án", Width: 3}}
 	for _, grade := range p.Grades {
-		columns = append(columns, typeset.Column{Title: sanitizeCell(grade.LabelPhrase().Render(s.Translate)), Width: 1.2})
+		columns = append(columns, typeset.Column{Title: typeset.Sanitize(grade.LabelPhrase().Render(s.Translate)), Width: 1.2})
 	}
 	if len(columns) == 1 {
 		columns = append(columns, typeset.Column{Title: emptyColumn, Width: 1})
@@ -182,7 +182,7 @@ func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn st
 	rows := make([]typeset.Row, len(p.Options))
 	for i, option := range p.Options {
 		rows[i].Cells = make([]string, len(columns))
-		rows[i].Cells[0] = sanitizeCell(option.LabelPhrase().Render(s.Translate))
+		rows[i].Cells[0] = typeset.Sanitize(option.LabelPhrase().Render(s.Translate))
 	}
 	d.DrawTable(typeset.Table{Columns: columns, Size: 13, PlainHeader: true, MinRowHeight: handwritingRowHeight}, rows)
 }
@@ -190,8 +190,8 @@ func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn st
 // DossierIndex returns the list of contents of an archive dossier. Each row has a document's number, date, subject and
 // number of pages.
 func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time) decree30.Document {
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 30},
-		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 80}, {Title: "Số trang", Width: 15, Center: true}}}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 38},
+		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 72}, {Title: "Số trang", Width: 15, Center: true}}}
 	for i, row := range rows {
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))
 	}

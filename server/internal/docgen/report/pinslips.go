@@ -40,7 +40,7 @@ func (s PINSlips) PDF(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("slips: %w", err)
 	}
-	d := typeset.New(typeset.Options{Title: "Phiếu mã PIN", Author: sanitize(s.Room), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	d := typeset.New(typeset.Options{Title: "Phiếu mã PIN", Author: typeset.Sanitize(s.Room), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
 	d.RegisterImage("join", code)
 	for n, p := range s.People {
 		at := n % (slipColumns * slipRows)
@@ -65,9 +65,9 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 			top += typeset.LineHeight(size)
 		}
 	}
-	line(sanitize(s.Room), "", 8, wide, 1)
-	line(sanitize(p.Name), "B", 13, wide, 2)
-	line(sanitize(org.TitleWithUnit(p.Position, p.Unit)), "", 9, wide, 2)
+	line(typeset.Sanitize(s.Room), "", 8, wide, 1)
+	line(typeset.Sanitize(p.Name), "B", 13, wide, 2)
+	line(typeset.Sanitize(org.TitleWithUnit(p.Position, p.Unit)), "", 9, wide, 2)
 	beside := y + slipPINTop
 	d.DrawImage("join", x+slipWidth-slipPadding-slipQRSize, beside, slipQRSize, slipQRSize)
 	top = beside
@@ -75,23 +75,14 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	line("Mã PIN", "", 9, narrow, 1)
 	line(groupDigits(p.PIN), "B", 21, narrow, 2)
 	for _, text := range s.steps() {
-		line(sanitize(text), "", 7.5, narrow, 2)
+		line(typeset.Sanitize(text), "", 7.5, narrow, 2)
 	}
 }
 
 // wrapToWidth wraps text into at most limit lines of the given width, ending with an ellipsis if it is too long.
 func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit int) (lines []string) {
-	for _, word := range strings.Fields(text) {
-		n := len(lines)
-		switch {
-		case n > 0 && d.TextWidth(lines[n-1]+" "+word, style, size) <= width:
-			lines[n-1] += " " + word
-		case n == limit:
-			lines[n-1] += " …"
-			return lines
-		default:
-			lines = append(lines, word)
-		}
+	if lines = d.WrapText(text, style, size, width); len(lines) > limit {
+		lines = append(lines[:limit-1], lines[limit-1]+" …")
 	}
 	return lines
 }
@@ -99,7 +90,7 @@ func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit 
 // groupDigits formats a numeric PIN in groups of three digits. A PIN that contains other characters is not grouped.
 func groupDigits(pin string) string {
 	if strings.Trim(pin, "0123456789") != "" {
-		return sanitize(pin)
+		return typeset.Sanitize(pin)
 	}
 	var b strings.Builder
 	for i, r := range pin {
@@ -118,11 +109,11 @@ func (s PINSlips) InstructionsPDF(w io.Writer) error {
 		return fmt.Errorf("instructions: %w", err)
 	}
 	const title, codeSide = "Hướng dẫn kết nối", 100.0
-	d := typeset.New(typeset.Options{Title: title, Author: sanitize(s.Room), Date: s.Date, Sans: true, BodySize: 16})
+	d := typeset.New(typeset.Options{Title: title, Author: typeset.Sanitize(s.Room), Date: s.Date, Sans: true, BodySize: 16})
 	d.Paragraph(title, typeset.ParagraphStyle{Size: 26, Style: "B", Align: "C"})
-	d.Paragraph(sanitize(s.Room), typeset.ParagraphStyle{Align: "C", After: 10})
+	d.Paragraph(typeset.Sanitize(s.Room), typeset.ParagraphStyle{Align: "C", After: 10})
 	for _, step := range s.steps() {
-		d.Paragraph(sanitize(step), typeset.ParagraphStyle{Align: "L"})
+		d.Paragraph(typeset.Sanitize(step), typeset.ParagraphStyle{Align: "L"})
 	}
 	d.RegisterImage("join", code)
 	d.DrawImage("join", d.LeftMargin()+(d.ContentWidth()-codeSide)/2, d.Y()+5, codeSide, codeSide)

@@ -31,7 +31,7 @@ type SeatCards struct {
 
 // PDF writes the poster, then the cards in the given order, eight per page.
 func (s SeatCards) PDF(w io.Writer) error {
-	d := typeset.New(typeset.Options{Title: "Mã QR báo có mặt", Author: sanitize(s.Room), Subject: sanitize(truncate(s.Title)), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	d := typeset.New(typeset.Options{Title: "Mã QR báo có mặt", Author: typeset.Sanitize(s.Room), Subject: typeset.Sanitize(truncate(s.Title)), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
 	if err := s.drawPoster(d); err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	const left, wide, side = 20.0, 170.0, 140.0
 	top := 18.0
 	line := func(text, style string, size float64, limit int) {
-		for _, l := range wrapToWidth(d, sanitize(text), style, size, wide, limit) {
+		for _, l := range wrapToWidth(d, typeset.Sanitize(text), style, size, wide, limit) {
 			d.DrawTextInBox(left, top, wide, l, style, size, "C")
 			top += typeset.LineHeight(size)
 		}
@@ -98,7 +98,7 @@ func (s SeatCards) drawCard(d *typeset.Doc, p SeatCard, code string, x, y float6
 	left, wide := x+slipPadding, slipWidth-2*slipPadding
 	top := y + 4
 	line := func(text, style string, size, width float64, limit int) {
-		for _, l := range wrapToWidth(d, sanitize(text), style, size, width, limit) {
+		for _, l := range wrapToWidth(d, typeset.Sanitize(text), style, size, width, limit) {
 			d.DrawTextAt(left, top, l, style, size)
 			top += typeset.LineHeight(size)
 		}
