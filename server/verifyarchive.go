@@ -22,7 +22,7 @@ type verifyArchiveCommand struct {
 func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error) {
 	var report export.Report
 	if c.DataDir == "" && c.DatabaseURL == "" {
-		report, err = export.Verify(c.File, nil)
+		report, err = export.Verify(c.File, export.Room{})
 	} else {
 		report, err = app.VerifyExport(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL}, c.RoomShortName, c.File)
 	}

@@ -138,6 +138,31 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	}
 }
 
+func TestIssuingKeepsTheRevocationListsOfItsDay(t *testing.T) { // [O19]
+	o, authority := startDossierMeeting(t), signtest.NewTimestampAuthority()
+	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.Issuer.Raw, nil)
+	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.RevocationListAt(o.now), nil)
+	server := authority.ServeTimestamps(t, func() time.Time { return sessionTime(9, 9, 0) })
+	o.call(clerk, http.MethodPut, "/v1/timestamp-server", protocol.TimestampServer{URL: server.URL}, nil)
+	v := document{office: o, meetingID: dossierMeeting, chair: dossierChair}.of(official.Minutes, "").approve().issue().version()
+	if x := v.Extension; x.File.Bytes <= v.LatestFile().Bytes || !x.Timestamp.IsZero() || x.Complete { // the signers' roots are missing
+		t.Errorf("got %+v", x)
+	}
+}
+
+func TestOwnTextOfAnOfficialDocumentKeepsItsWarnings(t *testing.T) { // [O16]
+	prereq.SkipInQuickTier(t, "LibreOffice")
+	prereq.RequirePrograms(t, "soffice")
+	o := startDossierMeeting(t)
+	hash := path.Base(o.attach("a.docx", o.readTestFile("convert/office/testdata/comment-in-word.docx")))
+	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+	minutes := document{office: o, meetingID: dossierMeeting}.of(official.Minutes, "").configure(official.Settings{Source: official.File{Hash: hash}})
+	if got := minutes.status(clerk).Source.Omissions; len(got) != 2 {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func (o *office) unzip(file []byte) map[string][]byte {
 	z, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 	o.must(err)

@@ -43,7 +43,7 @@ func (o *office) verifyExport(person meeting.PersonID, request protocol.ExportRe
 	o.t.Helper()
 	path := filepath.Join(o.t.TempDir(), "export.zip")
 	o.must(os.WriteFile(path, o.export(person, request), 0o600))
-	report, err := export.Verify(path, nil)
+	report, err := export.Verify(path, export.Room{})
 	if o.must(err); len(report.Problems) > 0 {
 		o.t.Errorf("the %s export of %s: %q", request.Kind, person, report.Problems)
 	}

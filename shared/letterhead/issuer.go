@@ -39,8 +39,10 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 				out.Date = day.Format(time.DateOnly)
 			}
 		}
-		if words := slices.DeleteFunc(slices.Clone(r.words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 }); len(words) > 0 {
-			left = append(left, row{words, r.bold})
+		if words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 }); len(words) > 0 {
+			// r.bold also depends on the right column, where a Party document has its date.
+			isBold := slices.ContainsFunc(page.Lines, func(l protocol.TextLine) bool { return l.Bold && len(l.Words) > 0 && l.Words[0].Box == words[0].Box })
+			left = append(left, row{words, isBold})
 		}
 	}
 	out.Number, out.Issuer = Read(page).Number, issuerOf(left)

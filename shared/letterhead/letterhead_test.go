@@ -98,3 +98,13 @@ func TestReadOrigin(t *testing.T) {
 		}
 	}
 }
+
+func TestIssuerOfAPartyDocumentLacksItsParentBody(t *testing.T) {
+	page := layOut("TỈNH ỦY HẢI LAM|ĐẢNG CỘNG SẢN VIỆT NAM\nĐẢNG ỦY XÃ AN PHÚ|An Phú, ngày 5 tháng 12 năm 2026")
+	for i, line := range page.Lines {
+		page.Lines[i].Bold = line.Words[0].Text == "ĐẢNG"
+	}
+	if got := letterhead.ReadOrigin(page).Issuer; got != "ĐẢNG ỦY XÃ AN PHÚ" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -79,6 +79,8 @@ type (
 		Bytes int64  `json:"bytes"`
 		// MissingGlyphs is true if some characters render incorrectly because their font is not embedded.
 		MissingGlyphs bool `json:"missing_glyphs,omitempty"`
+		// CommentsUnread is true if the file may have annotations, and they could not be read. See [H22e].
+		CommentsUnread bool `json:"comments_unread,omitempty"`
 		// SubstitutedFonts lists the fonts that the server lacks and replaced with others.
 		SubstitutedFonts []string `json:"substituted_fonts,omitempty"`
 		// LegacyTextConverted is true if text in a pre-Unicode encoding (TCVN3, VNI) was converted to Unicode.

@@ -69,6 +69,8 @@ type OfficialStatus struct {
 	// HasTemplate is true if the office has a template for the kind. Both are reported only to secretaries, until approval.
 	Blanks      []string `json:"blanks,omitempty"`
 	HasTemplate bool     `json:"has_template,omitempty"`
+	// Source describes the file of an own or adopted text as its upload did, with the warnings. It is reported like Blanks.
+	Source UploadResponse `json:"source,omitzero"`
 	// Addressees are those to whom the newest version was issued or, while it is approved, would be issued now. They are
 	// reported only to secretaries.
 	Addressees []Addressee `json:"addressees,omitempty"`

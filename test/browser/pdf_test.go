@@ -110,7 +110,7 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		eval[int](b, fmt.Sprintf(`(mapWhite(%q, %s), 0)`, hash, colors))
 		b.waitFor("white becomes "+want, func() bool { return eval[string](b, `window.result`) == want })
 	}
-	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has a shape without an appearance" {
+	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has markup without an appearance" {
 		t.Errorf("a line that only the server can draw: %s", got)
 	}
 	b.assertNoConsoleErrors()

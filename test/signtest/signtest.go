@@ -50,27 +50,36 @@ func RSA(bits int) crypto.Signer { return must(rsa.GenerateKey(rand.Reader, bits
 func ECDSA() crypto.Signer { return must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader)) }
 
 // New returns an identity that is valid from 2020 to 2060.
-func New(name string, key crypto.Signer) Identity { return newIdentity(name, key, 2060) }
+func New(name string, key crypto.Signer) Identity { return NewUntil(name, key, 2060) }
 
 // NewExpired returns an identity that expired in 2021.
-func NewExpired(name string, key crypto.Signer) Identity { return newIdentity(name, key, 2021) }
+func NewExpired(name string, key crypto.Signer) Identity { return NewUntil(name, key, 2021) }
 
 // NewUntil returns an identity that is valid from 2020 to the start of endYear.
 func NewUntil(name string, key crypto.Signer, endYear int) Identity {
-	return newIdentity(name, key, endYear)
+	return newIdentity(name, "CA thử nghiệm", key, endYear)
 }
 
-func newIdentity(name string, key crypto.Signer, endYear int, extensions ...pkix.Extension) Identity {
+func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extensions ...pkix.Extension) Identity {
 	start, authorityKey := time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC), ECDSA()
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
 	}
-	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA thử nghiệm"}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
+	ca := &x509.Certificate{Subject: pkix.Name{CommonName: issuerName}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
 		NotBefore: start, NotAfter: start.AddDate(50, 0, 0)}
 	ca = issue(ca, ca, authorityKey.Public())
 	own := &x509.Certificate{Subject: pkix.Name{CommonName: name}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
 		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0), ExtraExtensions: extensions}
 	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca, issuerKey: authorityKey}
+}
+
+// WithDistributionPoint returns the identity with a certificate that names its revocation list, as real ones do. Only then does
+// pyHanko require a list. The address does not answer.
+func (id Identity) WithDistributionPoint() Identity {
+	c := *id.Certificate
+	c.CRLDistributionPoints = []string{"http://127.0.0.1:1/ca.crl"}
+	id.Certificate = must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, &c, id.Issuer, id.Key.Public(), id.issuerKey))))
+	return id
 }
 
 // Chain returns the certificate and its issuer in DER.

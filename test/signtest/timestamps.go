@@ -25,7 +25,7 @@ import (
 // NewTimestampAuthority returns an identity for timestamps that is valid from 2020 to 2060.
 func NewTimestampAuthority() Identity {
 	usage := must(asn1.Marshal([]asn1.ObjectIdentifier{{1, 3, 6, 1, 5, 5, 7, 3, 8}})) // RFC 3161 wants it critical
-	return newIdentity("Máy chủ cấp dấu thử nghiệm", RSA(2048), 2060, pkix.Extension{Id: asn1.ObjectIdentifier{2, 5, 29, 37}, Critical: true, Value: usage})
+	return newIdentity("Máy chủ cấp dấu thử nghiệm", "CA cấp dấu", RSA(2048), 2060, pkix.Extension{Id: asn1.ObjectIdentifier{2, 5, 29, 37}, Critical: true, Value: usage})
 }
 
 var testPolicy = asn1.ObjectIdentifier{1, 2, 3, 4}

@@ -74,7 +74,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	r := servertest.New(t)
 	id, secretary, chair, member := sendConsultation(t, r)
 	uploaded := make(chan secretariat.AnswerFile, 1)
-	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile) { uploaded <- f })
+	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile, _ admin.Upload) { uploaded <- f })
 	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
 	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, File: <-uploaded, Late: true}))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })

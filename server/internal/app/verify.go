@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 	"errors"
+	"maps"
 	"os"
 	"path/filepath"
 
@@ -81,7 +82,15 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		if view.Chains.Events.FirstBreak != nil {
 			return errors.New("the room's log was modified; run verify-log")
 		}
-		report, err = export.Verify(file, func(owner string) ([]engine.LogEntry, error) { return verifylog.Entries(view, owner) })
+		stored := export.Room{Log: func(owner string) ([]engine.LogEntry, error) { return verifylog.Entries(view, owner) }}
+		summaries, err := verifylog.ReadSummaries(view.Query)
+		if err != nil {
+			return err
+		}
+		if stored.IsConfidential, err = engine.ConfidentialIn(maps.Values(summaries)); err != nil {
+			return err
+		}
+		report, err = export.Verify(file, stored)
 		return err
 	})
 	return report, err

@@ -75,7 +75,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	}
 	var own engine.ConfidentialFile
 	for _, f := range uses {
-		if rules = rules.Merge(f.Handling); f.Meeting == r.Meeting && f.Item == r.Item {
+		if rules = rules.Merge(f.Handling); f.Meeting == r.Meeting && f.Item == r.Item && f.Hash == r.Hash {
 			own = f
 		}
 	}
@@ -100,6 +100,6 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 // isReadable reports whether a file is still confidential, and not recalled, in an agenda item.
 func (s *Service) isReadable(at place) bool {
 	return slices.ContainsFunc(s.registry.ConfidentialUses(at.Hash), func(f engine.ConfidentialFile) bool {
-		return f.Meeting == at.Meeting && f.Item == at.Item && !f.Recalled
+		return f.Meeting == at.Meeting && f.Item == at.Item && f.Hash == at.Hash && !f.Recalled
 	})
 }

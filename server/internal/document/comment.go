@@ -14,6 +14,8 @@ type Comment struct {
 	Box    Box    `json:"box"`
 	Author string `json:"author,omitempty"` // as the file states it; at most MaxTitleRunes
 	Text   string `json:"text"`             // NFC
+	// IsDrawn means that the annotation may show its text on the page. It is known only in the worker.
+	IsDrawn bool `json:"-"`
 }
 
 // Limits on the comments of a page, and on those in Info.
@@ -33,13 +35,16 @@ func LimitComments(all []Comment) []Comment {
 	return all
 }
 
-// AddComments sets the comments of a page. It omits typed notes whose words are among the lines already.
+// AddComments sets the comments of a page. It omits typed notes whose words are among the lines already, unless those come
+// from a scan's text layer, which may be discarded.
 func (t *Text) AddComments(all []Comment) {
 	if len(all) == 0 {
 		return
 	}
 	words := strings.Join(t.WordTexts(), "")
-	t.Comments = LimitComments(slices.DeleteFunc(all, func(c Comment) bool { return strings.Contains(words, strings.Join(strings.Fields(c.Text), "")) }))
+	t.Comments = LimitComments(slices.DeleteFunc(all, func(c Comment) bool {
+		return c.IsDrawn && !t.Content.HasInvisibleText && strings.Contains(words, strings.Join(strings.Fields(c.Text), ""))
+	}))
 }
 
 // SearchableText returns String, followed by the comments.

@@ -11,7 +11,7 @@ import (
 type TextCoverage struct {
 	TotalPages     int // total
 	ExtractedPages int // pages whose text has been extracted
-	BlankPages     int // extracted pages without text, except those in PendingScans
+	BlankPages     int // extracted pages that are unreadable or have no text, except those in PendingScans
 	PendingScans   int // extracted pages with ScanPending
 }
 

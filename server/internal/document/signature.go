@@ -103,7 +103,7 @@ const MaxChainBytes = 12 << 10
 
 // signatureVersion must be incremented whenever the verification of a file can give another result. Stored documents are
 // then verified again when their signatures are next requested.
-const signatureVersion = 3
+const signatureVersion = 4
 
 // Trust returns the certificates and revocation lists that signatures are checked against.
 func (s *Service) Trust() *trust.Store { return s.config.Trust }

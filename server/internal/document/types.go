@@ -44,6 +44,8 @@ type Info struct {
 	// Comments holds the first of the file's CommentCount comments; see LimitComments.
 	Comments     []Comment `json:"comments,omitempty"`
 	CommentCount int       `json:"comment_count,omitempty"`
+	// CommentsUnread means that the file may have annotations, and they could not be read.
+	CommentsUnread bool `json:"comments_unread,omitempty"`
 	// Signatures holds up to MaxSignatures digital signatures, earliest first.
 	Signatures []Signature `json:"signatures,omitempty"`
 	// SignatureVersion is the version of the verification that found Signatures. The Service sets it, not the Renderer.

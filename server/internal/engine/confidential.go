@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"encoding/json"
+	"fmt"
+	"iter"
 	"maps"
 	"slices"
 
@@ -56,26 +59,88 @@ func hasRules(c meeting.Content, hash string) bool {
 	})
 }
 
-// indexConfidentialFiles replaces the entries of one meeting. The caller holds reg.mu.
-func (reg *Registry) indexConfidentialFiles(id string, files []ConfidentialFile) {
-	for _, old := range reg.summaryByMeeting[id].body.Confidential {
-		rest := slices.DeleteFunc(slices.Clone(reg.confidentialByHash[old.Hash]), func(f ConfidentialFile) bool { return f.Meeting == id })
-		if reg.confidentialByHash[old.Hash] = rest; len(rest) == 0 {
-			delete(reg.confidentialByHash, old.Hash)
+// officialFilesOf lists the hashes of each official version that has several files.
+func officialFilesOf(s meeting.State) (out [][]string) {
+	for _, ref := range s.RecordedOfficialRefs() {
+		for _, v := range s.OfficialDocument(ref).Versions {
+			hashes := slices.Clone(v.EarlierExtensions)
+			for _, f := range v.Files() {
+				hashes = append(hashes, f.Hash)
+			}
+			if len(hashes) > 1 {
+				out = append(out, hashes)
+			}
 		}
 	}
-	for _, f := range files {
-		reg.options.highestSecretOrder.Store(max(reg.options.highestSecretOrder.Load(), int64(f.Secret.Order)))
-		reg.confidentialByHash[f.Hash] = append(slices.Clip(reg.confidentialByHash[f.Hash]), f)
+	return out
+}
+
+// confidentialIndex finds the rules of a file. Its slices are never modified. It is not safe for concurrent use.
+type confidentialIndex struct {
+	usesByHash map[string][]ConfidentialFile
+	// versionsByHash has the files of each official version that a file belongs to. They all have the same text.
+	versionsByHash map[string][][]string
+}
+
+func newConfidentialIndex() confidentialIndex {
+	return confidentialIndex{map[string][]ConfidentialFile{}, map[string][][]string{}}
+}
+
+// replace replaces the entries of one meeting.
+func (x confidentialIndex) replace(old, current meetingSummaryBody) {
+	for _, f := range old.Confidential {
+		removeFromIndex(x.usesByHash, f.Hash, func(o ConfidentialFile) bool { return o.Meeting == f.Meeting })
+	}
+	for _, f := range current.Confidential {
+		x.usesByHash[f.Hash] = append(slices.Clip(x.usesByHash[f.Hash]), f)
+	}
+	for _, version := range old.OfficialFiles {
+		for _, hash := range version {
+			removeFromIndex(x.versionsByHash, hash, func(o []string) bool { return slices.Equal(o, version) })
+		}
+	}
+	for _, version := range current.OfficialFiles {
+		for _, hash := range version {
+			x.versionsByHash[hash] = append(slices.Clip(x.versionsByHash[hash]), version)
+		}
 	}
 }
 
-// ConfidentialUses lists the agenda items, in all meetings, in which a file is confidential. The caller must not modify
-// the result.
+func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bool) {
+	if index[key] = slices.DeleteFunc(slices.Clone(index[key]), matches); len(index[key]) == 0 {
+		delete(index, key)
+	}
+}
+
+func (x confidentialIndex) uses(hash string) []ConfidentialFile {
+	uses := slices.Clip(x.usesByHash[hash])
+	for _, other := range slices.Concat(x.versionsByHash[hash]...) {
+		if other != hash {
+			uses = append(uses, x.usesByHash[other]...)
+		}
+	}
+	return uses
+}
+
+// ConfidentialIn returns a function like Registry.IsConfidential for a stored meeting list.
+func ConfidentialIn(list iter.Seq[StoredMeetingSummary]) (func(hash string) bool, error) {
+	index := newConfidentialIndex()
+	for s := range list {
+		var body meetingSummaryBody
+		if err := json.Unmarshal(s.Body, &body); err != nil {
+			return nil, fmt.Errorf("summary of %s: %w", s.MeetingID, err)
+		}
+		index.replace(meetingSummaryBody{}, body)
+	}
+	return func(hash string) bool { return len(index.uses(hash)) > 0 }, nil
+}
+
+// ConfidentialUses lists the agenda items, in all meetings, in which a file, or another file of the same official version, is
+// confidential. The caller must not modify the result. See [A23].
 func (reg *Registry) ConfidentialUses(hash string) []ConfidentialFile {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	return reg.confidentialByHash[hash]
+	return reg.confidential.uses(hash)
 }
 
 // IsConfidential reports whether a file has handling rules anywhere in the room. Neither such a file nor its text may
@@ -87,7 +152,7 @@ func (reg *Registry) IsConfidential(hash string) bool { return len(reg.Confident
 func (reg *Registry) SecretFiles() (out []ConfidentialFile) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	for _, uses := range reg.confidentialByHash {
+	for _, uses := range reg.confidential.usesByHash {
 		for _, f := range uses {
 			if f.Secret.Hash != "" {
 				out = append(out, f)
@@ -110,7 +175,7 @@ func (reg *Registry) inheritHandling(h meeting.Handling, hash string) meeting.Ha
 func (reg *Registry) mayCopyFrom(person, id, hash string) bool {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
-	uses := reg.confidentialByHash[hash]
+	uses := reg.confidential.uses(hash)
 	return len(uses) == 0 || slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
 		slices.Contains(reg.summaryByMeeting[id].body.RolesByPerson[person], string(meeting.Secretary))
 }

@@ -66,7 +66,7 @@ func writeValues(hash io.Writer, values ...any) {
 
 // differsForDevices reports whether two entries differ in more than their digests, which are not sent to devices.
 func (b meetingSummaryBody) differsForDevices(other meetingSummaryBody) bool {
-	other.Content = b.Content
+	other.Content, other.OfficialFiles = b.Content, b.OfficialFiles
 	return !reflect.DeepEqual(b, other)
 }
 

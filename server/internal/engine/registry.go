@@ -95,12 +95,12 @@ type Registry struct {
 	loading     loadingBrowsers
 	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
 
-	mu                 sync.Mutex
-	actorByMeeting     map[string]*loadingActor
-	summaryByMeeting   map[string]cachedMeetingSummary
-	confidentialByHash map[string][]ConfidentialFile // the slices are never modified
-	urgentChangeCount  uint64                        // see UrgentChangeCount
-	closed             bool
+	mu                sync.Mutex
+	actorByMeeting    map[string]*loadingActor
+	summaryByMeeting  map[string]cachedMeetingSummary
+	confidential      confidentialIndex
+	urgentChangeCount uint64 // see UrgentChangeCount
+	closed            bool
 }
 
 // loadingActor is a meeting actor that may still be loading. actor and err are valid once ready is closed.
@@ -122,7 +122,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	}
 	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
 	reg.summaryChanged, reg.scheduleChanged, reg.closedMeetingChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
-	reg.confidentialByHash = map[string][]ConfidentialFile{}
+	reg.confidential = newConfidentialIndex()
 	options.onSummary = reg.onSummary
 	options.room = func() roster.State { return reg.rosterActor.State() }
 	if options.LastSerial == nil {

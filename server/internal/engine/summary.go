@@ -36,6 +36,8 @@ type meetingSummaryBody struct {
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"submission_requests,omitempty"`
 	// OfficialVersions lists the numbered and the issued versions of official documents.
 	OfficialVersions []officialSummary `json:"official_versions,omitempty"`
+	// OfficialFiles has the hashes of each version that has several files.
+	OfficialFiles [][]string `json:"official_files,omitempty"`
 	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
 	OfficialAtByPerson map[string]time.Time `json:"official_at_by_person,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
@@ -58,7 +60,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		HasPendingVote: hasPendingVote(s), HasDoubtfulTimes: len(s.ClockPeriods) > 0, SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
 		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
-		Content: contentDigestsOf(s),
+		Content: contentDigestsOf(s), OfficialFiles: officialFilesOf(s),
 	}
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
@@ -270,7 +272,10 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 		default:
 		}
 	}
-	reg.indexConfidentialFiles(s.MeetingID, e.body.Confidential)
+	for _, f := range e.body.Confidential {
+		reg.options.highestSecretOrder.Store(max(reg.options.highestSecretOrder.Load(), int64(f.Secret.Order)))
+	}
+	reg.confidential.replace(previous, e.body)
 	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
 }

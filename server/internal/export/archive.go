@@ -68,7 +68,7 @@ func (j *Job) listArchive(s meeting.State, data report.MeetingData) ([]dossierEn
 		entries = append(entries, ofItem...)
 	}
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash) || e.issued.IsSignedDigitally() && j.Registry.IsConfidential(e.issued.LatestFile().Hash)
+		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}
@@ -112,7 +112,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	number, date, subject := e.Number, "", e.Subject
 	if e.Symbol != "" {
-		number += "/ " + e.Symbol // the narrow column would otherwise break the symbol
+		number += "/" + e.Symbol
 	}
 	if !e.Date.IsZero() {
 		date = datefmt.Date(e.Date.In(zone))
@@ -171,7 +171,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 	}
 	for _, v := range s.Contents[id].Votes {
 		ref := s.OfficialRefOfVote(official.VoteProtocol, id, v.ID)
-		if !v.WasAnnounced() || slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued) {
+		if !needsVoteRecord(s, id, v) {
 			continue
 		}
 		record, err := data.VoteProtocol(id, v.ID)
@@ -183,4 +183,10 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data report.Meet
 			Remark:  remark + ", lập từ dữ liệu cuộc họp, không có chữ ký", Restricted: restricted}})
 	}
 	return out, nil
+}
+
+// needsVoteRecord reports whether a vote was announced, and has no issued protocol.
+func needsVoteRecord(s meeting.State, item meeting.ItemID, v meeting.Voting) bool {
+	ref := s.OfficialRefOfVote(official.VoteProtocol, item, v.ID)
+	return v.WasAnnounced() && !slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued)
 }

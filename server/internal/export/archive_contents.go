@@ -63,7 +63,7 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 		return err
 	}
 	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
-	if isScan(scans.Scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
+	if needsSearchableCopy(scans.Scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
 		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
 	}
 	origin := letterhead.ReadOrigin(page.PageText(1))
@@ -76,6 +76,11 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 }
 
 func isScan(scans document.Scans, pages int) bool { return 2*scans.Count() > pages }
+
+// needsSearchableCopy is also true for a typed document with a scanned annex.
+func needsSearchableCopy(scans document.Scans, pages int) bool {
+	return isScan(scans, pages) || scans.RecognizedCount > 0
+}
 
 // checkSignatureSupport warns of what the room lacks to extend the signatures of an issued document.
 func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
@@ -91,7 +96,7 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 		return err
 	}
 	signatures, err := j.Documents.Signatures(ctx, e.hash)
-	if signing.ValidationDataOf(set, signatures, j.Now).Incomplete {
+	if signing.ValidationDataOf(set, signatures, j.Now, e.issued.Extension.Complete).Incomplete {
 		j.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
 	return err

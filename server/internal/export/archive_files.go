@@ -72,7 +72,7 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 	switch {
 	case err != nil:
 		return err
-	case e.Scanned && e.isIncoming:
+	case e.isIncoming && needsSearchableCopy(scans.Scans, e.Pages):
 		return a.addSearchableCopy(ctx, e, scans.Scans)
 	case !isPDFA && !e.Scanned: // an issued scan is followed by the approved PDF/A
 		a.Warn(protocol.WarningNotPDFA, e.Subject)

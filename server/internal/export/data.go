@@ -115,7 +115,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err := d.addBallots(ctx, folder, id, s); err != nil {
 		return err
 	}
-	return d.addFiles(ctx, folder, readableFiles(s, d.reader, d.Registry.IsConfidential))
+	return d.addFiles(ctx, folder, readableFiles(s, d.reader))
 }
 
 // collectOfficeTasks keeps the tasks from the unrestricted parts of a meeting.
@@ -176,7 +176,7 @@ func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v mee
 func (d *dataWriter) omit(warning, file string) { d.Warn(warning, d.out.Omit(file)) }
 
 // readableFiles lists the files of a meeting that the person may read. The numbers in their names keep these unique.
-func readableFiles(s meeting.State, who meeting.PersonID, isConfidential func(hash string) bool) (files []storedFile) {
+func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 	for n, id := range s.Agenda {
 		item := fmt.Sprintf("%02d_", n+1)
 		if s.MaySeeItem(who, id) {
@@ -201,7 +201,7 @@ func readableFiles(s meeting.State, who meeting.PersonID, isConfidential func(ha
 		}
 		files = append(files, storedFile{bundle.OfficialFolder, name, v.LatestFile().Hash, false})
 		if extended := v.Extension.File.Hash; extended != "" {
-			files = append(files, storedFile{bundle.OfficialFolder, name + "_luu-tru", extended, isConfidential(v.LatestFile().Hash)})
+			files = append(files, storedFile{bundle.OfficialFolder, name + "_luu-tru", extended, false})
 		}
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
 			files = append(files, storedFile{bundle.OfficialFolder, name + "_ban-dien-tu", v.SearchableFile().Hash, false})

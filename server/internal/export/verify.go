@@ -25,9 +25,16 @@ type Report struct {
 	SHA256 string // of the whole file
 }
 
-// Verify checks a data export or an archive package, and compares it with the room's log unless that is nil. Differences are
+// Room is what an export is compared with.
+type Room struct {
+	Log bundle.RoomLog
+	// IsConfidential reports whether a file has handling rules in any meeting.
+	IsConfidential func(hash string) bool
+}
+
+// Verify checks a data export or an archive package, and compares it with the room unless that is zero. Differences are
 // listed in the report, and the error is non-nil only if the file cannot be read or is neither of the two.
-func Verify(path string, room bundle.RoomLog) (Report, error) {
+func Verify(path string, room Room) (Report, error) {
 	f, err := os.Open(path) //nolint:gosec // the operator names the file
 	if err != nil {
 		return Report{}, err
@@ -42,12 +49,12 @@ func Verify(path string, room bundle.RoomLog) (Report, error) {
 	if err != nil {
 		return Report{}, fmt.Errorf("%s is not a whole ZIP file; if its download was interrupted, export it again: %w", path, err)
 	}
-	if !bundle.Verify(a, room) {
+	if !bundle.Verify(a, room.Log) {
 		header, ok := sip.Verify(a)
 		switch {
 		case !ok:
 			return Report{}, fmt.Errorf("%s is neither a data export nor an archive package; check a backup with verify-log", path)
-		case room == nil:
+		case room.Log == nil:
 			a.AddUnchecked("whether it has all documents of the meeting: a package has no event log, so give --data")
 		default:
 			comparePackage(a, header, room)
@@ -56,28 +63,30 @@ func Verify(path string, room bundle.RoomLog) (Report, error) {
 	return Report{a.Report, hex.EncodeToString(sum.Sum(nil))}, nil
 }
 
-// comparePackage requires the files that the meeting had when the package was made. Restricted items are optional.
-func comparePackage(a *hashzip.Archive, header sip.Header, room bundle.RoomLog) {
-	s, entries, err := room.Replay(header.Meeting, header.Created.Add(time.Second)) // the package states whole seconds
-	roomEntries, roomErr := room(protocol.RoomStream)
+// comparePackage requires the files that the meeting has now. It ignores the package's time, which a forger could set to
+// before a removed document. Restricted items are optional.
+func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
+	s, entries, err := room.Log.Replay(header.Meeting, time.Time{})
+	roomEntries, roomErr := room.Log(protocol.RoomStream)
 	if err != nil || roomErr != nil {
 		a.AddProblem("%v", errors.Join(err, roomErr))
 		return
 	}
-	if s.Phase != meeting.Closed {
-		a.AddProblem("the meeting was not closed at the time that the package states")
-	}
 	a.Logs, a.Events = 1, len(entries)
 	isPresent := func(hash string) bool { return slices.Contains(header.Files, hash) }
 	for _, f := range bundle.IssuedFiles(entries) {
-		switch {
+		switch v, _ := s.OfficialDocument(f.Ref).Version(f.Version); {
+		case isPresent(v.Scan.Hash) && !isPresent(v.SearchableFile().Hash):
+			a.AddProblem("the package lacks the approved text of %s", f)
+		case isPresent(f.Hashes[len(f.Hashes)-1]):
 		case slices.ContainsFunc(f.Hashes, isPresent):
-		case f.At.After(header.Created):
-			a.AddUnchecked("%s: it is newer than the package", f)
+			a.AddUnchecked("%s: the room has a newer timestamp or newer validation data for it", f)
+		case room.IsConfidential(f.Hashes[0]):
+			a.AddUnchecked("%s: it is confidential, and was left out", f)
 		case f.Ref.Item != "":
 			a.AddUnchecked("%s: it belongs to a restricted item, and was left out", f)
 		default:
-			a.AddProblem("the package lacks %s", f)
+			a.AddProblem("the package lacks %s; if the package is older than that, make a new one", f)
 		}
 	}
 	for _, id := range s.Agenda {
@@ -86,16 +95,30 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room bundle.RoomLog) 
 			namesFile := func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(v.Hash)) } // the room's stream names only erased files
 			switch {
 			case isPresent(v.Hash):
-			case s.Items[id].Restricted, d.Handling.IsConfidential(), slices.ContainsFunc(roomEntries, namesFile):
+			case s.Items[id].Restricted, room.IsConfidential(v.Hash), slices.ContainsFunc(roomEntries, namesFile):
 				a.AddUnchecked("a document of item %s: it is restricted, confidential or erased, and was left out", s.ItemNumber(id))
 			default:
 				a.AddProblem("the package lacks %q of item %s", d.Title, s.ItemNumber(id))
 			}
 		}
 	}
-	if generated := slices.DeleteFunc(slices.Clone(header.Files), func(hash string) bool {
+	checkGeneratedCount(a, s, len(slices.DeleteFunc(slices.Clone(header.Files), func(hash string) bool {
 		return slices.ContainsFunc(entries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
-	}); len(generated) > 0 {
-		a.AddUnchecked("%d files that the log does not name, such as the index, unsigned vote records and copies of scans", len(generated))
+	})))
+}
+
+// checkGeneratedCount requires enough files for the index and the unsigned vote records. The log does not have their hashes.
+func checkGeneratedCount(a *hashzip.Archive, s meeting.State, count int) {
+	want := 1
+	for _, id := range s.Agenda {
+		for _, v := range s.Contents[id].Votes {
+			if !s.Items[id].Restricted && needsVoteRecord(s, id, v) {
+				want++
+			}
+		}
 	}
+	if count < want {
+		a.AddProblem("the package lacks its index or the record of a vote")
+	}
+	a.AddUnchecked("%d files that the log does not name, such as the index, unsigned vote records and copies of scans", count)
 }

@@ -130,9 +130,10 @@ type DocumentList struct {
 
 // UploadResult is the response to an upload.
 type UploadResult struct {
-	Document         Document `json:"document"`
-	MissingGlyphs    bool     `json:"missing_glyphs,omitempty" doc:"Some letters cannot be drawn. A person should check the PDF."`
-	MissingTextCount int      `json:"missing_text_count,omitempty" doc:"Passages of an office file that the PDF lacks. A person should check the PDF."`
+	Document         Document            `json:"document"`
+	MissingGlyphs    bool                `json:"missing_glyphs,omitempty" doc:"Some letters cannot be drawn. A person should check the PDF."`
+	MissingTextCount int                 `json:"missing_text_count,omitempty" doc:"Passages of an office file that the PDF lacks. A person should check the PDF."`
+	Omissions        []protocol.Omission `json:"omissions,omitempty" doc:"Comments, tracked changes, hidden slides and other parts of an office file that the PDF lacks."`
 }
 
 // DecisionList holds what a meeting has decided.

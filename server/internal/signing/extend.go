@@ -3,6 +3,7 @@ package signing
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"phonghop/server/internal/document"
@@ -23,6 +24,8 @@ type Extension struct {
 	TimestampErr error
 	// LacksValidationData is trust.ValidationData.Incomplete.
 	LacksValidationData bool
+	// Complete is as in official.Extension.
+	Complete bool
 }
 
 // Extender extends signed files. Set the exported fields. After its timestamp server has failed once, it does not wait for it
@@ -31,6 +34,8 @@ type Extender struct {
 	Worker document.JobRunner
 	Trust  *trust.Store
 	Now    time.Time
+	// Offline makes it act as if the room had no timestamp server.
+	Offline bool
 
 	timestampErr error
 }
@@ -43,44 +48,52 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	if err != nil {
 		return old, err
 	}
-	data, out := ValidationDataOf(set, signatures, x.Now), old
-	// The second round adds the certificates of the first round's timestamp.
+	data, out := ValidationDataOf(set, signatures, x.Now, old.Complete), old
+	isCertified := !slices.ContainsFunc(signatures, func(s document.Signature) bool { return !s.IsCertified() })
+	// The second round adds the certificates of the first round's timestamp. B-LTA also needs it if that one stands in for a
+	// signature's own timestamp.
+	needsBothRounds := !isCertified && old.Timestamp.IsZero()
 	for range 2 {
 		out.LacksValidationData = data.Incomplete
 		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
-		if err != nil || len(file) == len(out.File) && x.Now.Sub(out.Timestamp) < renewalAge {
+		if err != nil || len(file) == len(out.File) && x.Now.Sub(out.Timestamp) < renewalAge && !needsBothRounds {
 			return out, err
 		}
 		stamped, token, err := x.addTimestamp(ctx, file)
 		if out.TimestampErr = x.timestampErr; x.timestampErr != nil {
 			if out.Timestamp.IsZero() {
-				out.File = file
+				out.File, out.Complete = file, isCertified && !data.Incomplete
 			}
 			return out, nil
 		} else if err != nil {
 			return out, err
 		}
-		out.File, out.Timestamp = stamped, token.Time
 		set.AddValidationData(&data, token.Certificates, token.Time)
+		out.File, out.Timestamp, out.Complete = stamped, token.Time, !data.Incomplete
 	}
 	return out, nil
 }
 
 // ValidationDataOf returns what a set has for the signers and their timestamps. A signature whose time is not certified must be
-// shown to be valid now.
-func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.Time) (data trust.ValidationData) {
+// shown to be valid now. If the file isComplete, the set may lack the data: it keeps only the newest revocation lists.
+func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.Time, isComplete bool) (data trust.ValidationData) {
+	isInvalid := false
 	for _, s := range signatures {
 		at := cmp.Or(s.Certified.Time, now)
 		set.AddValidationData(&data, s.Certificates, at)
-		data.Incomplete = data.Incomplete || at.After(s.ValidUntil)
+		isInvalid = isInvalid || at.After(s.ValidUntil) || !s.RevokedAt.IsZero() && !s.RevokedAt.After(at)
 		for _, t := range s.Timestamps {
 			set.AddValidationData(&data, t.Certificates, t.Time)
 		}
 	}
+	data.Incomplete = isInvalid || data.Incomplete && !isComplete
 	return data
 }
 
 func (x *Extender) addTimestamp(ctx context.Context, file []byte) (stamped []byte, token tsa.Token, err error) {
+	if x.Offline {
+		x.timestampErr = trust.ErrNoTimestampServer
+	}
 	if x.timestampErr != nil {
 		return nil, token, x.timestampErr
 	}

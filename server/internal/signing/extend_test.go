@@ -3,6 +3,7 @@ package signing
 import (
 	"bytes"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"os/exec"
@@ -24,14 +25,15 @@ type longTermFixture struct {
 	t                 *testing.T
 	signer, authority signtest.Identity
 	store             *trust.Store
+	afterTimestamp    func()
 }
 
 func newLongTermFixture(t *testing.T) *longTermFixture {
 	t.Helper()
-	f := &longTermFixture{t, signtest.NewUntil("Ủy ban", signtest.RSA(2048), time.Now().Year()+2), signtest.NewTimestampAuthority(),
-		trust.NewStore(sqlitetest.New(t).KVStore(), "")}
+	f := &longTermFixture{t, signtest.NewUntil("Ủy ban", signtest.RSA(2048), time.Now().Year()+2).WithDistributionPoint(), signtest.NewTimestampAuthority(),
+		trust.NewStore(sqlitetest.New(t).KVStore(), ""), func() {}}
 	for _, id := range []signtest.Identity{f.signer, f.authority} {
-		f.must(errors.Join(f.store.Add(t.Context(), id.Issuer.Raw, "admin", now), f.store.Add(t.Context(), id.RevocationListAt(time.Now().Add(-time.Hour)), "admin", now)))
+		f.must(errors.Join(f.store.Add(t.Context(), id.Issuer.Raw, "admin", now), f.store.Add(t.Context(), id.RevocationListAt(time.Now().AddDate(0, 0, -3)), "admin", now)))
 	}
 	return f
 }
@@ -53,6 +55,7 @@ func (f *longTermFixture) seal() []byte {
 	s, err := Begin(f.t.Context(), pool, Request{File: file, Version: v, Role: official.Seal, Certificates: f.signer.Chain()[:1], Image: signtest.SealImage(), Time: time.Now(),
 		Timestamp: func(ctx context.Context, data []byte) ([]byte, error) {
 			_, token, err := f.store.Timestamp(ctx, data)
+			f.afterTimestamp()
 			return token, err
 		}})
 	f.must(err)
@@ -118,13 +121,40 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 	}
 }
 
+func (f *longTermFixture) issue(file []byte) Extension {
+	out, err := (&Extender{Worker: pool, Trust: f.store, Now: time.Now(), Offline: true}).Extend(f.t.Context(), Extension{File: file}, f.signatures(file))
+	f.must(err)
+	return out
+}
+
+func TestLaterRevocationListsAffectOnlyUncertifiedSignatures(t *testing.T) { // [O19]
+	f := newLongTermFixture(t)
+	uncertified := f.issue(f.seal())
+	f.useServer(f.authority.ServeTimestamps(t, time.Now).URL)
+	certified, tomorrow, afterExpiry := f.issue(f.seal()), time.Now().AddDate(0, 0, 1), time.Now().AddDate(4, 0, 0)
+	if uncertified.Complete || !certified.Complete || !certified.Timestamp.IsZero() {
+		t.Errorf("complete at issuing: %t without tokens, %t with them", uncertified.Complete, certified.Complete)
+	}
+	revoked := x509.RevocationListEntry{SerialNumber: f.signer.Certificate.SerialNumber, RevocationTime: tomorrow.Add(-time.Hour)}
+	f.must(f.store.Add(t.Context(), f.signer.RevocationListAt(tomorrow, revoked), "admin", tomorrow))
+	if !f.extend(uncertified, tomorrow).LacksValidationData {
+		t.Error("a timestamp after the revocation gives no warning")
+	}
+	f.must(f.store.Add(t.Context(), f.signer.RevocationListAt(afterExpiry), "admin", afterExpiry))
+	if f.extend(certified, afterExpiry).LacksValidationData {
+		t.Error("a complete file gives a warning after the certificate has expired")
+	}
+}
+
 func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) { // [O19]
 	requireCondaProgram(t, "pyhanko")
 	requireCondaProgram(t, "verapdf")
 	prereq.RequirePrograms(t, "faketime")
 	f := newLongTermFixture(t)
 	withoutTokens := f.seal()
-	f.useServer(f.authority.ServeWithOpenSSL(t).URL)
+	url := f.authority.ServeWithOpenSSL(t).URL
+	f.afterTimestamp = func() { f.useServer(url) }
+	withOneToken := f.seal()
 	withTokens := f.seal()
 	if s := f.signatures(withTokens); !s[0].IsCertified() || !s[1].IsCertified() {
 		t.Fatalf("got %+v", s)
@@ -140,8 +170,22 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 	if out := validate(withoutTokens); strings.Count(out, "INTACT:UNTRUSTED") != 2 {
 		t.Errorf("as issued without timestamps: %s", out)
 	}
-	for name, issued := range map[string][]byte{"with tokens": withTokens, "without tokens": withoutTokens} {
-		file := f.extend(Extension{File: issued}, time.Now()).File
+	files := map[string][]byte{"with tokens": withTokens, "without tokens": withoutTokens, "with one token": withOneToken}
+	for name, issued := range files {
+		files[name] = f.extend(Extension{File: issued}, time.Now()).File
+	}
+	f.afterTimestamp = func() {}
+	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { return time.Now().AddDate(0, 0, -2) }).URL)
+	sealed := f.seal()
+	earlier := f.issue(sealed)
+	f.must(f.store.Add(t.Context(), f.signer.RevocationListAt(time.Now().Add(-time.Minute)), "admin", now))
+	f.useServer(url)
+	withNewerListOnly := f.extend(Extension{File: sealed}, time.Now()).File
+	if out := validate(withNewerListOnly, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Contains(out, ":INTACT:TRUSTED") {
+		t.Errorf("pyHanko does not examine the lists: %s", out)
+	}
+	files["archived after a newer list"] = f.extend(earlier, time.Now()).File
+	for name, file := range files {
 		if out := validate(file, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Count(out, ":INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
 			t.Errorf("%s: %s", name, out)
 		}

@@ -90,7 +90,7 @@ func (z zipFiles) rewriteChecksums() {
 
 func verifyExport(t *testing.T, data []byte) export.Report {
 	t.Helper()
-	report, err := export.Verify(saveExport(t, data), nil)
+	report, err := export.Verify(saveExport(t, data), export.Room{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -189,7 +189,7 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 	if report := verifyExport(t, files.zip(t)); len(report.Problems) != 2 {
 		t.Errorf("with added files: %q", report.Problems)
 	}
-	if _, err := export.Verify(saveExport(t, data[:len(data)/2]), nil); err == nil {
+	if _, err := export.Verify(saveExport(t, data[:len(data)/2]), export.Room{}); err == nil {
 		t.Error("half a file was accepted")
 	}
 }

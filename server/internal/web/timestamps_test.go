@@ -56,11 +56,17 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	refuseTimestamp(409, protocol.CodeTimestampServerMissing)
 	desk.setTimestampServer(authority.ServeTimestamps(t, f.room.Now).URL)
 	refuseTimestamp(409, protocol.CodeTimestampIncomplete)
+	earlier := f.read(desk, minutesRef, f.latestMinutes().Extension.File.Hash)
 	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.RevocationListAt(f.room.Now())))
 	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
 	issued, extended := f.read(f.delegate, minutesRef, v.LatestFile().Hash), f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
 	if later.LacksTimestamp() || later.LatestFile() != v.LatestFile() || len(extended) <= len(issued) || !bytes.HasPrefix(extended, issued) {
 		t.Errorf("extended from %d to %d bytes: %+v", len(issued), len(extended), later.Extension)
+	}
+
+	desk.makeConfidential(desk.upload("a.pdf", earlier).Hash, meeting.Handling{NoDownload: true}) // [A23]
+	for _, file := range later.Files() {
+		desk.expectError("GET", f.filePath(minutesRef, file.Hash), nil, 403, string(meeting.ConfidentialElsewhere))
 	}
 }
 
@@ -68,7 +74,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	f := newOfficialFixture(t, servertest.New(t))
 	early, _ := f.secretary.export(archiveRequest)
 	f.room.AdvanceClock(protocol.SigningTimeout)
-	f.issue(minutesRef, 1)
+	issued := f.issue(minutesRef, 1)
 	f.room.AdvanceClock(protocol.SigningTimeout)
 	problems := func(file []byte) string {
 		t.Helper()
@@ -81,7 +87,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	archive, _ := f.secretary.export(archiveRequest)
 	data, _ := f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData})
 	ofGuest, _ := f.guest.export(protocol.ExportRequest{Kind: protocol.ExportData})
-	if got := problems(early) + problems(archive) + problems(data) + problems(ofGuest); got != "" {
+	if got := problems(archive) + problems(data) + problems(ofGuest); got != "" {
 		t.Errorf("true exports: %s", got)
 	}
 
@@ -95,16 +101,11 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	wantTexts(t, strings.Join(verifyExport(t, files.zip(t)).Problems, "\n"), "lacks the issued documents")
 	wantTexts(t, problems(files.zip(t)), "lacks the issued documents")
 
-	// A consistent package that claims to be from after the minutes were issued.
-	files, createdAt := unzip(t, early), func(z zipFiles) (name, attribute string) {
-		name = z.find(t, "/METS.xml")
-		return name, z[name][strings.Index(z[name], "CREATEDATE="):][:len(`CREATEDATE="2006-01-02T15:04:05`)]
+	// A backdated package without the minutes would look like this one.
+	wantTexts(t, problems(early), "the package lacks")
+
+	f.secretary.makeConfidential(f.secretary.upload("a.pdf", f.read(f.secretary, minutesRef, issued.LatestFile().Hash)).Hash, meeting.Handling{NoDownload: true})
+	if archive, _ = f.secretary.export(archiveRequest); problems(archive) != "" {
+		t.Errorf("a package without confidential minutes: %s", problems(archive))
 	}
-	name, old := createdAt(files)
-	_, recent := createdAt(unzip(t, archive))
-	files[name] = strings.Replace(files[name], old, recent, 1)
-	if report := verifyExport(t, files.zip(t)); len(report.Problems) > 0 {
-		t.Fatalf("by itself: %q", report.Problems)
-	}
-	wantTexts(t, problems(files.zip(t)), "the package lacks")
 }

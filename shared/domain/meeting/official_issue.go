@@ -56,6 +56,7 @@ type (
 		PreviousHash string
 		File         official.File
 		Timestamp    time.Time
+		Complete     bool
 	}
 )
 
@@ -206,6 +207,6 @@ func (c ExtendOfficial) decide(o officialDecision) error {
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
-	o.record(official.VersionExtended{Target: o.target, Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC()}})
+	o.record(official.VersionExtended{Target: o.target, Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC(), Complete: c.Complete}})
 	return nil
 }

@@ -191,7 +191,11 @@ func (all Documents) withExtension(d Document, e VersionExtended) Documents {
 		return all
 	}
 	d.Versions = slices.Clone(d.Versions)
-	d.Versions[e.Version-1].Extension = e.Extension
+	v := &d.Versions[e.Version-1]
+	if old := v.Extension.File.Hash; old != "" {
+		v.EarlierExtensions = append(slices.Clip(v.EarlierExtensions), old)
+	}
+	v.Extension = e.Extension
 	return all.with(d)
 }
 

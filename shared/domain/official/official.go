@@ -113,6 +113,8 @@ type Revision struct {
 type Extension struct {
 	File      File      `json:"file"`
 	Timestamp time.Time `json:"timestamp,omitzero"`
+	// Complete means that File has the certificates and revocation lists that show every signer as valid at a certified time.
+	Complete bool `json:"complete,omitempty"`
 }
 
 // Number is an entry of the register, which counts per issuer, Kind.Series and year. The zero value means no number.
@@ -173,6 +175,8 @@ type Version struct {
 	Mail bool `json:"mail,omitempty"`
 	// Extension is the latest one. Each begins with the bytes of the previous one.
 	Extension Extension `json:"extension,omitzero"`
+	// EarlierExtensions has the hashes of the previous ones, which people may have saved.
+	EarlierExtensions []string `json:"earlier_extensions,omitempty"`
 }
 
 // IsFrozen reports whether the version has been approved, so that its text can no longer change.
@@ -216,6 +220,13 @@ func (v Version) IsSignedDigitally() bool { return len(v.Revisions) > 0 && v.Sca
 func (v Version) LacksTimestamp() bool {
 	return v.IsSignedDigitally() && v.Extension.Timestamp.IsZero() && slices.ContainsFunc(v.Revisions, func(r Revision) bool {
 		return slices.ContainsFunc(r.Signatures, func(s Signature) bool { return !s.Timestamped })
+	})
+}
+
+// HasTimestampedSignature reports whether a digital signature of the latest file has a trusted timestamp of its own.
+func (v Version) HasTimestampedSignature() bool {
+	return v.IsSignedDigitally() && slices.ContainsFunc(v.Revisions, func(r Revision) bool {
+		return slices.ContainsFunc(r.Signatures, func(s Signature) bool { return s.Timestamped })
 	})
 }
 

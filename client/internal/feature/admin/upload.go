@@ -217,9 +217,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	svc.mu.Lock()
 	switch code := device.ErrorCode(err); {
 	case err == nil:
-		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, response.MissingGlyphs, response.Pages, response.SubstitutedFonts
-		u.LegacyTextConverted, u.MissingText, u.MissingTextCount = response.LegacyTextConverted, response.MissingText, response.MissingTextCount
-		u.Omissions = response.Omissions
+		u.Upload = u.Finished(response)
 		if stamp := meeting.Grade(response.SecrecyStamp); stamp != u.file.Handling.Grade {
 			u.SecrecyStamp = stamp
 		}

@@ -22,19 +22,28 @@ type Upload struct {
 	// replaced with other fonts. If it is not empty, the finished upload stays in the upload list as a warning.
 	Pages            int
 	SubstitutedFonts []string
-	// LegacyTextConverted, MissingText, MissingTextCount and Omissions are further warnings; see protocol.UploadResponse.
+	// LegacyTextConverted, MissingText, MissingTextCount, Omissions and CommentsUnread are further warnings; see protocol.UploadResponse.
 	LegacyTextConverted bool
 	MissingText         []protocol.MissingText
 	MissingTextCount    int
 	Omissions           []protocol.Omission
+	CommentsUnread      bool
 	// SecrecyStamp is the grade of a stamp in the text, if the document was not given that grade.
 	SecrecyStamp meeting.Grade
+}
+
+// Finished returns u as done, with the warnings of the server's answer except for SecrecyStamp.
+func (u Upload) Finished(r protocol.UploadResponse) Upload {
+	u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, r.MissingGlyphs, r.Pages, r.SubstitutedFonts
+	u.LegacyTextConverted, u.MissingText, u.MissingTextCount = r.LegacyTextConverted, r.MissingText, r.MissingTextCount
+	u.Omissions, u.CommentsUnread = r.Omissions, r.CommentsUnread
+	return u
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
 func (u Upload) HasWarnings() bool {
 	return u.SecrecyStamp != "" || u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0 ||
-		len(u.Omissions) > 0
+		len(u.Omissions) > 0 || u.CommentsUnread
 }
 
 // UploadStage is the state of an upload.

@@ -53,9 +53,9 @@ func (svc *Service) Extend(id string, workdays int) error {
 
 // UploadAnswerFile uploads a file for the user's answer. done is called on success, on any goroutine. Until then, and
 // after a failure, AnswerUploads lists the upload.
-func (svc *Service) UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile)) {
+func (svc *Service) UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile, admin.Upload)) {
 	svc.uploads.UploadFile(uuid.NewString(), uploadPurpose(id), f, func(r protocol.UploadResponse) error {
-		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name})
+		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name}, admin.Upload{}.Finished(r))
 		return nil
 	})
 }

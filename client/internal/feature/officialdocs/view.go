@@ -111,6 +111,7 @@ type View struct {
 	UnknownSerialYear    int
 	StatedSerial         protocol.LastSerial
 	Blanks               []string
+	Source               protocol.UploadResponse
 	HasTemplate          bool
 	Addressees           []protocol.Addressee
 	StatusErrorCode      string
@@ -225,7 +226,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.ChangedSinceApproval = isOutdated && canStillAct
 	out.UnknownSerialYear, out.StatedSerial = status.UnknownSerialYear, status.StatedSerial
 	out.NextSerial, out.CanMail, out.Blanks, out.HasTemplate = status.NextSerial, status.Mail, status.Blanks, status.HasTemplate
-	out.Addressees = status.Addressees
+	out.Addressees, out.Source = status.Addressees, status.Source
 	_, adopted, _ := c.State.AdoptedText(ref)
 	out.Settings, out.AdoptedVersion = c.State.OfficialDocument(ref).Settings, adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))

@@ -11,6 +11,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// CodeSentWithOmissions means that a step was sent with a file whose conversion lacks a part of it.
+const CodeSentWithOmissions = "sent_with_omissions"
+
 // Uploader uploads files to the server. The admin package implements it.
 type Uploader interface {
 	UploadFile(uploadID, purpose string, f admin.File, onDone func(response protocol.UploadResponse) error)
@@ -29,6 +32,7 @@ type attachment struct {
 	id           string
 	name         string
 	uploadedFile task.File // Hash is empty while uploading
+	response     protocol.UploadResponse
 }
 
 // Attachments is the view of the files attached to a task step, such as a progress report, that the user is still
@@ -80,7 +84,7 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 	}
 	out.SendPending = p.send != nil
 	for _, f := range p.files {
-		u := admin.Upload{ID: f.id, Name: f.name, Stage: admin.UploadDone}
+		u := admin.Upload{ID: f.id, Name: f.name}.Finished(f.response)
 		if at := slices.IndexFunc(uploads, func(u admin.Upload) bool { return u.ID == f.id }); at >= 0 && f.uploadedFile.Hash == "" {
 			u = uploads[at]
 		} else if f.uploadedFile.Hash == "" {
@@ -150,6 +154,7 @@ func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.Uploa
 	if p := svc.attachmentsByStepKey[stepKey]; p != nil {
 		for i := range p.files {
 			if p.files[i].id == uploadID {
+				p.files[i].response = response
 				p.files[i].uploadedFile = task.File{Hash: response.Hash, Name: response.Name, Pages: response.Pages, Bytes: response.Bytes}
 			}
 		}
@@ -167,10 +172,13 @@ func (svc *Service) sendIfReady(stepKey string) {
 		return
 	}
 	send := p.send
+	isIncomplete := slices.ContainsFunc(p.files, func(f attachment) bool { return len(f.response.Omissions)+f.response.MissingTextCount > 0 })
 	p.send = nil
 	svc.mu.Unlock()
 	if _, err := svc.SendStep(stepKey, send); err != nil {
 		svc.device.PostNotice(device.UserNotice{ErrorCode: device.ErrorCode(err)})
+	} else if isIncomplete { // the form, which lists the omissions, has closed
+		svc.device.PostNotice(device.UserNotice{ErrorCode: CodeSentWithOmissions})
 	}
 	svc.device.MarkChanged()
 }

@@ -62,3 +62,19 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 		t.Errorf("%d files", n)
 	}
 }
+
+func TestOmissionsOfAnAttachmentAreReported(t *testing.T) {
+	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
+	a := New(d, files)
+	a.AttachToStep("step", admin.File{Name: "a.docx"})
+	a.AttachToStep("step", admin.File{Name: "b.pdf"})
+	a.SendStep("step", func([]task.File) error { return nil })
+	files.callbacks[0](protocol.UploadResponse{Hash: "ha", Omissions: []protocol.Omission{{Kind: protocol.OmittedComments, Count: 2}}})
+	if !a.StepAttachments("step").Files[0].HasWarnings() {
+		t.Error("the form has no warning")
+	}
+	files.callbacks[1](protocol.UploadResponse{Hash: "hb"})
+	if got := d.Notices(); len(got) != 1 || got[0].ErrorCode != CodeSentWithOmissions {
+		t.Errorf("after sending: %+v", got)
+	}
+}

@@ -34,10 +34,11 @@ var remarkLabelKeys = map[poll.Side]string{poll.For: "consultation.remark_for", 
 type answerForm struct {
 	page *page
 	// marks holds the index of the choice for each question, or -1. remarks holds the text fields.
-	marks   []int
-	remarks []*input.TextField
-	file    secretariat.AnswerFile
-	problem string // why the answer was not sent
+	marks      []int
+	remarks    []*input.TextField
+	file       secretariat.AnswerFile
+	fileUpload admin.Upload // for its warnings
+	problem    string       // why the answer was not sent
 }
 
 // newAnswerForm starts from an earlier answer, which may be zero. The typed text is also saved as a draft. Sending does
@@ -98,6 +99,7 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	case f.file.Hash != "":
 		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() { f.change(func() { f.file = secretariat.AnswerFile{} }) })
 		out = append(out, widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody), widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)))
+		out = append(out, display.UploadBanner(f.fileUpload)...)
 	case pick != nil && len(v.uploads) == 0:
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(v.Shell.Window, f.upload) }).WithIcon(icons.Upload)))
 	}
@@ -108,8 +110,8 @@ func (f *answerForm) upload(files []admin.File) {
 	if len(files) == 0 {
 		return
 	}
-	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile) {
-		mainthread.DoAfterTap(func() { f.change(func() { f.file = file }) })
+	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload admin.Upload) {
+		mainthread.DoAfterTap(func() { f.change(func() { f.file, f.fileUpload = file, upload }) })
 	})
 	f.page.Shell.Update()
 }

@@ -47,7 +47,7 @@ type ConsultationService interface {
 	Register() consultations.Register
 	Consultation(id string) consultations.View
 	Extend(id string, workdays int) error
-	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile))
+	UploadAnswerFile(id string, f admin.File, done func(secretariat.AnswerFile, admin.Upload))
 	AnswerUploads(id string) []admin.Upload
 }
 

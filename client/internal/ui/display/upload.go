@@ -28,6 +28,14 @@ func completedUploadSteps(u admin.Upload) int {
 	return int(min(u.SentBytes, u.TotalBytes) * uploadProgressSteps / u.TotalBytes)
 }
 
+// UploadBanner returns one banner with the warnings of a finished upload, or nothing if it has none.
+func UploadBanner(u admin.Upload) []fyne.CanvasObject {
+	if !u.HasWarnings() {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, UploadWarnings(u), "", nil)}
+}
+
 // UploadRow returns a row that shows the progress of an upload. Its buttons call the cancel or retry function with the
 // upload's ID, and then update the shell.
 func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {

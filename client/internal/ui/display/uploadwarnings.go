@@ -32,6 +32,9 @@ func UploadWarnings(upload admin.Upload) string {
 	for _, o := range upload.Omissions {
 		lines = append(lines, "• "+describeOmission(o))
 	}
+	if upload.CommentsUnread {
+		lines = append(lines, i18n.T("desk.comments_unread"))
+	}
 	if upload.MissingGlyphs {
 		lines = append(lines, i18n.T("desk.lacks_letters"))
 	}

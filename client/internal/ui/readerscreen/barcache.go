@@ -82,6 +82,6 @@ func modelForToolbars(m readerModel) readerModel {
 	if !v.IsAwayFromPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}
-	m.TextLayer = textLayerState{}
+	m.TextLayer = textLayerState{HasComments: m.TextLayer.HasComments}
 	return m
 }

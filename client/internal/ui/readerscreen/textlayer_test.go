@@ -213,3 +213,15 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 		t.Errorf("no search for %q; commands: %q", want, s.Fake.RecordedCommands)
 	}
 }
+
+func TestCommentsButtonAppearsWhenTheTextOfItsPageArrives(t *testing.T) { // [H22e]
+	f := screentest.SignedInFake()
+	f.Doc.CommentList = []protocol.Comment{{Page: 1, Text: "Không thống nhất"}}
+	f.Doc.PageText.Comments = f.Doc.CommentList
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	if waitForTextLayer(s, r); !s.ShowsText(i18n.T("comments.open", 1)) {
+		t.Error("nothing shows that the page has a comment")
+	}
+}

@@ -7,7 +7,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/officialdocs"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/issuingform"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -32,7 +34,8 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 		source = i18n.T("issuing.text_statistics", datefmt.Day(string(period.From)), datefmt.Day(string(period.Until)))
 	}
 	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
-	return titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
+	settings := titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
+	return append(display.UploadBanner(admin.Upload{}.Finished(m.Source)), settings...)
 }
 
 // settingsWithoutText returns the settings that still apply when the text is replaced.

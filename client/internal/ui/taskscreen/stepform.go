@@ -206,6 +206,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 		}
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.PositiveColor, 24), widget.NewText(u.Name, widget.StyleBody), remove))
+		objects = append(objects, display.UploadBanner(u)...)
 	}
 	if attachments.SendPending {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("task.waits_for_files"), "", nil))

@@ -35,7 +35,7 @@ func (f *File) AddAppearances(out io.Writer) (written bool, err error) {
 	var notes []Stroke
 	for _, a := range f.annotations {
 		if f.dict(a.dict["AP"])["N"] == nil || a.dict[GeneratedKey] != nil {
-			d := f.draw(a)
+			d := f.draw(f.upright(a))
 			drawings, notes = append(drawings, d), append(notes, Stroke{Stroke: d.words})
 		}
 	}
@@ -92,7 +92,7 @@ func (f *File) draw(a *annotation) *drawing {
 	line := linePath{width: a.width, filled: a.fill != nil}
 	d.printf("%s RG %s rg ", formatRGB(*cmp.Or(a.colour, &black)), formatRGB(*cmp.Or(a.fill, &black)))
 	switch a.subtype {
-	case "Text":
+	case "Text", "FileAttachment", "Sound":
 		d.drawIcon()
 	case "FreeText":
 		d.drawFreeText(f.textStyle(a))
@@ -221,6 +221,6 @@ func (d *drawing) drawWords(topLeft vec, size float64, colour ink.RGB) {
 		return
 	}
 	scale := size / d.words.Thickness()
-	d.printf("%s rg %.4f 0 0 %[2].4f %.2f %.2f cm\n", formatRGB(colour), scale, topLeft.x-scale*ink.NotePadding, topLeft.y-scale*ink.NotePadding)
+	d.printf("%s rg %.4f 0 0 %.4f %.2f %.2f cm\n", formatRGB(colour), scale, scale, topLeft.x-scale*ink.NotePadding, topLeft.y-scale*ink.NotePadding)
 	drawNoteText(&d.content, d.words)
 }

@@ -1,6 +1,7 @@
 package annotate
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"html"
@@ -22,7 +23,7 @@ import (
 
 // markupSubtypes are the annotations with which people mark a document (ISO 32000-1, 12.5.6.2).
 var markupSubtypes = []string{"Text", "FreeText", "Line", "Square", "Circle", "Polygon", "PolyLine", "Highlight", "Underline",
-	"Squiggly", "StrikeOut", "Stamp", "Caret", "Ink"}
+	"Squiggly", "StrikeOut", "Stamp", "Caret", "Ink", "FileAttachment", "Sound"}
 
 // GeneratedKey marks an appearance that pdfium has made up in memory. It counts as none.
 const GeneratedKey = "PDFIUM_HasGeneratedAP"
@@ -49,6 +50,7 @@ type filePage struct {
 	dict          types.Dict
 	ref           types.IndirectRef
 	view          pageTransform
+	mediaBox      ink.Box // in user space
 	width, height float64 // as displayed
 	annots        types.Array
 }
@@ -73,7 +75,7 @@ type annotation struct {
 // Open reads the annotations of a file. It skips damaged ones. If the file cannot be parsed, the error wraps ErrCannotAnnotate.
 func Open(src io.ReadSeeker) (f *File, err error) {
 	defer recoverAsError(&err)
-	f = &File{src: src, pointsLeft: maxPoints}
+	f = &File{src: src}
 	if f.ctx, err = parsePDF(src); err != nil {
 		return nil, err
 	}
@@ -84,14 +86,34 @@ func Open(src io.ReadSeeker) (f *File, err error) {
 		}
 		page := &filePage{number: number, dict: dict, ref: *ref, view: newPageTransform(inherited), annots: f.array(dict["Annots"])}
 		_, page.width, page.height = PageMatrix(inherited)
+		b := &page.mediaBox
+		b.MinX, b.MinY, b.MaxX, b.MaxY = visibleBox(&model.InheritedPageAttrs{MediaBox: inherited.MediaBox})
 		f.pages = append(f.pages, page)
+	}
+	f.readAnnotations()
+	return f, nil
+}
+
+func (f *File) readAnnotations() {
+	f.annotations, f.pointsLeft = nil, maxPoints
+	for _, page := range f.pages {
 		for index := range page.annots {
 			if a := f.readAnnotation(page, index); a != nil && len(f.annotations) < maxAnnotations {
 				f.annotations = append(f.annotations, a)
 			}
 		}
 	}
-	return f, nil
+}
+
+// upright returns a typed note in the coordinates in which its text is level. Its Rotate entry is the page's rotation while it
+// was typed. Other annotations are returned unchanged.
+func (f *File) upright(a *annotation) *annotation {
+	if a.subtype != "FreeText" || a.dict["Rotate"] == nil {
+		return a
+	}
+	page := *a.page
+	page.view = newPageTransform(&model.InheritedPageAttrs{Rotate: int(f.number(a.dict["Rotate"], 0))})
+	return cmp.Or(f.readAnnotation(&page, a.index), a)
 }
 
 func recoverAsError(err *error) {
@@ -225,7 +247,7 @@ func (f *File) Comments() (out []document.Comment) {
 		isLabel := a.subtype == "Square" && a.width == 0 && a.fill == nil // drawing programs make their lettering searchable this way
 		if a.text != "" && !isLabel && f.name(a.dict["RT"]) != "Group" {  // a group has the text of its first annotation
 			b := a.box
-			out = append(out, document.Comment{Page: a.page.number, Author: a.author, Text: a.text,
+			out = append(out, document.Comment{Page: a.page.number, Author: a.author, Text: a.text, IsDrawn: a.subtype == "FreeText" || a.subtype == "Stamp",
 				Box: document.Box{X: float32(b.MinX), Y: float32(b.MinY), W: float32(b.MaxX - b.MinX), H: float32(b.MaxY - b.MinY)}})
 		}
 	}

@@ -26,7 +26,8 @@ const (
 // sheetDictKey marks a blank page that Write has inserted.
 const sheetDictKey = "PhonghopBlankPage"
 
-const readOnlyFlag = 64 // ISO 32000-1, table 165
+// marginCoverID names the stamp with which Write keeps cropped annotations out of a margin.
+const marginCoverID = "margin-cover"
 
 // ErrOtherDocument means that a file does not have the pages of the document that it should be a copy of.
 var ErrOtherDocument = errors.New("annotate: the file is not a copy of the document")
@@ -37,31 +38,44 @@ type place struct {
 	sheet    int // as in ink.Paper.Sheet
 }
 
+// CopyPage is the page of a copy that shows a page of the original.
+type CopyPage struct {
+	Number int // 1-based
+	// SharesUserSpace means that it has the original's coordinates, although it may have been rotated or cropped.
+	SharesUserSpace bool
+}
+
 // importer converts annotations to strokes.
 type importer struct {
 	*File
-	out        protocol.ImportedNotes
-	seen       map[string]bool   // IDs
-	marginEnds map[place]float64 // below the last note in the margin
+	out     protocol.ImportedNotes
+	seen    map[string]bool     // IDs
+	margins map[place][]ink.Box // what is written in each margin
 }
 
 // MarksOn converts the annotations that a copy has and the original lacks to strokes on version 1 of the original. Colours and
 // widths become the nearest of ours, and comments become notes in the margin. The same annotation always gets the same ID.
-// pages holds the copy's page number for each page of the original. The error is ErrOtherDocument if their sizes differ.
+// pages holds the copy's page for each page of the original. The error is ErrOtherDocument if their sizes differ.
 // f must not be used afterwards.
-func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []int, err error) {
+func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []CopyPage, err error) {
 	defer recoverAsError(&err)
 	places, pages := f.placeOn(original)
 	if len(pages) != len(original.pages) {
 		return marks, nil, ErrOtherDocument
 	}
+	f.readAnnotations() // placeOn may have changed the views
 	inOriginal := map[string]bool{}
 	for _, a := range original.annotations {
 		inOriginal[a.identity(a.page.number)] = true
 	}
-	im := &importer{File: f, seen: map[string]bool{}, marginEnds: map[place]float64{}}
+	im := &importer{File: f, seen: map[string]bool{}, margins: map[place][]ink.Box{}}
 	f.annotations = slices.DeleteFunc(f.annotations, func(a *annotation) bool { return inOriginal[a.identity(places[a.page.number-1].original.number)] })
 	f.removeRepeatedTexts()
+	for _, a := range f.annotations {
+		if at := places[a.page.number-1]; a.box.MinX > at.original.width && a.subtype != "Text" {
+			im.margins[at] = append(im.margins[at], ink.Box{MinY: a.box.MinY + at.top(), MaxY: a.box.MaxY + at.top()})
+		}
+	}
 	for _, a := range f.annotations {
 		im.importAnnotation(a, places[a.page.number-1])
 	}
@@ -88,8 +102,9 @@ func (f *File) removeRepeatedTexts() {
 	}
 }
 
-// placeOn returns the place of each page, and the numbers of the pages that are not blank. It returns nil if one does not fit.
-func (f *File) placeOn(original *File) (places []place, pages []int) {
+// placeOn returns the place of each page, and the pages that are not blank. It returns nil if one does not fit. A page that
+// was rotated or cropped gets the original's view back.
+func (f *File) placeOn(original *File) (places []place, pages []CopyPage) {
 	const tolerance = 2 // points
 	for _, page := range f.pages {
 		if n := len(places); n > 0 && page.dict[sheetDictKey] != nil && len(f.pages) > len(original.pages) {
@@ -100,13 +115,22 @@ func (f *File) placeOn(original *File) (places []place, pages []int) {
 			return nil, nil
 		}
 		want := original.pages[len(pages)]
-		if math.Abs(page.height-want.height) > tolerance ||
+		widened := want.view.transformBox(ink.Paper{Width: want.width, Height: want.height, HasMargin: true}.Sheet(0))
+		sharesUserSpace := min(boxDistance(page.mediaBox, want.mediaBox), boxDistance(page.mediaBox, widened)) <= tolerance
+		if sharesUserSpace {
+			page.view = want.view
+		} else if math.Abs(page.height-want.height) > tolerance ||
 			min(math.Abs(page.width-want.width), math.Abs(page.width-want.width*(1+ink.MarginRatio))) > tolerance {
 			return nil, nil
 		}
-		places, pages = append(places, place{want, 0}), append(pages, page.number)
+		places, pages = append(places, place{want, 0}), append(pages, CopyPage{page.number, sharesUserSpace})
 	}
 	return places, pages
+}
+
+// boxDistance returns the largest distance between corresponding sides.
+func boxDistance(a, b ink.Box) float64 {
+	return max(math.Abs(a.MinX-b.MinX), math.Abs(a.MinY-b.MinY), math.Abs(a.MaxX-b.MaxX), math.Abs(a.MaxY-b.MaxY))
 }
 
 // identity is equal for an annotation and its copy in a file that another program has saved.
@@ -116,20 +140,17 @@ func (a *annotation) identity(page int) string {
 
 func (im *importer) importAnnotation(a *annotation, at place) {
 	switch im.text(a.dict["NM"]) {
-	case CopyLabelID, LeftBehindID:
+	case CopyLabelID, LeftBehindID, marginCoverID:
 		return
 	case SpeakingNoteID:
 		im.out.SpeakingNote = a.text
-		return
-	}
-	if a.subtype == "Stamp" && int(im.number(a.dict["F"], 0))&readOnlyFlag != 0 { // not a person's mark, such as the cover of a margin
 		return
 	}
 	shapes, isOwn := im.uneditedStroke(a, at)
 	if !isOwn {
 		shapes = im.shapesOf(a, at)
 	}
-	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" {
+	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" || a.subtype == "FileAttachment" || a.subtype == "Sound" {
 		im.out.Skipped++
 	}
 	highlightID := ""
@@ -147,8 +168,9 @@ func (im *importer) importAnnotation(a *annotation, at place) {
 func (im *importer) uneditedStroke(a *annotation, at place) ([]ink.Stroke, bool) {
 	const tolerance = 3 // points
 	s, ok := im.ownStroke(a)
-	b, top := s.Bounds(), at.top()
-	isMoved := max(math.Abs(b.MinX-a.box.MinX), math.Abs(b.MinY-top-a.box.MinY), math.Abs(b.MaxX-a.box.MaxX), math.Abs(b.MaxY-top-a.box.MaxY)) > tolerance
+	b := s.Bounds()
+	b.MinY, b.MaxY = b.MinY-at.top(), b.MaxY-at.top()
+	isMoved := boxDistance(b, a.box) > tolerance
 	return []ink.Stroke{s.Stroke}, ok && !isMoved && (s.Tool != ink.Note || cleanText(s.Text) == a.text)
 }
 
@@ -256,29 +278,64 @@ func colourDistance(a, b ink.RGB) float64 {
 	return math.Hypot(d.x, d.y)
 }
 
+const noteGap = 6 // points
+
+func (p place) bounds() ink.Box {
+	return ink.Paper{Width: p.original.width, Height: p.original.height, HasMargin: true}.Sheet(p.sheet)
+}
+
 // addNotes adds the text of an annotation: a typed note in its place, and a comment in the margin beside its place.
 func (im *importer) addNotes(a *annotation, at place, highlightID string) {
-	const gap = 6
-	page := at.original
-	sheet := ink.Paper{Width: page.width, Height: page.height, HasMargin: true}.Sheet(at.sheet)
-	note := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}
-	x, y, width := page.width+gap, max(a.box.MinY+at.top(), im.marginEnds[at]), sheet.MaxX-page.width-2*gap
+	note, y := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}, a.box.MinY+at.top()
+	fit := func() (ink.Stroke, error) { return im.fitInMargin(note, at, y) }
 	if a.subtype == "FreeText" {
 		size, colour := im.textStyle(a)
+		level := im.upright(a).box
 		note = nearestStyle(ink.Note, colour, size)
-		x, y, width = a.box.MinX, a.box.MinY+at.top(), a.box.MaxX-a.box.MinX+2*ink.NotePadding
+		fit = func() (ink.Stroke, error) {
+			return notetext.Fit(note, a.box.MinX, y, level.MaxX-level.MinX+2*ink.NotePadding, at.bounds())
+		}
 	}
 	for _, note.Text = range splitNoteText(a.text) {
-		placed, err := notetext.Fit(note, x, y, width, sheet)
+		placed, err := fit()
 		if err != nil {
 			im.out.Skipped++
 			continue
 		}
-		if y = placed.Bounds().MaxY + gap; a.subtype != "FreeText" {
-			im.marginEnds[at] = y
-		}
+		y = placed.Bounds().MaxY + noteGap
 		im.add(placed, at)
 	}
+}
+
+// fitInMargin puts a note in the free part of the margin that is nearest to y. If the margin is full, it uses that of the
+// next blank page.
+func (im *importer) fitInMargin(note ink.Stroke, at place, y float64) (ink.Stroke, error) {
+	x := at.original.width + noteGap
+	width := at.bounds().MaxX - noteGap - x
+	measured, err := notetext.Fit(note, x, y, width, at.bounds())
+	for b := measured.Bounds(); err == nil && at.sheet <= ink.MaxBlankPages; at.sheet++ {
+		if top, ok := nearestFreeTop(im.margins[at], at.bounds(), y, b.MaxY-b.MinY); ok {
+			note, err = notetext.Fit(note, x, top, width, at.bounds())
+			im.margins[at] = append(im.margins[at], note.Bounds())
+			return note, err
+		}
+	}
+	return note, notetext.ErrTooLong
+}
+
+// nearestFreeTop returns the top, nearest to y, of a band of the sheet that has the height and meets no used box. It sorts used.
+func nearestFreeTop(used []ink.Box, sheet ink.Box, y, height float64) (top float64, ok bool) {
+	slices.SortFunc(used, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
+	first := sheet.MinY
+	for _, b := range append(slices.Clip(used), ink.Box{MinY: sheet.MaxY + noteGap}) {
+		last := min(b.MinY-noteGap, sheet.MaxY) - height
+		// A place below is preferred, so that a reply follows its comment.
+		if t := min(max(y, first), last); first <= last && (!ok || t-y < 2*(y-top)) {
+			top, ok = t, true
+		}
+		first = max(first, b.MaxY+noteGap)
+	}
+	return top, ok
 }
 
 // splitNoteText splits a text into parts within the limits of a note, at a space if it has one.

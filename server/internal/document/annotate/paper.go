@@ -122,7 +122,7 @@ func (w *annotationWriter) hideCroppedAnnotations(page *sheet, visible, margin i
 		return err
 	}
 	cover, err := w.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("Annot"), "Subtype": types.Name("Stamp"), "Rect": rect,
-		"F": types.Integer(printedAndLocked), "AP": types.Dict{"N": *form}})
+		"NM": pdfString(marginCoverID), "F": types.Integer(printedAndLocked), "AP": types.Dict{"N": *form}})
 	if err == nil {
 		page.annots = append(page.annots, *cover)
 	}

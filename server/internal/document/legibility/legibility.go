@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// PixelsPerPoint is the resolution that the images must have.
+// PixelsPerPoint is the resolution that HidesLetters needs.
 const PixelsPerPoint = 2
 
 const (
@@ -53,6 +53,24 @@ func HidesLetters(before, after *image.Gray) bool {
 		}
 	}
 	return false
+}
+
+// KeepsInk reports whether at most a tenth of the ink of before is paper in after. It counts only the ends of each
+// horizontal run of ink, so that a slide's dark band does not outweigh its words. The images must have the same bounds.
+func KeepsInk(before, after *image.Gray) bool {
+	ink, _ := findInk(before)
+	_, paper := findInk(after)
+	isMarked := func(v uint8) bool { return distance(v, paper) >= maxNoise }
+	total, lost := 0, 0
+	for i, isInk := range ink {
+		if !isInk || i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1] {
+			continue
+		}
+		if total++; !slices.ContainsFunc(after.Pix[max(i-1, 0):min(i+2, len(ink))], isMarked) { // rounding may shift it by a pixel
+			lost++
+		}
+	}
+	return 10*lost <= total
 }
 
 func distance(a, b uint8) uint8 { return max(a, b) - min(a, b) }

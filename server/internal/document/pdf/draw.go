@@ -57,6 +57,8 @@ type renderRegion struct {
 	page         requests.Page
 	pageW, pageH int
 	rect         document.Rect
+
+	withoutAnnotations bool
 }
 
 func (o *openFile) newRenderRegion(number, width int, tile document.Rect) (renderRegion, error) {
@@ -130,7 +132,10 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 		return nil, err
 	}
 	x, y := left-v.rect.X, top-v.rect.Y
-	const flags = enums.FPDF_RENDER_FLAG_ANNOT | enums.FPDF_RENDER_FLAG_REVERSE_BYTE_ORDER
+	flags := enums.FPDF_RENDER_FLAG_ANNOT | enums.FPDF_RENDER_FLAG_REVERSE_BYTE_ORDER
+	if v.withoutAnnotations {
+		flags, form = flags&^enums.FPDF_RENDER_FLAG_ANNOT, ""
+	}
 	_, err = o.pdfium.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
 		Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,
 	})

@@ -30,7 +30,8 @@ type engine struct {
 	memoryBudget memoryBudget
 	pdfium       pdfium.Pool
 	currentFile  *openFile
-	markup       *markup // of the last file that needed it
+	markup       *markup    // of the last file that needed it
+	markupMode   markupMode // of the current request
 }
 
 // openFile is an open document with a separate pdfium instance. A running instance never gives memory back to the
@@ -190,6 +191,7 @@ func (e *engine) classifyError(err error) error {
 	refused := e.memoryBudget.limitHit
 	if refused || isWasmTrap(err) {
 		e.close()
+		e.markup = nil // it may be the cause; see Pool.runWithMarkup
 	}
 	var refusal *document.Refusal
 	switch {

@@ -81,7 +81,7 @@ func (e *engine) saveCopy(file, outFile string, save func(*openFile, io.Writer) 
 // for form fields and markup.
 func (e *engine) saveWithAppearances(o *openFile, w io.Writer) error {
 	for number := 1; number <= o.pageCount && !o.isCompleted; number++ {
-		if _, err := e.prepareMarkup(o, number, false); isWasmTrap(err) {
+		if _, err := e.prepareMarkup(o, number, false); isWasmTrap(err) || errors.Is(err, errNeedsMarkup) {
 			return err
 		}
 	}

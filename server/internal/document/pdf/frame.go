@@ -54,6 +54,8 @@ type request struct {
 	Width int             `json:"width,omitempty"`
 	Tile  document.Rect   `json:"tile,omitzero"`
 
+	Markup markupMode `json:"markup,omitempty"`
+
 	OutputFile string            `json:"output_file,omitempty"` // absolute path
 	Strokes    []annotate.Stroke `json:"strokes,omitempty"`
 	Pages      []int             `json:"pages,omitempty"`

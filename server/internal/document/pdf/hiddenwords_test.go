@@ -111,3 +111,16 @@ func TestCountersignaturesOfOtherProgramsHideNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestInvalidSignatureDoesNotCountAsTheEarlierOne(t *testing.T) { // [H19c]
+	paper := signaturetest.New(t, "Chi 15 ty")
+	paper.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC))
+	paper.Appearance = signaturetest.Appearance{Rect: "[60 680 330 740]", Content: "1 g 114 695 29 28 re f"}
+	paper.SignWith(func([]byte) []byte { return nil })
+	file := paper.Bytes()
+	copy(file[bytes.LastIndex(file, []byte("/ByteRange[0")):], "/ByteRange[1")
+	info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", file))
+	if err != nil || len(info.Signatures) != 2 || info.Signatures[1].HiddenOnPage != 1 {
+		t.Errorf("got %+v, %v", info.Signatures, err)
+	}
+}

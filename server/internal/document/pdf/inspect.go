@@ -37,11 +37,9 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 			return err
 		}
 		info.Outline = walk.entries
-		comments, err := e.readComments(o)
-		if err != nil {
+		if err := e.addComments(o, &info); err != nil {
 			return err
 		}
-		info.Comments, info.CommentCount = document.LimitComments(comments), len(comments)
 		info.MissingGlyphs, err = o.hasMissingGlyphs()
 		return err
 	})

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"image"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,9 +14,11 @@ import (
 	"github.com/klippa-app/go-pdfium/enums"
 	"github.com/klippa-app/go-pdfium/references"
 	"github.com/klippa-app/go-pdfium/requests"
+	"github.com/klippa-app/go-pdfium/structs"
 
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/document/legibility"
 	"phonghop/shared/protocol"
 )
 
@@ -28,18 +32,59 @@ type markup struct {
 	stat      os.FileInfo
 	comments  []document.Comment
 	completed []byte // the file with all appearances; nil if it lacks none
+	isUnread  bool   // the file is too large, too slow or too damaged to be parsed
 }
 
-// readMarkup returns the markup of the open file. It is empty if the file cannot be parsed.
-func (e *engine) readMarkup(o *openFile) (*markup, error) {
-	if m := e.markup; m != nil && m.path == o.path && isSameFile(m.stat, o.stat) {
-		return m, nil
+// markupMode selects the behaviour of a worker when a request needs markup that it has not read yet.
+type markupMode int
+
+const (
+	reportMarkup markupMode = iota // fail with errNeedsMarkup
+	parseMarkup
+	skipMarkup
+)
+
+// errNeedsMarkup never leaves the Pool.
+var errNeedsMarkup = &document.Refusal{Code: "needs_markup"}
+
+// runWithMarkup is like run, but repeats a request without the file's markup if it fails with it. A document must stay
+// readable if parsing its annotations exceeds a worker's limits. Requests that need no markup are not repeated.
+func (p *Pool) runWithMarkup(s *workerSlot, req request) (response, []byte, error) {
+	if _, isUnreadable := p.unreadableMarkup.Load(req.File); isUnreadable {
+		req.Markup = skipMarkup
 	}
-	m := &markup{path: o.path, stat: o.stat}
+	res, body, err := p.run(s, req)
+	if !errors.Is(err, errNeedsMarkup) {
+		return res, body, err
+	}
+	req.Markup = parseMarkup
+	res, body, err = p.run(s, req)
+	limits := []document.Code{document.CodeTimeout, document.CodeNeedsTooMuchMemory, document.CodeBroken}
+	if refusal, ok := errors.AsType[*document.Refusal](err); !ok || !slices.Contains(limits, refusal.Code) {
+		return res, body, err
+	}
+	req.Markup = skipMarkup
+	if res, body, err = p.run(s, req); err == nil {
+		p.unreadableMarkup.Store(req.File, true)
+	}
+	return res, body, err
+}
+
+// readMarkup returns the markup of the open file.
+func (e *engine) readMarkup(o *openFile) (*markup, error) {
+	switch m := e.markup; {
+	case e.markupMode == skipMarkup:
+		return &markup{isUnread: true}, nil
+	case m != nil && m.path == o.path && isSameFile(m.stat, o.stat):
+		return m, nil
+	case e.markupMode == reportMarkup:
+		return nil, errNeedsMarkup
+	}
 	file, err := o.parseAnnotations()
 	if isWasmTrap(err) {
 		return nil, err
 	}
+	m := &markup{path: o.path, stat: o.stat, isUnread: err != nil}
 	if e.markup = m; err == nil {
 		var completed bytes.Buffer
 		m.comments = file.Comments()
@@ -67,20 +112,18 @@ func (o *openFile) saveUnencrypted(w io.Writer) error {
 	return err
 }
 
-// readComments returns the comments of the whole file.
-func (e *engine) readComments(o *openFile) ([]document.Comment, error) {
-	if o.stat.Size() > maxMarkupFileBytes {
-		return nil, nil
-	}
-	data := make([]byte, o.stat.Size())
-	if _, err := o.file.ReadAt(data, 0); err != nil || !annotate.MayHaveMarkup(data) {
-		return nil, err
+// addComments adds the comments of the whole file to info.
+func (e *engine) addComments(o *openFile, info *document.Info) error {
+	// Of a larger file, the end is searched, because PDF programs append their annotations.
+	data := make([]byte, min(o.stat.Size(), maxMarkupFileBytes))
+	if _, err := o.file.ReadAt(data, o.stat.Size()-int64(len(data))); err != nil || !annotate.MayHaveMarkup(data) {
+		return err
 	}
 	m, err := e.readMarkup(o)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		info.Comments, info.CommentCount, info.CommentsUnread = document.LimitComments(m.comments), len(m.comments), m.isUnread
 	}
-	return m.comments, nil
+	return err
 }
 
 // prepareMarkup gives the annotations of a page their appearances. It may replace o.doc, so call it before pageRef. With
@@ -118,7 +161,8 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 	for i := 0; i < min(annots.Count, maxAnnotationsReadPerPage) && !lacksAppearance; i++ {
 		err := o.withAnnotation(number, i, func(_ requests.Page, a references.FPDF_ANNOTATION) error {
 			kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: a})
-			if err != nil || kind.Subtype < enums.FPDF_ANNOT_SUBTYPE_TEXT || kind.Subtype > enums.FPDF_ANNOT_SUBTYPE_INK || kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_LINK {
+			if err != nil || kind.Subtype < enums.FPDF_ANNOT_SUBTYPE_TEXT || kind.Subtype > enums.FPDF_ANNOT_SUBTYPE_SOUND ||
+				kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_LINK || kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_POPUP {
 				return err
 			}
 			has := func(key string) bool {
@@ -136,7 +180,7 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 }
 
 // ReadMarks converts the annotations of an annotated copy of file to strokes; see annotate.File.MarksOn. It returns a
-// *document.Refusal if the copy cannot be read, with protocol.CodeNotACopy if it has other pages or other words.
+// *document.Refusal if the copy cannot be read, with protocol.CodeNotACopy if it has other pages or other content.
 func (p *Pool) ReadMarks(ctx context.Context, file, annotated string) (protocol.ImportedNotes, error) {
 	annotated, err := filepath.Abs(annotated)
 	if err != nil {
@@ -148,7 +192,7 @@ func (p *Pool) ReadMarks(ctx context.Context, file, annotated string) (protocol.
 
 // readMarks handles opMarks.
 func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error) {
-	defer func() { e.close(); e.markup = nil }() // the copy is deleted
+	defer e.close() // the copy is deleted
 	var files [2]*annotate.File
 	for i, path := range []string{req.File, req.AnnotatedFile} {
 		e.close() // rendering may have changed the annotations
@@ -167,39 +211,60 @@ func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error
 		sample = slices.Compact([]int{1, marks.Strokes[0].Page, marks.Strokes[n-1].Page})
 	}
 	for _, page := range sample {
-		if err := e.compareWords(req, page, pages[page-1]); err != nil {
+		if err := e.comparePages(req, page, pages[page-1]); err != nil {
 			return protocol.ImportedNotes{}, err
 		}
 	}
 	return marks, nil
 }
 
-// compareWords refuses a page of the copy that lacks a tenth of the original's words at their places.
-func (e *engine) compareWords(req request, page, pageOfCopy int) error {
-	const tolerance = 3 // points
-	original, err := e.extractText(req.File, page)
-	if err != nil {
-		return err
-	}
-	annotated, err := e.extractText(req.AnnotatedFile, pageOfCopy)
-	if err != nil {
-		return err
-	}
-	tops, total, missing := map[string][]float32{}, 0, 0
-	for _, line := range annotated.Lines {
-		for _, w := range line.Words {
-			tops[w.Text] = append(tops[w.Text], w.Box.Y)
-		}
-	}
-	for _, line := range original.Lines {
-		for _, w := range line.Words {
-			if total++; !slices.ContainsFunc(tops[w.Text], func(y float32) bool { return max(y-w.Box.Y, w.Box.Y-y) < tolerance }) {
-				missing++
+// comparePages refuses a page of the copy that does not look like the original's. It compares images, because a scan has no words.
+func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage) error {
+	const longSidePixels = 1200
+	var images [2]*image.Gray
+	var visible *structs.FPDF_FS_RECTF
+	region, scale := renderRegion{withoutAnnotations: true}, 0.0
+	for i, path := range []string{req.File, req.AnnotatedFile} {
+		err := e.withOpenFile(path, func(o *openFile) (err error) {
+			n := []int{number, ofCopy.Number}[i]
+			if region.page, err = o.pageRef(n); err == nil && ofCopy.SharesUserSpace {
+				visible, err = o.cropUnrotated(region.page, visible)
 			}
+			size, sizeErr := o.pageSize(n)
+			if err := errors.Join(err, sizeErr); err != nil {
+				return err
+			}
+			pixels := func(points float32) int { return max(1, int(math.Round(float64(points)*scale))) }
+			if i == 0 { // the copy may be wider, by our margin
+				scale = longSidePixels / float64(max(size.W, size.H))
+				region.rect = document.Rect{W: pixels(size.W), H: pixels(size.H)}
+			}
+			region.pageW, region.pageH = pixels(size.W), pixels(size.H)
+			images[i], err = o.renderGray(region)
+			return err
+		})
+		if err != nil {
+			return err
 		}
 	}
-	if 10*missing > total+20 { // a note that is typed over a line can join its words
-		return document.Refuse(protocol.CodeNotACopy, "page %d has other words", page)
+	if !legibility.KeepsInk(images[0], images[1]) {
+		return document.Refuse(protocol.CodeNotACopy, "page %d has other content", number)
 	}
 	return nil
+}
+
+// cropUnrotated removes a page's rotation and crops it to a box, in memory. It returns the box, which defaults to the visible one.
+func (o *openFile) cropUnrotated(page requests.Page, box *structs.FPDF_FS_RECTF) (*structs.FPDF_FS_RECTF, error) {
+	if box == nil {
+		got, err := o.pdfium.FPDF_GetPageBoundingBox(&requests.FPDF_GetPageBoundingBox{Page: page})
+		if err != nil {
+			return nil, err
+		}
+		box = &got.Rect
+	}
+	_, err := o.pdfium.FPDFPage_SetCropBox(&requests.FPDFPage_SetCropBox{Page: page, Left: box.Left, Bottom: box.Bottom, Right: box.Right, Top: box.Top})
+	if err == nil {
+		_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page})
+	}
+	return box, err
 }

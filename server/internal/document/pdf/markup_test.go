@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -38,6 +39,10 @@ func TestNoteTypedInFirefoxHasItsLetters(t *testing.T) { // [H22e]
 		_, img := drawPage(t, p, file, 1, 400)
 		if got := pageTextOf(t, p, file); !strings.Contains(got.String(), want) || len(got.Comments) > 0 {
 			t.Errorf("%s has %q and %+v", file, got.String(), got.Comments)
+		}
+		query, _ := text.ParseQuery(want)
+		if hits := pageTextOf(t, p, file).PageText(1).Find(query, 1); len(hits) != 1 || math.Hypot(hits[0].Boxes[0][0]-42, hits[0].Boxes[0][1]-182) > 4 {
+			t.Errorf("%s: the note is not in its box: %+v", file, hits)
 		}
 		if got := colourAt(img, 100, 180); got != "white" {
 			t.Errorf("%s: the note has a frame: %s", file, got)
@@ -198,5 +203,66 @@ func TestPackKeepsLinksByName(t *testing.T) { // [X3]
 		if got, err := p.Text(testContext(t), pack, page); err != nil || len(got.Links) != 1 || got.Links[0].Page != want {
 			t.Errorf("page %d has the links %+v, want one to page %d: %v", page, got.Links, want, err)
 		}
+	}
+}
+
+func TestFileStaysReadableIfItsMarkupEndsTheWorker(t *testing.T) { // [H22e]
+	p, file := stubPool(t, func(c *Config) { c.Workers = 1 }), stubFile(t, "markup-die")
+	if first, second := workerPID(t, p, file), workerPID(t, p, file); first != second {
+		t.Error("the markup was parsed again")
+	}
+}
+
+func TestUnreadCommentsAreReported(t *testing.T) { // [H22e]
+	p := newPool(t, nil)
+	for mode, want := range map[markupMode]bool{reportMarkup: false, skipMarkup: true} {
+		res, _, err := p.call(testContext(t), request{Op: opInspect, File: "testdata/sticky-notes.pdf", Markup: mode})
+		if err != nil || res.Info.CommentsUnread != want || (res.Info.CommentCount == 0) != want {
+			t.Errorf("mode %d: %+v, %v", mode, res.Info, err)
+		}
+	}
+}
+
+func TestMarksOnARotatedOrCroppedCopyKeepTheirPlaces(t *testing.T) { // [H22d]
+	p := newPool(t, nil)
+	for _, page := range []string{"/Rotate 90", "/Rotate 180", "/CropBox[80 20 300 380]"} {
+		got := importMarks(t, p, markedPage(t, ""), markedPage(t, page, "/Line/Rect[0 0 400 400]/L[100 50 200 50]"))
+		if got := describeStrokes(got.Strokes); !slices.Equal(got, []string{"line 2 (100,350)"}) {
+			t.Errorf("%s: %q", page, got)
+		}
+	}
+}
+
+func TestAnotherPageWithoutWordsIsNotACopy(t *testing.T) { // [H22d]
+	page := func(content string) string {
+		return onePageFile(t, "/MediaBox[0 0 400 400]", "0 0 400 90 re f "+content)
+	}
+	_, err := newPool(t, nil).ReadMarks(testContext(t), page("30 300 200 9 re f"), page("30 200 200 9 re f"))
+	if !errors.Is(err, &document.Refusal{Code: protocol.CodeNotACopy}) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestImportedCommentsNeverCoverEachOther(t *testing.T) { // [H22d]
+	annotations := []string{"/Text/Rect[10 5 30 25]/Contents(cuoi)", "/FileAttachment/Rect[10 360 30 380]/Contents(dau)"}
+	for i := range 20 {
+		annotations = append(annotations, fmt.Sprintf("/Text/Rect[10 100 30 120]/Contents(y kien %d)", i))
+	}
+	got := importMarks(t, newPool(t, nil), markedPage(t, ""), markedPage(t, "", annotations...))
+	if len(got.Strokes) != len(annotations) || got.Skipped != 1 || describeStrokes(got.Strokes)[1] != "note 0 (406,20) dau" {
+		t.Fatalf("%d skipped: %q", got.Skipped, describeStrokes(got.Strokes))
+	}
+	for i, s := range got.Strokes {
+		if slices.ContainsFunc(got.Strokes[:i], func(o ink.Stroke) bool { return o.Bounds().Grow(-1).Overlaps(s.Bounds()) }) {
+			t.Errorf("%q covers another note", s.Text)
+		}
+	}
+}
+
+func TestTypedNoteTurnsWithItsPage(t *testing.T) { // [H22e]
+	file := markedPage(t, "/Rotate 90", "/FreeText/Rect[20 200 250 220]/Rotate 0/Contents(Nghiem thu truoc thang muoi)", "/Text/Rect[5 5 25 25]/Contents(Kinh phi)")
+	got := pageTextOf(t, newPool(t, nil), file)
+	if !strings.Contains(got.String(), "Nghiem thu truoc thang muoi") || len(got.Comments) != 1 { // the sticky note quotes the page
+		t.Errorf("got %q and %+v", got.String(), got.Comments)
 	}
 }

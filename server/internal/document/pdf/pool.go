@@ -83,6 +83,8 @@ type Pool struct {
 	startMu     sync.Mutex // serialises starts, so that the first one fills the cache
 	activeCalls sync.WaitGroup
 	stopped     chan struct{}
+	// unreadableMarkup has the paths of the files that a worker can process only with skipMarkup.
+	unreadableMarkup sync.Map
 
 	mu      sync.Mutex
 	closed  bool
@@ -209,7 +211,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	go func() {
 		defer p.activeCalls.Done() // matches the Add in acquire
 		var r callResult
-		r.res, r.body, r.err = p.run(s, req)
+		r.res, r.body, r.err = p.runWithMarkup(s, req)
 		p.release(s) // release before replying, so that the caller's next call can reuse this worker
 		done <- r
 	}()

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -29,6 +30,13 @@ func stubWorker() int {
 			return 0
 		}
 		detail := fmt.Sprint(os.Getpid())
+		if strings.Contains(filepath.Base(req.File), "markup") { // it fails only while it parses the markup
+			if req.Markup == reportMarkup && writeFrame(os.Stdout, response{Code: errNeedsMarkup.Code}, nil) == nil {
+				continue
+			} else if req.Markup == skipMarkup {
+				req.File = ""
+			}
+		}
 		switch {
 		case strings.HasSuffix(req.File, "hang"):
 			time.Sleep(time.Hour)

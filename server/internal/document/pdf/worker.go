@@ -61,6 +61,7 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	var res response
 	var body []byte
 	var err error
+	e.markupMode = req.Markup
 	switch req.Op {
 	case opInspect:
 		res.Info, err = e.inspect(req.File)

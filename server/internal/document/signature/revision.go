@@ -227,10 +227,10 @@ func compareRevisions(file io.ReaderAt, size int64, last *revision, all []*found
 		previous, signedFieldsAt[end] = current, current.signedFields()
 	}
 	return func(s *foundSignature) document.SignatureState {
-		switch {
+		switch s.coveredFields = signedFieldsAt[s.signedRangeEnd]; {
 		case s.fieldObjectNumber == noField:
 			return document.SignatureChanged // a later update removed the signature from the form
-		case !signedFieldsAt[s.signedRangeEnd][s.fieldObjectNumber]:
+		case !s.coveredFields[s.fieldObjectNumber]:
 			return document.SignatureInvalid // the signature is not part of the revision it covers
 		case s.signedRangeEnd <= changed:
 			return document.SignatureChanged

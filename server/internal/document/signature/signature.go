@@ -84,8 +84,9 @@ const noField = -1
 // foundSignature is a signature with its location in the file.
 type foundSignature struct {
 	document.Signature
-	fieldObjectNumber int   // or noField
-	signedRangeEnd    int64 // end of the signed bytes
+	fieldObjectNumber int          // or noField
+	signedRangeEnd    int64        // end of the signed bytes
+	coveredFields     map[int]bool // the signed fields in those bytes; nil unless it verifies
 }
 
 // findSignatures returns the signatures, each verified against its own byte range.

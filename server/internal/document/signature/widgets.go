@@ -45,8 +45,8 @@ func (r *revision) markHiddenWords(renderer Renderer, all []*foundSignature) err
 func (r *revision) findHiddenWords(renderer Renderer, all []*foundSignature, first int) ([]Widget, error) {
 	signatureByObjectNumber := map[int]int{}
 	for number, f := range r.fieldsByObjectNumber {
-		// A signature beyond document.MaxSignatures is not in all, and counts as the last.
-		i := slices.IndexFunc(all, func(s *foundSignature) bool { return s.fieldObjectNumber == number })
+		// A field counts from the first valid signature that covers it, or else as the last. Its own byte range is only a claim.
+		i := slices.IndexFunc(all, func(s *foundSignature) bool { return s.SignedBytes > 0 && s.coveredFields[number] })
 		if i < 0 {
 			i = len(all)
 		}

@@ -47,7 +47,7 @@ func Compare(oldPages, newPages []outline.Page) protocol.Changes {
 
 func unreadPages(pages []outline.Page) (out []int) {
 	for i, p := range pages {
-		if p.Pending || p.IsIncomplete || !p.HasLegibleText() {
+		if p.Pending || p.Unreadable || p.IsIncomplete || !p.HasLegibleText() {
 			out = append(out, i+1)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 // RoomLog returns the entries that a room's own log has for an owner of streams, such as a meeting, in order.
 type RoomLog func(owner string) ([]engine.LogEntry, error)
 
-// Replay returns a meeting as it was at a time, and all its entries. It fails if the room has none.
+// Replay returns a meeting as it was at a time, or as it is if at is zero, and all its entries. It fails if the room has none.
 func (log RoomLog) Replay(id string, at time.Time) (s meeting.State, all []engine.LogEntry, err error) {
 	if all, err = log(protocol.MeetingStream(id)); err != nil || len(all) == 0 {
 		return s, nil, errors.Join(err, fmt.Errorf("the room's log has no meeting %q", id))
@@ -33,7 +33,7 @@ func (log RoomLog) Replay(id string, at time.Time) (s meeting.State, all []engin
 }
 
 func entriesUntil(all []engine.LogEntry, at time.Time) []engine.LogEntry {
-	if end := slices.IndexFunc(all, func(e engine.LogEntry) bool { return e.At.After(at) }); end >= 0 {
+	if end := slices.IndexFunc(all, func(e engine.LogEntry) bool { return e.At.After(at) }); end >= 0 && !at.IsZero() {
 		return all[:end]
 	}
 	return all
@@ -72,8 +72,8 @@ func IssuedFiles(entries []engine.LogEntry) (files []IssuedFile) {
 	return files
 }
 
-// checkIssuedFiles requires the file of each document that the entries issue, unless the manifest lists it as omitted. A guest of
-// the meeting sees these events and not the files.
+// checkIssuedFiles requires the file of each document that the entries issue, and the approved text of a scan, unless the
+// manifest lists it as omitted. A guest of the meeting sees these events and not the files.
 func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []engine.LogEntry) {
 	present, omitted := v.filesAndOmissions(folder + "/" + OfficialFolder)
 	who := meeting.PersonID(v.manifest.ExportedBy)
@@ -81,8 +81,11 @@ func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []en
 	for _, f := range IssuedFiles(entries) {
 		version, isKnown := s.OfficialDocument(f.Ref).Version(f.Version)
 		_, takesPart := s.People[who]
+		if present[f.Hashes[0]] && !present[f.Hashes[len(f.Hashes)-1]] {
+			v.AddUnchecked("%q: %s: the file with its latest timestamp and validation data is missing", folder, f)
+		}
 		switch {
-		case present[f.Hashes[0]]:
+		case present[f.Hashes[0]] && (!version.WasIssued() || present[version.SearchableFile().Hash]):
 		case takesPart && isKnown && version.WasIssued() && !s.OfficialViewer(who, f.Ref).MayRead(version):
 			v.AddUnchecked("%q: %s: the exporter may not read it", folder, f)
 		default:
@@ -104,12 +107,13 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 		v.AddProblem("%q: %v", folder, err)
 		return
 	}
+	key := func(e engine.LogEntry) string { return fmt.Sprintln(e.Stream, e.Seq, e.At.UnixMilli(), e.By, e.For) }
 	bodies := map[string][]byte{}
 	for _, e := range all {
-		bodies[fmt.Sprint(e.Stream, " ", e.Seq, " ", e.By)], _ = json.Marshal(json.RawMessage(e.Body)) // as AddLog writes it
+		bodies[key(e)], _ = json.Marshal(json.RawMessage(e.Body)) // as AddLog writes it
 	}
 	if at := slices.IndexFunc(entries, func(e engine.LogEntry) bool {
-		return !bytes.Equal(bodies[fmt.Sprint(e.Stream, " ", e.Seq, " ", e.By)], e.Body)
+		return !bytes.Equal(bodies[key(e)], e.Body)
 	}); at >= 0 {
 		v.AddProblem("%q: line %d is not in the room's log", folder+"/"+eventsName, at+1)
 	}

@@ -90,8 +90,7 @@ func (w *Writer) representationMETS() []byte {
 
 // Header holds the metadata of a package, unverified.
 type Header struct {
-	Meeting string // its ID
-	Created time.Time
+	Meeting string   // its ID
 	Files   []string // the SHA-256 of each document
 }
 
@@ -123,8 +122,7 @@ func Verify(a *hashzip.Archive) (h Header, ok bool) {
 func readHeader(a *hashzip.Archive, root string) (h Header) {
 	var mets struct {
 		Header struct {
-			Created time.Time `xml:"CREATEDATE,attr"`
-			Code    string    `xml:"altRecordID"`
+			Code string `xml:"altRecordID"`
 		} `xml:"metsHdr"`
 	}
 	var description struct {
@@ -142,7 +140,7 @@ func readHeader(a *hashzip.Archive, root string) (h Header) {
 	if len(h.Files) != description.Documents {
 		a.AddProblem("the package has %d documents, and its description says %d", len(h.Files), description.Documents)
 	}
-	h.Meeting, h.Created = strings.TrimPrefix(mets.Header.Code, meetingPrefix), mets.Header.Created
+	h.Meeting = strings.TrimPrefix(mets.Header.Code, meetingPrefix)
 	return h
 }
 

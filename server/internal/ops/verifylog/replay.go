@@ -23,7 +23,8 @@ type uncheckedMeetingAndTaskRows struct {
 	tasks    map[string]engine.TaskRow
 }
 
-func readSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
+// ReadSummaries returns the stored meeting list by meeting ID, without verifying it.
+func ReadSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
 	out := map[string]engine.StoredMeetingSummary{}
 	err := query(`SELECT meeting, changed_at, body FROM meeting_summary`, nil, func(scan codec.ScanFunc) error {
 		var s engine.StoredMeetingSummary
@@ -39,7 +40,7 @@ func readSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, e
 // checkAllStreamOwners replays and checks the events of the roster, of every meeting and of every group of tasks. It
 // handles one at a time, so that memory use does not grow with the room's history.
 func (a *verifier) checkAllStreamOwners() error {
-	summaries, err := readSummaries(a.Query)
+	summaries, err := ReadSummaries(a.Query)
 	if err != nil {
 		return err
 	}

@@ -124,7 +124,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.TextCoverage
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1),
+	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1 OR p.scan_state = 3),
 		count(p.number) FILTER (WHERE p.scan_state = 1)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
 	out := make(map[string]document.TextCoverage, len(hashes))

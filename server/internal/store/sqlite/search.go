@@ -108,7 +108,8 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
-			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '' AND scan_state <> 1),
+			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '' AND scan_state NOT IN (1, 3)) +
+				(SELECT count(*) FROM page WHERE document = d.id AND scan_state > 0 AND scan_state = 3),
 			(SELECT count(*) FROM page WHERE document = d.id AND scan_state > 0 AND scan_state = 1)
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
 	all, err := sqlcommon.Collect(rows, func(r *row) []any {

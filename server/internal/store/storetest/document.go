@@ -228,7 +228,7 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 	put(a, 2, document.NotScanned)
 	put(a, 4, document.ScanRecognized, "stamp", "read")
 	check([]string{b}, "[] 2", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 2})
-	put(a, 3, document.ScanUnreadable)
+	put(a, 3, document.ScanUnreadable, "letterhead")
 	check([]string{b}, "[] 1", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 3})
 	if scans, err := s.ScannedPages(t.Context(), a); err != nil || fmt.Sprint(scans.UnreadablePages) != "[3]" {
 		t.Errorf("unreadable pages %v, error %v", scans.UnreadablePages, err)

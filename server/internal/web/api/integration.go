@@ -249,7 +249,8 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	q.Name = d.Name
 	stored, created, err := h.Service.PutDocument(ctx, r.Key, ref, q, d.Hash)
 	if err == nil {
-		r.WriteJSON(statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs, MissingTextCount: d.Info.MissingTextCount})
+		r.WriteJSON(statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs,
+			MissingTextCount: d.Info.MissingTextCount, Omissions: d.Info.Omissions})
 	}
 	return err
 }

@@ -252,6 +252,7 @@ func (h *ReportHandler) issueOfficial(r httpx.Request, o officialRequest, body p
 		}
 	}
 	h.distribution().QueueIssued(r.Context())
+	h.keepValidationData(r, o, body.Version)
 	return nil
 }
 

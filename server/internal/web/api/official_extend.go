@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"log/slog"
 	"net/http"
 
 	"phonghop/server/internal/document/trust"
@@ -29,6 +30,20 @@ func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, bo
 		return httpx.NewError(http.StatusConflict, protocol.CodeTimestampIncomplete, "")
 	}
 	return err
+}
+
+// keepValidationData extends a version that has just been issued with today's revocation lists. Verifiers judge a timestamped
+// signature by a list of its time, and the room will have replaced that when the meeting is archived.
+func (h *ReportHandler) keepValidationData(r httpx.Request, o officialRequest, number int) {
+	version, _ := o.document.Version(number)
+	if !version.HasTimestampedSignature() {
+		return
+	}
+	x, v := h.newExtender(), meeting.OfficialVersion{Ref: o.ref, Version: version}
+	x.Offline = true
+	if _, _, err := h.extendOfficial(context.WithoutCancel(r.Context()), x, o.meetingID, o.viewer.Person, v); err != nil {
+		slog.Error("cannot add validation data to an issued document", "meeting", o.meetingID, "err", err)
+	}
 }
 
 func timestampError(err error) error {
@@ -58,14 +73,14 @@ func (h *ReportHandler) extendOfficial(ctx context.Context, x *signing.Extender,
 	if _, err := meeting.Decide(state, meeting.Actor{Person: by, IsServer: true}, cmd, h.Registry.Now()); err != nil {
 		return file, result, err
 	}
-	if h.Registry.IsConfidential(v.LatestFile().Hash) || h.Registry.IsConfidential(file.Hash) { // a longer copy would have no rules
+	if h.Registry.IsConfidential(file.Hash) { // a longer copy has no rules until it is recorded
 		return file, result, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
 	signatures, err := h.Documents.Signatures(ctx, file.Hash)
 	if err != nil {
 		return file, result, err
 	}
-	old := signing.Extension{Timestamp: v.Extension.Timestamp}
+	old := signing.Extension{Timestamp: v.Extension.Timestamp, Complete: v.Extension.Complete}
 	if old.File, err = h.readFile(ctx, file.Hash); err != nil {
 		return file, result, err
 	}
@@ -77,5 +92,6 @@ func (h *ReportHandler) extendOfficial(ctx context.Context, x *signing.Extender,
 		return file, result, err
 	}
 	cmd.File, cmd.Timestamp = official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, result.Timestamp
+	cmd.Complete = result.Complete
 	return cmd.File, result, h.Registry.ExecuteTrusted(ctx, meetingID, by, cmd)
 }

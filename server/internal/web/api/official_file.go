@@ -147,7 +147,9 @@ func (h *ReportHandler) addDraftFacts(r httpx.Request, o officialRequest, status
 	}
 	if t, err := h.buildOfficialText(r, o); err == nil {
 		if own, err := h.readOwnText(r.Context(), t, t.source.Hash); err == nil {
-			status.Blanks = own.Blanks()
+			source, err := h.Documents.Document(r.Context(), t.source.Hash)
+			status.Blanks, status.Source = own.Blanks(), describeUpload(source.Hash, source.SizeBytes, source.Info)
+			return err
 		}
 	}
 	return nil

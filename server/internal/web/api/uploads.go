@@ -49,16 +49,23 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	}
 	h.recordUpload(r.Context(), d.Hash, d.Name)
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
+	out = describeUpload(d.Hash, d.SizeBytes, d.Info)
+	out.Name, out.SecrecyStamp, out.StampPending = d.Name, string(stamp), isStampPending
+	return out, nil
+}
+
+// describeUpload returns the size of a stored file and its warnings.
+func describeUpload(hash string, size int64, info document.Info) protocol.UploadResponse {
 	response := protocol.UploadResponse{
-		Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes,
-		MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts,
-		LegacyTextConverted: d.Info.LegacyTextConverted, MissingTextCount: d.Info.MissingTextCount,
-		Omissions: d.Info.Omissions, SecrecyStamp: string(stamp), StampPending: isStampPending,
+		Hash: hash, Pages: info.PageCount(), Bytes: size,
+		MissingGlyphs: info.MissingGlyphs, CommentsUnread: info.CommentsUnread, SubstitutedFonts: info.ReplacedFonts,
+		LegacyTextConverted: info.LegacyTextConverted, MissingTextCount: info.MissingTextCount,
+		Omissions: info.Omissions,
 	}
-	for _, loss := range d.Info.MissingText {
+	for _, loss := range info.MissingText {
 		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
 	}
-	return response, nil
+	return response
 }
 
 func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {

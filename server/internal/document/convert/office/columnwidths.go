@@ -57,7 +57,7 @@ func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]f
 		if isNumber && text == "" && c.style != "" && c.style != "0" {
 			width = dateWidth
 		}
-		if isNumber && recalculate && text == "0" {
+		if isNumber && recalculate && c.value == "0" {
 			width = resultWidth
 		}
 		if width > max(widths[c.column], defaultColumnWidth) && !slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {

@@ -19,11 +19,20 @@ func asksForRecalculation(file string) (asks bool) {
 	return asks
 }
 
-// uncomputablePattern matches a formula that refers to another workbook, or has a function that LibreOffice 7.4 lacks.
-var uncomputablePattern = regexp.MustCompile(`\[\d+\]|\b(?:XLOOKUP|XMATCH|FILTER|SORT|SORTBY|UNIQUE|SEQUENCE|LET|LAMBDA|TEXTSPLIT|TEXTBEFORE|TEXTAFTER|VSTACK|HSTACK|TAKE|DROP|CHOOSECOLS|CHOOSEROWS|TOCOL|TOROW)\(`)
+// uncomputablePattern matches a formula that refers to another workbook, calls an add-in or a common macro that spells
+// an amount, or has a function that LibreOffice 7.4 lacks.
+var uncomputablePattern = regexp.MustCompile(`\[\d+\]|_xll\.|_xludf\.|(?i:\b(?:VND|DocSo\w*|DocTien\w*|BangChu|SpellNumber)\()|` +
+	`\b(?:XLOOKUP|XMATCH|FILTER|SORT|SORTBY|UNIQUE|SEQUENCE|LET|LAMBDA|TEXTSPLIT|TEXTBEFORE|TEXTAFTER|VSTACK|HSTACK|TAKE|DROP|CHOOSECOLS|CHOOSEROWS|TOCOL|TOROW)\(`)
 
-// macroPattern matches a call of a macro or an add-in, such as those that spell an amount. Excel saves its own functions in capitals.
-var macroPattern = regexp.MustCompile(`[a-z]\w*\(|_xll\.|_xludf\.|\bVND\(`)
+// macroPattern matches what may be a call of another macro. Excel saves its own functions in capitals.
+var macroPattern = regexp.MustCompile(`[a-z]\w*\(`)
+
+// notMacroPattern matches quoted texts and sheet names, and the functions that other programs often write in lower case.
+var notMacroPattern = regexp.MustCompile(`"[^"]*"|'[^']*'|(?i)\b(?:sum|count|average|round|if|min|max|subtotal|[vh]lookup|concat|index|match|text|and|or|abs)(?:a|ifs?|product|up|down|error|enate)?\(`)
+
+func mayCallMacro(formula string) bool {
+	return macroPattern.MatchString(notMacroPattern.ReplaceAllString(formula, " "))
+}
 
 // formulaEditor leaves each cell of a worksheet with either its formula or its stored value.
 type formulaEditor struct {
@@ -84,7 +93,7 @@ func (f *formulaEditor) endCell() {
 	}
 	hasValue := f.value.text != "" && (!f.recalculate || f.value.text != "0")
 	isUncomputable := (f.recalculate || !hasValue) && uncomputablePattern.MatchString(f.formula.text)
-	if hasValue && (!f.recalculate || isUncomputable || macroPattern.MatchString(f.formula.text)) {
+	if hasValue && (!f.recalculate || isUncomputable || mayCallMacro(f.formula.text)) {
 		f.replace(f.formula.from, f.formula.to, "")
 		return
 	}

@@ -44,7 +44,8 @@ func hasAnyPrefix(name string, prefixes ...string) bool {
 // missingFonts returns the sorted names of the fonts that the file uses and that LibreOffice had to replace.
 func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
 	for name := range usedFonts {
-		if c.isFontMissing(name) {
+		// For a .doc file, LibreOffice appends the alternative name that Word has stored.
+		if name, _, _ := strings.Cut(name, ";"); c.isFontMissing(name) && !slices.Contains(out, name) {
 			out = append(out, name)
 		}
 	}

@@ -103,6 +103,10 @@ func TestCellKeepsItsFormulaOrItsValue(t *testing.T) {
 		{"<f>TODAY()</f><v>46000</v>", false, "<v>46000</v>", false},
 		{"<f>SUM(A1:A3)</f>", false, "<f>SUM(A1:A3)</f>", false},
 		{"<f>SUM(A1:A3)</f><v>12</v>", true, "<f>SUM(A1:A3)</f>", false},
+		{`<f>sum('Thu(1)'!A1:A3)</f><v>12</v>`, true, "<f>sum('Thu(1)'!A1:A3)</f>", false},
+		{"<f>DocSo(A1)</f><v>Mười</v>", true, "<v>Mười</v>", false},
+		{"<f>DocSo(A1)</f><v>0</v>", true, "<f>DocSo(A1)</f>", true},
+		{"<f>year(A1)</f><v>0</v>", true, "<f>year(A1)</f>", false},
 		{"<f>[1]Sheet1!A1</f><v>12</v>", true, "<v>12</v>", false},
 		{"<f>_xlfn.XLOOKUP(1,A:A,B:B)</f><v>12</v>", true, "<v>12</v>", false},
 		{"<f>_xlfn.XLOOKUP(1,A:A,B:B)</f><v>0</v>", true, "<f>_xlfn.XLOOKUP(1,A:A,B:B)</f>", true},
@@ -112,5 +116,19 @@ func TestCellKeepsItsFormulaOrItsValue(t *testing.T) {
 		if got != `<c r="B4">`+c.want+"</c>" || reported["B4"] != c.isReported {
 			t.Errorf("%s: got %s, and reported %v", c.cell, got, slices.Collect(maps.Keys(reported)))
 		}
+	}
+}
+
+func TestColumnHasRoomForAResultThatIsNotCalculatedYet(t *testing.T) {
+	if got := fitColumnWidths("testdata/total-still-to-be-calculated.xlsx")["xl/worksheets/sheet1.xml"]; got[2] != resultWidth {
+		t.Errorf("got the widths %v", got)
+	}
+}
+
+func TestFontWithAnAlternativeNameIsJudgedByItsFirstName(t *testing.T) {
+	c := &Converter{installedFonts: map[string]bool{}}
+	used := map[string]bool{"Times New Roman Bold;Times New Roman": true, "Rockwell;Arial": true, "Rockwell": true}
+	if got := c.missingFonts(used); !slices.Equal(got, []string{"Rockwell"}) {
+		t.Errorf("got %q", got)
 	}
 }
