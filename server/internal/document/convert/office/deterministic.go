@@ -2,10 +2,15 @@ package office
 
 import (
 	"bytes"
+	"compress/zlib"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
+	"io"
 	"os"
 	"regexp"
+	"slices"
+	"strconv"
 )
 
 // volatilePDFFields matches the timestamp and IDs in a PDF that change on every LibreOffice run. Each match is replaced
@@ -27,6 +32,7 @@ func makeDeterministic(file string) error {
 	if err != nil {
 		return err
 	}
+	data = withFixedProfileDate(data)
 	var fields [][]byte
 	for _, pattern := range volatilePDFFields {
 		all := pattern.FindAllSubmatch(data, -1)
@@ -51,4 +57,52 @@ func makeDeterministic(file string) error {
 		}
 	}
 	return os.WriteFile(file, data, 0o600) //nolint:gosec // private work directory
+}
+
+var (
+	// profilePattern matches the compressed colour profile of a PDF/A file, and its length in the next object.
+	profilePattern = regexp.MustCompile(`(?s)^<</N 3/Length \d+ 0 R/Filter/FlateDecode>>\nstream\n(.*?)\nendstream\nendobj\n\n\d+ 0 obj\n(\d+)`)
+	offsetPattern  = regexp.MustCompile(`(?m)^\d{10} 00000 n|^\d+\n%%EOF`)
+)
+
+// withFixedProfileDate replaces the creation time in the colour profile that LibreOffice generates for each PDF/A file
+// (ICC.1:2010, 7.2.8). It returns a file with another layout unchanged.
+func withFixedProfileDate(data []byte) []byte {
+	const dateOffset, headerBytes, maxProfileBytes = 24, 128, 1 << 20
+	start := max(0, bytes.LastIndex(data, []byte("<</N 3/Length ")))
+	m := profilePattern.FindSubmatchIndex(data[start:])
+	if m == nil {
+		return data
+	}
+	r, err := zlib.NewReader(bytes.NewReader(data[start+m[2] : start+m[3]]))
+	if err != nil {
+		return data
+	}
+	profile, err := io.ReadAll(io.LimitReader(r, maxProfileBytes))
+	if err != nil || len(profile) < headerBytes || len(profile) == maxProfileBytes {
+		return data
+	}
+	copy(profile[dateOffset:], []byte{2000 >> 8, 2000 & 0xff, 0, 1, 0, 1, 0, 0, 0, 0, 0, 0})
+	var compressed bytes.Buffer
+	w := zlib.NewWriter(&compressed)
+	_, _ = w.Write(profile) // a buffer never fails
+	_ = w.Close()
+	data = replaceInPDF(data, start+m[4], start+m[5], []byte(strconv.Itoa(compressed.Len())))
+	return replaceInPDF(data, start+m[2], start+m[3], compressed.Bytes())
+}
+
+// replaceInPDF replaces data[from:to], and corrects the later offsets in the file's only cross-reference table and in its trailer.
+func replaceInPDF(data []byte, from, to int, with []byte) []byte {
+	table := max(to, bytes.LastIndex(data, []byte("\nxref\n")))
+	return slices.Concat(data[:from], with, data[to:table], offsetPattern.ReplaceAllFunc(data[table:], func(entry []byte) []byte {
+		digits := bytes.IndexAny(entry, " \n")
+		offset, _ := strconv.Atoi(string(entry[:digits])) // the pattern matches only digits
+		if offset >= to {
+			offset += len(with) - (to - from)
+		}
+		if entry[digits] == '\n' {
+			return fmt.Appendf(nil, "%d%s", offset, entry[digits:])
+		}
+		return fmt.Appendf(nil, "%010d%s", offset, entry[digits:])
+	}))
 }
