@@ -217,7 +217,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	svc.mu.Lock()
 	switch code := device.ErrorCode(err); {
 	case err == nil:
-		u.Upload = u.Finished(response)
+		u.finish(response)
 		if stamp := meeting.Grade(response.SecrecyStamp); stamp != u.file.Handling.Grade {
 			u.SecrecyStamp = stamp
 		}

@@ -34,10 +34,15 @@ type Upload struct {
 
 // Finished returns u as done, with the warnings of the server's answer except for SecrecyStamp.
 func (u Upload) Finished(r protocol.UploadResponse) Upload {
+	u.finish(r)
+	return u
+}
+
+// finish does not write ID, Item or Name, which are read without a lock.
+func (u *Upload) finish(r protocol.UploadResponse) {
 	u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, r.MissingGlyphs, r.Pages, r.SubstitutedFonts
 	u.LegacyTextConverted, u.MissingText, u.MissingTextCount = r.LegacyTextConverted, r.MissingText, r.MissingTextCount
 	u.Omissions, u.CommentsUnread = r.Omissions, r.CommentsUnread
-	return u
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
