@@ -9,12 +9,13 @@ cd "$(dirname "$0")/.."
 # Internal form that runs one target: fuzz.sh TIME FOLDER TARGET PROGRAM CORPUS_DIR.
 # Up to Go 1.26, reaching the time limit is sometimes reported as a failure (golang/go#75804).
 # Such a failure has no failing input, so the target is retried.
+# By default Go minimises each new input for up to a minute, which would use up a short run.
 if [ $# -gt 1 ]; then
     folder=$2 target=$3 program=$4 corpus=$5 passed=''
     log=$program.$target
     echo "== $folder $target" >"$log"
     for try in 1 2 3; do
-        if (cd "$folder" && "$program" -test.run '^$' -test.fuzz "^$target\$" -test.fuzztime "$time" -test.parallel 1 -test.fuzzcachedir "$corpus") >"$log.attempt" 2>&1; then
+        if (cd "$folder" && "$program" -test.run '^$' -test.fuzz "^$target\$" -test.fuzztime "$time" -test.fuzzminimizetime 10x -test.parallel 1 -test.fuzzcachedir "$corpus") >"$log.attempt" 2>&1; then
             passed=yes
         fi
         cat "$log.attempt" >>"$log"
