@@ -129,21 +129,30 @@ ifeq ($(TIER),quick)
 	@for tool in age bwrap heif-convert pdftotext tesseract; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done
 endif
 
+.PHONY: spec
+spec: ## generate the tables of the protocol specification from the declarations
+	UPDATE_SPEC=1 $(PATCHED) test -vet=off -count=1 -p 1 -run '^TestSpecTable' ./shared/protocol ./server/internal/web
+
 .PHONY: snapshots
-snapshots: ui-snapshots browser-snapshots ## update all screen snapshots, golden images and the screenshots in docs/images
+snapshots: ui-snapshots browser-snapshots ## update all screen snapshots and golden images
 
 # The tests write every golden file that they use, so a file that is older than the run is stale.
 .PHONY: ui-snapshots
 ui-snapshots: build-packages ## the part of make snapshots that needs no browser
 	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
 	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
-	@find client/internal/ui docs/images '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
+	@find client/internal/ui '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
 		-exec echo 'removing unused' {} ';' -delete
 
 .PHONY: browser-snapshots
 browser-snapshots: browser
 	@$(DEBIAN) browser
 	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -timeout 20m -run 'Match(es)?Golden' ./test/browser
+
+.PHONY: pictures
+pictures: build-packages ## take the pictures of the README and the guides from the running sample room
+	@$(DEBIAN) demo
+	PICTURES_DIR='$(CURDIR)/docs/images' $(PATCHED) test -vet=off -count=1 -timeout 20m -run '^TestPicturesOfTheSampleRoom$$' ./test/window
 
 .PHONY: screenshots
 screenshots: build-packages ## save every tested screen as a PNG file in bin/screenshots

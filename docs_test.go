@@ -2,9 +2,11 @@ package phonghop_test
 
 import (
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -114,5 +116,25 @@ func TestSecurityRequirementsAgreeInBothLanguages(t *testing.T) {
 	}
 	if testsByPage[english] == "" || testsByPage[english] != testsByPage[vietnamese] {
 		t.Errorf("the rows differ.\nEnglish:\n%sVietnamese:\n%s", testsByPage[english], testsByPage[vietnamese])
+	}
+}
+
+func TestFrontPageStaysSmall(t *testing.T) {
+	for path, limit := range map[string]int{"README.md": 8_000, "README.vi.md": 8_000, "docs/images/meeting.gif": 2_000_000} {
+		if data, err := os.ReadFile(path); err != nil || len(data) > limit {
+			t.Errorf("%s has %d bytes, and may have %d: %v", path, len(data), limit, err)
+		}
+	}
+}
+
+func TestEveryPictureIsTakenFromTheSampleRoomAndShown(t *testing.T) {
+	tour := readFiles(t, "pictures_test.go")[filepath.FromSlash("test/window/pictures_test.go")]
+	pages := strings.Join(slices.Collect(maps.Values(readFiles(t, ".md"))), "")
+	pictures, _ := filepath.Glob("docs/images/*.png") // the pattern is valid
+	for _, path := range pictures {
+		name := strings.TrimSuffix(filepath.Base(path), ".png")
+		if !strings.Contains(tour, `"`+name+`"`) || !strings.Contains(pages, "images/"+name+".png)") {
+			t.Errorf("%s is not taken by `make pictures`, or no page shows it", path)
+		}
 	}
 }

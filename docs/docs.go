@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// Guides holds the files vi/*.md. Their pictures are left out, because every browser downloads the whole client.
+// Guides holds the files vi/*.md. Package images has their pictures.
 //
 //go:embed vi/*.md
 var Guides embed.FS

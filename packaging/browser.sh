@@ -14,7 +14,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # These packages have no hot loops, so inlining there only makes the program larger.
-cold='client/internal/ui/...screen... client/internal/ui/...form client/internal/feature/... shared/protocol shared/domain/meeting
+cold='client/internal/ui/...screen... client/internal/ui/...form client/internal/feature/... client/internal/...guide...
+    shared/protocol shared/domain/meeting
     shared/domain/official shared/domain/org shared/domain/poll shared/domain/roster shared/domain/secretariat shared/domain/task'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 build() {

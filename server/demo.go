@@ -21,7 +21,7 @@ type demoCommand struct {
 	DocumentStoreURL string    `name:"files" help:"An S3 store for the documents, see serve." placeholder:"URL" env:"PHONGHOP_FILES"`
 	MeetingDay       time.Time `name:"day" help:"The day of the sample meeting; today if not given." format:"2006-01-02" placeholder:"YYYY-MM-DD"`
 	PrintJSON        bool      `name:"json" help:"Print the people as JSON."`
-	WithHistory      bool      `name:"history" help:"Add eleven months of closed meetings and their tasks, for the statistics."`
+	WithHistory      bool      `name:"history" help:"Add eleven months of closed meetings and their tasks, recent minutes, a library and a written poll."`
 	Prerender        bool      `name:"prepared" help:"Extract the text and render the pages now, instead of in the background after the server starts."`
 }
 
@@ -37,13 +37,13 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	}
 	location := app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}
 	location.Now = time.Now // a new room has no last good time to remember
-	var clock *sample.Clock
+	var past *sample.Past
 	if c.WithHistory {
 		if c.MeetingDay.After(time.Now().AddDate(0, 0, 1)) {
 			return errFutureHistory
 		}
-		clock = &sample.Clock{}
-		location.Now = clock.Now
+		past = &sample.Past{Clock: &sample.Clock{}}
+		location.Now = past.Clock.Now
 	}
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
@@ -53,7 +53,12 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if f.Registry.Roster().State().Name != "" {
 		return errRoomExists
 	}
-	people, err := sample.Seed(ctx, f.Services, c.MeetingDay, clock)
+	if past != nil {
+		if past.API, err = f.LocalAPI(ctx, log); err != nil {
+			return err
+		}
+	}
+	people, err := sample.Seed(ctx, f.Services, c.MeetingDay, past)
 	if err == nil && c.Prerender {
 		err = f.Documents.WaitIdle(ctx)
 	}

@@ -73,7 +73,7 @@ func run(ctx context.Context, o options) (err error) {
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
-	logf("creating the sample meeting (a few seconds); its data is deleted when the demo ends, so use make run for a room of your own")
+	logf("creating the sample room (under a minute); its data is deleted when the demo ends, so use make run for a room of your own")
 	if err := h.CreateSampleData(ctx, "--history"); err != nil {
 		return err
 	}
@@ -117,6 +117,7 @@ func prepareWindows(ctx context.Context, o options) error {
 }
 
 func serveUntilInterrupted(ctx context.Context, testEnv *harness.Env) error {
+	printSuggestions(testEnv)
 	logf("serving the browser client; press Ctrl-C to end the demo")
 	select {
 	case <-testEnv.Server.Done:
@@ -138,6 +139,7 @@ func runInteractive(ctx context.Context, testEnv *harness.Env) error {
 		}
 		windows = append(windows, p)
 	}
+	printSuggestions(testEnv)
 	logf("three windows open: the chair, a delegate and the projector; close them all, or press Ctrl-C, to end the demo")
 	for _, p := range windows {
 		select {
@@ -172,7 +174,12 @@ func runHeadless(ctx context.Context, testEnv *harness.Env, o options) error {
 			return err
 		}
 	}
-	return runScenario(ctx, testEnv, screenshotDir)
+	if err := runScenario(ctx, testEnv, screenshotDir); err != nil {
+		return err
+	}
+	logf("to use the room yourself, run: make demo DEMO=-browser")
+	printSuggestions(testEnv)
+	return nil
 }
 
 func logf(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
@@ -186,4 +193,21 @@ func printInvitation(testEnv *harness.Env) {
 	port := testEnv.API.Address.Port
 	fmt.Printf("\n  Open https://localhost:%d in a browser, and accept the room's own certificate.\n", port)
 	fmt.Printf("  https://localhost:%d/join shows the address for other devices on this network.\n\n", port)
+}
+
+// printSuggestions prints five things to try, with the people to sign in as.
+func printSuggestions(testEnv *harness.Env) {
+	fmt.Println("\n  Five things to try (the screens are in Vietnamese; Cài đặt has English):")
+	for i, s := range []struct{ role, text string }{
+		{"chair", "Xem tài liệu, then Điều hành phiên họp. The large button is always the next step."},
+		{"delegate", "Open a document and write with Bút. On a phone, turn Wi-Fi off and keep reading."},
+		{"delegate", "Answer the written poll in Lấy ý kiến, and look for \"dau tu cong\" with Tìm kiếm."},
+		{"secretary", "In the meeting's tab Diễn biến, mark everybody present. The chair can then hold the vote of item 2."},
+		{"secretary", "Read last month's signed minutes in Văn bản, then see Nhiệm vụ, Thư viện and Thống kê."},
+	} {
+		if p, err := testEnv.PersonFor(harness.WindowSpec{Role: s.role}); err == nil {
+			fmt.Printf("  %d. As the %s, %s (PIN %s):\n     %s\n", i+1, s.role, p.Name, p.PIN, s.text)
+		}
+	}
+	fmt.Println()
 }

@@ -127,3 +127,6 @@ type (
 
 // GetJoinSheet returns a printable page that says how to connect a device. See [H66].
 const GetJoinSheet Endpoint[None, File] = "GET /v1/join-sheet{?address}"
+
+// GetGuidePicture returns a PNG picture of the user guides by its file name, such as "home.png".
+const GetGuidePicture Endpoint[None, File] = "GET /v1/guide-pictures/{file}"

@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,6 +27,7 @@ import (
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
+	"phonghop/test/spec"
 )
 
 // constantValues returns the values of all constants in a source file whose names start with prefix. Reading the source
@@ -90,78 +90,28 @@ func commentsByTestFile(t testing.TB) map[string]string {
 	return out
 }
 
-// specRows returns the rows of the SPEC.md tables with the given first heading, without backticks.
-func specRows(t testing.TB, heading string) (out [][]string) {
-	t.Helper()
-	in := false
-	for line := range strings.Lines(readSpec(t)) {
-		cells, ok := strings.CutPrefix(strings.TrimSpace(line), "| ")
-		switch {
-		case !ok:
-			in = in && strings.HasPrefix(line, "|---")
-		case strings.HasPrefix(cells, heading+" |"):
-			in = true
-		case in:
-			row := strings.Split(strings.TrimSuffix(cells, " |"), " | ")
-			row[0] = strings.Trim(row[0], "`")
-			out = append(out, row)
-		}
+// keysOnly returns a table in which all other cells are written by hand.
+func keysOnly(keys []string) spec.Table {
+	table := spec.Table{}
+	for _, key := range keys {
+		table[key] = nil
 	}
-	if len(out) == 0 {
-		t.Fatalf("SPEC.md has no table %s", heading)
-	}
-	return out
+	return table
 }
 
-func firstColumn(rows [][]string) (out []string) {
-	for _, row := range rows {
-		out = append(out, row[0])
+func TestSpecTablesOfCodesAndTypes(t *testing.T) { // [F1] [M3]
+	codes := append(constantValues(t, "../domain/meeting/refusal.go", ""), "last_secretary", "own_access") // of package roster
+	for _, file := range []string{"codes.go", "signin.go", "identity.go", "security.go", "signing.go", "official.go", "erasure.go",
+		"units.go", "confidential.go", "integration.go", "documents.go", "../../server/internal/document/refusal.go"} {
+		codes = append(codes, constantValues(t, file, "Code")...)
 	}
-	return out
+	spec.Generate(t, "Code", keysOnly(codes))
+	spec.Generate(t, "Close code", keysOnly(constantValues(t, "codes.go", "Close")))
+	spec.Generate(t, "Type", keysOnly(constantValues(t, "protocol.go", "Type")))
 }
 
-func assertSameSet(t *testing.T, what string, inSpec, inCode []string) {
-	t.Helper()
-	for _, p := range inSpec {
-		if !slices.Contains(inCode, p) {
-			t.Errorf("%s: SPEC.md has %q, the program does not", what, p)
-		}
-	}
-	for _, p := range inCode {
-		if !slices.Contains(inSpec, p) {
-			t.Errorf("%s: SPEC.md lacks %q", what, p)
-		}
-	}
-	if s := slices.Sorted(slices.Values(inSpec)); len(slices.Compact(slices.Clone(s))) != len(s) {
-		t.Errorf("%s: SPEC.md has one of them twice: %q", what, s)
-	}
-}
-
-func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
-	codes := append(constantValues(t, "codes.go", "Code"), constantValues(t, "../../server/internal/document/refusal.go", "Code")...)
-	codes = append(codes, constantValues(t, "signin.go", "Code")...)
-	codes = append(codes, constantValues(t, "identity.go", "Code")...)
-	codes = append(codes, constantValues(t, "security.go", "Code")...)
-	codes = append(codes, constantValues(t, "signing.go", "Code")...)
-	codes = append(codes, constantValues(t, "official.go", "Code")...)
-	codes = append(codes, constantValues(t, "erasure.go", "Code")...)
-	codes = append(codes, constantValues(t, "units.go", "Code")...)
-	codes = append(codes, constantValues(t, "confidential.go", "Code")...)
-	codes = append(codes, constantValues(t, "integration.go", "Code")...)
-	codes = append(codes, constantValues(t, "documents.go", "Code")...)
-	codes = append(codes, "last_secretary", "own_access") // defined by package roster
-	for _, c := range constantValues(t, "../domain/meeting/refusal.go", "") {
-		if !slices.Contains(codes, c) {
-			codes = append(codes, c)
-		}
-	}
-	inTables := firstColumn(specRows(t, "Code"))
-	numbers := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] > '9' })
-	names := slices.DeleteFunc(slices.Clone(inTables), func(s string) bool { return s[0] <= '9' })
-	assertSameSet(t, "codes", names, codes)
-	assertSameSet(t, "close codes", numbers, constantValues(t, "codes.go", "Close"))
-	assertSameSet(t, "messages", firstColumn(specRows(t, "Type")), constantValues(t, "protocol.go", "Type"))
-	for _, n := range numbers {
+func TestCloseCodeDeterminesReconnectPolicy(t *testing.T) { // [K1]
+	for _, n := range constantValues(t, "codes.go", "Close") {
 		code, err := strconv.Atoi(n)
 		if err != nil {
 			t.Fatal(err)
@@ -178,7 +128,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	}
 }
 
-func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
+func TestSpecTableOfLimits(t *testing.T) { // [L1]
 	want := map[string]any{
 		"Version": protocol.Version, "MaxClientMessage": protocol.MaxClientMessage, "MaxServerMessage": protocol.MaxServerMessage,
 		"MaxStreams": protocol.MaxStreams, "MaxResume": protocol.MaxResume, "MaxResumeSize": protocol.MaxResumeSize, "HelloTimeout": protocol.HelloTimeout,
@@ -213,68 +163,52 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxText": task.MaxText, "MaxSourceTitleLen": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxTasksInTree": task.MaxTasksInTree, "MaxFormerAssignees": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxListSize": task.MaxListSize, "MaxAdvanceReminders": task.MaxAdvanceReminders, "MaxReminderDays": task.MaxReminderDays,
 	}
-	var names []string
-	for name := range want {
-		names = append(names, name)
-	}
-	table := specRows(t, "Name")
-	assertSameSet(t, "limits", firstColumn(table), names)
-	for _, row := range table {
-		value := fmt.Sprint(want[row[0]])
-		if d, ok := want[row[0]].(time.Duration); ok {
+	table := spec.Table{}
+	for name, value := range want {
+		if d, ok := value.(time.Duration); ok {
 			value = fmt.Sprintf("%g s", d.Seconds())
 		}
-		if row[1] != value {
-			t.Errorf("%s: SPEC.md says %s, the program %s", row[0], row[1], value)
-		}
+		table[name] = []string{fmt.Sprint(value)}
 	}
+	spec.Generate(t, "Name", table)
 }
 
-// The fields that SPEC.md lists for commands and events match their types, in order.
-func TestSpecFieldsMatchCode(t *testing.T) { // [C1] [E1]
-	types := map[string]reflect.Type{}
-	for _, kind := range meeting.CommandKinds() {
-		c, err := meeting.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
+func TestSpecTablesOfCommandsAndEvents(t *testing.T) { // [C1] [E1] [Z2] [Z4]
+	const command, event = `{"kind":%q}`, `{"kind":%q,"v":1}`
+	events := fieldTable(t, meeting.EventKinds(), event, meeting.DecodeBody)
+	for _, e := range privateEvents {
+		events[e.Kind()] = fieldCell(e)
+	}
+	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{},
+		roster.FileErased{}, roster.FileRestored{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{},
+		roster.PersonLocked{}, roster.HallSet{}, roster.DayBegun{}, roster.CertificateSet{}, roster.RuleSet{}, roster.RuleRemoved{},
+		roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
+		events[e.Kind()] = fieldCell(e)
+	}
+	spec.Generate(t, "Event", events)
+	spec.Generate(t, "Command", fieldTable(t, meeting.CommandKinds(), command, meeting.DecodeCommand))
+	spec.Generate(t, "Task event", fieldTable(t, task.EventKinds(), event, task.DecodeBody))
+	spec.Generate(t, "Task command", fieldTable(t, task.CommandKinds(), command, task.DecodeCommand))
+}
+
+// fieldTable lists the fields of each kind. It finds a kind's type by decoding an empty envelope.
+func fieldTable[T any](t *testing.T, kinds []string, envelope string, decode func([]byte) (T, error)) spec.Table {
+	table := spec.Table{}
+	for _, kind := range kinds {
+		value, err := decode(fmt.Appendf(nil, envelope, kind))
 		if err != nil {
 			t.Fatal(err)
 		}
-		types["Command "+kind] = reflect.TypeOf(c)
+		table[kind] = fieldCell(value)
 	}
-	for _, kind := range meeting.EventKinds() {
-		e, err := meeting.DecodeBody(fmt.Appendf(nil, `{"kind":%q,"v":1}`, kind))
-		if err != nil {
-			t.Fatal(err)
-		}
-		types["Event "+kind] = reflect.TypeOf(e)
+	return table
+}
+
+func fieldCell(value any) []string {
+	if fields := fieldsOf(reflect.TypeOf(value)); len(fields) > 0 {
+		return []string{"`" + strings.Join(fields, "` `") + "`"}
 	}
-	for _, b := range privateEvents {
-		types["Event "+b.Kind()] = reflect.TypeOf(b)
-	}
-	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{}, roster.FileErased{}, roster.FileRestored{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{}, roster.PersonLocked{}, roster.HallSet{}, roster.DayBegun{}, roster.CertificateSet{}, roster.RuleSet{}, roster.RuleRemoved{}, roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
-		types["Event "+e.Kind()] = reflect.TypeOf(e)
-	}
-	var seen, all []string
-	for _, heading := range []string{"Command", "Event"} {
-		for _, row := range specRows(t, heading) {
-			name := heading + " " + row[0]
-			seen = append(seen, name)
-			typ, ok := types[name]
-			if !ok {
-				continue // told below
-			}
-			var fields []string
-			for _, m := range regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(row[1], -1) {
-				fields = append(fields, m[1])
-			}
-			if want := fieldsOf(typ); !slices.Equal(fields, want) {
-				t.Errorf("%s: SPEC.md has the fields %q, the program %q", name, fields, want)
-			}
-		}
-	}
-	for name := range types {
-		all = append(all, name)
-	}
-	assertSameSet(t, "kinds", seen, all)
+	return []string{"–"}
 }
 
 func fieldsOf(typ reflect.Type) (out []string) {
@@ -338,7 +272,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 	}
 	may := permissionsFromGolden(t)
 	checked := 0
-	for _, row := range specRows(t, "Command") {
+	for _, row := range spec.Rows(t, "Command") {
 		var want []string
 		for _, role := range strings.Split(row[2], ", ") {
 			who, ok := cast[role]

@@ -9,12 +9,13 @@ import (
 
 	"phonghop/shared/discovery"
 	"phonghop/shared/keypin"
+	"phonghop/test/spec"
 )
 
 // specRule returns the text of a SPEC.md rule as one line.
 func specRule(t testing.TB, ruleID string) string {
 	t.Helper()
-	_, rest, ok := strings.Cut(readSpec(t), "\n**["+ruleID+"]**")
+	_, rest, ok := strings.Cut(spec.Text(t), "\n**["+ruleID+"]**")
 	if !ok {
 		t.Fatalf("SPEC.md has no rule [%s]", ruleID)
 	}

@@ -1,15 +1,13 @@
 package protocol_test
 
 import (
-	"fmt"
 	"os"
-	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"phonghop/shared/domain/task"
+	"phonghop/test/spec"
 )
 
 // checkTaskExample decodes and re-encodes an example from the chapter on tasks.
@@ -48,43 +46,6 @@ func checkTaskExample(kind string, data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-// The fields that SPEC.md lists for task commands and events match their types, in order.
-func TestSpecTaskFieldsMatchCode(t *testing.T) { // [Z2] [Z4]
-	types := map[string]reflect.Type{}
-	for _, kind := range task.CommandKinds() {
-		c, err := task.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
-		if err != nil {
-			t.Fatal(err)
-		}
-		types["Task command "+kind] = reflect.TypeOf(c)
-	}
-	for _, kind := range task.EventKinds() {
-		e, err := task.DecodeBody(fmt.Appendf(nil, `{"kind":%q,"v":1}`, kind))
-		if err != nil {
-			t.Fatal(err)
-		}
-		types["Task event "+kind] = reflect.TypeOf(e)
-	}
-	var seen, all []string
-	for _, heading := range []string{"Task command", "Task event"} {
-		for _, row := range specRows(t, heading) {
-			name := heading + " " + row[0]
-			seen = append(seen, name)
-			var fields []string
-			for _, m := range regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(row[1], -1) {
-				fields = append(fields, m[1])
-			}
-			if typ, ok := types[name]; ok && !slices.Equal(fields, fieldsOf(typ)) {
-				t.Errorf("%s: SPEC.md has the fields %q, the program %q", name, fields, fieldsOf(typ))
-			}
-		}
-	}
-	for name := range types {
-		all = append(all, name)
-	}
-	assertSameSet(t, "kinds", seen, all)
-}
-
 // The task roles in SPEC.md match the golden permission table.
 func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 	data, err := os.ReadFile("../domain/task/testdata/rights.txt")
@@ -107,7 +68,7 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 		}
 	}
 	who := map[string][]string{"assigner": {"chair", "clerk"}, "assignee": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
-	for _, row := range specRows(t, "Task command") {
+	for _, row := range spec.Rows(t, "Task command") {
 		if row[0] == "task.assign" {
 			continue // depends on the room's meetings
 		}

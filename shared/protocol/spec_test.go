@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"os"
 	"reflect"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -22,173 +20,133 @@ import (
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
-
-// readSpec returns the text of SPEC.md.
-func readSpec(t testing.TB) string {
-	t.Helper()
-	data, err := os.ReadFile("SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(data)
-}
-
-// specExample is a code block in SPEC.md.
-type specExample struct {
-	line int
-	kind string // the word after ```json
-	data []byte
-}
-
-func specExamples(t testing.TB) (out []specExample) {
-	t.Helper()
-	var now *specExample
-	for i, line := range strings.Split(readSpec(t), "\n") {
-		switch {
-		case now != nil && line == "```":
-			out = append(out, *now)
-			now = nil
-		case now != nil:
-			now.data = append(append(now.data, line...), '\n')
-		case strings.HasPrefix(line, "```"):
-			kind, ok := strings.CutPrefix(line, "```json ")
-			if !ok {
-				t.Fatalf("SPEC.md, line %d: an example without its kind: %s", i+1, line)
-			}
-			now = &specExample{line: i + 1, kind: kind}
-		}
-	}
-	if now != nil {
-		t.Fatalf("SPEC.md, line %d: an example without its end", now.line)
-	}
-	return out
-}
 
 // exampleBodyTypes maps the label of each standalone example in SPEC.md to the Go type that the example is decoded
 // into.
 var exampleBodyTypes = map[string]reflect.Type{
-	"MeetingSnapshot":       reflect.TypeFor[meeting.State](),
-	"ItemSnapshot":          reflect.TypeFor[meeting.Content](),
-	"DeskSnapshot":          reflect.TypeFor[secretariat.State](),
-	"BoxSnapshot":           reflect.TypeFor[secretariat.Inbox](),
-	"Voting":                reflect.TypeFor[meeting.Voting](),
-	"LayerSnapshot":         reflect.TypeFor[ink.Layer](),
-	"RoomSnapshot":          reflect.TypeFor[roster.State](),
-	"Rule":                  reflect.TypeFor[roster.Rule](),
-	"DaysOff":               reflect.TypeFor[workday.HolidaySchedule](),
-	"Name":                  reflect.TypeFor[roster.SetRoomName](),
-	"Profile":               reflect.TypeFor[roster.SetProfile](),
-	"Security":              reflect.TypeFor[protocol.Security](),
-	"IdleLock":              reflect.TypeFor[protocol.IdleLockRequest](),
-	"Unlock":                reflect.TypeFor[protocol.UnlockRequest](),
-	"Accounts":              reflect.TypeFor[protocol.AccountList](),
-	"Emblem":                reflect.TypeFor[roster.SetEmblem](),
-	"Ticket":                reflect.TypeFor[socketTicket](),
-	"Health":                reflect.TypeFor[protocol.Health](),
-	"HealthReport":          reflect.TypeFor[protocol.HealthReport](),
-	"RoomInfo":              reflect.TypeFor[protocol.RoomInfo](),
-	"SignIn":                reflect.TypeFor[protocol.SignInRequest](),
-	"Session":               reflect.TypeFor[protocol.Session](),
-	"NewPerson":             reflect.TypeFor[protocol.CreatePersonRequest](),
-	"Contact":               reflect.TypeFor[roster.Contact](),
-	"Contacts":              reflect.TypeFor[protocol.Contacts](),
-	"SendInvitations":       reflect.TypeFor[protocol.SendInvitations](),
-	"RecordInvitationCopy":  reflect.TypeFor[protocol.RecordInvitationCopy](),
-	"Invitations":           reflect.TypeFor[protocol.Invitations](),
-	"Slips":                 reflect.TypeFor[protocol.PINHandoutRequest](),
-	"AuditLog":              reflect.TypeFor[protocol.AuditLog](),
-	"DocumentActivities":    reflect.TypeFor[protocol.DocumentActivities](),
-	"SetClockRequest":       reflect.TypeFor[protocol.SetClockRequest](),
-	"Backups":               reflect.TypeFor[protocol.Backups](),
-	"RecoveryConfirmation":  reflect.TypeFor[protocol.RecoveryConfirmation](),
-	"OrgChange":             reflect.TypeFor[org.Change](),
-	"SetCertificate":        reflect.TypeFor[roster.SetCertificate](),
-	"Bindings":              reflect.TypeFor[protocol.Bindings](),
-	"Hall":                  reflect.TypeFor[roster.SetHall](),
-	"AccountLock":           reflect.TypeFor[protocol.AccountLock](),
-	"ImportPreview":         reflect.TypeFor[protocol.ImportPreview](),
-	"UnitMeetings":          reflect.TypeFor[protocol.UnitMeetings](),
-	"Group":                 reflect.TypeFor[roster.Group](),
-	"WordList":              reflect.TypeFor[protocol.SuggestionList](),
-	"PaperText":             reflect.TypeFor[protocol.ReportText](),
-	"PassageChange":         reflect.TypeFor[protocol.PassageChange](),
-	"PaperForms":            reflect.TypeFor[protocol.ReportTemplates](),
-	"OfficialStatus":        reflect.TypeFor[protocol.OfficialStatus](),
-	"ConfigureOfficial":     reflect.TypeFor[protocol.ConfigureOfficial](),
-	"SubmitOfficial":        reflect.TypeFor[protocol.SubmitOfficial](),
-	"OfficialFile":          reflect.TypeFor[protocol.OfficialFile](),
-	"NumberOfficial":        reflect.TypeFor[protocol.NumberOfficial](),
-	"IssueOfficial":         reflect.TypeFor[protocol.IssueOfficial](),
-	"BeginSigning":          reflect.TypeFor[protocol.BeginSigning](),
-	"SigningProgress":       reflect.TypeFor[protocol.SigningProgress](),
-	"SignedDigest":          reflect.TypeFor[protocol.SignedDigest](),
-	"SigningTarget":         reflect.TypeFor[protocol.SigningTarget](),
-	"SignServiceURLs":       reflect.TypeFor[protocol.SignServiceURLs](),
-	"SignServiceReceipt":    reflect.TypeFor[protocol.SignServiceReceipt](),
-	"ExportRequest":         reflect.TypeFor[protocol.ExportRequest](),
-	"ExportStatus":          reflect.TypeFor[protocol.ExportStatus](),
-	"DraftPage":             reflect.TypeFor[protocol.DraftPage](),
-	"ArchiveContents":       reflect.TypeFor[protocol.ArchiveContents](),
-	"TimestampServer":       reflect.TypeFor[protocol.TimestampServer](),
-	"TimestampServerStatus": reflect.TypeFor[protocol.TimestampServerStatus](),
-	"ImportedNotes":         reflect.TypeFor[protocol.ImportedNotes](),
-	"ArchiveStatus":         reflect.TypeFor[protocol.ArchiveStatus](),
-	"NumberRegister":        reflect.TypeFor[protocol.NumberRegister](),
-	"Integrations":          reflect.TypeFor[protocol.Integrations](),
-	"WebhookSettings":       reflect.TypeFor[protocol.WebhookSettings](),
-	"AccountSettings":       reflect.TypeFor[protocol.ServiceAccountSettings](),
-	"IdentitySettings":      reflect.TypeFor[protocol.IdentitySettings](),
-	"IdentityProvider":      reflect.TypeFor[protocol.IdentityProvider](),
-	"IdentityLinks":         reflect.TypeFor[protocol.IdentityLinks](),
-	"MailSettings":          reflect.TypeFor[protocol.MailSettings](),
-	"MailRelease":           reflect.TypeFor[protocol.MailRelease](),
-	"MailTest":              reflect.TypeFor[protocol.MailTest](),
-	"MailTestResult":        reflect.TypeFor[protocol.MailTestResult](),
-	"SignatureTrust":        reflect.TypeFor[protocol.SignatureTrust](),
-	"Admission":             reflect.TypeFor[protocol.SignInUnblockCode](),
-	"Devices":               reflect.TypeFor[protocol.Devices](),
-	"AllDevices":            reflect.TypeFor[protocol.AllDevices](),
-	"Directory":             reflect.TypeFor[protocol.Directory](),
-	"ServerLog":             reflect.TypeFor[protocol.ServerLog](),
-	"DeviceReport":          reflect.TypeFor[protocol.DeviceReport](),
-	"IndependentLAN":        reflect.TypeFor[protocol.IndependentLAN](),
-	"LANDeclaration":        reflect.TypeFor[protocol.LANDeclaration](),
-	"RecallConfirmation":    reflect.TypeFor[protocol.RecallConfirmation](),
-	"Deliveries":            reflect.TypeFor[protocol.Deliveries](),
-	"SecretRegister":        reflect.TypeFor[protocol.SecretRegister](),
-	"CacheKey":              reflect.TypeFor[protocol.CacheKey](),
-	"NewPIN":                reflect.TypeFor[protocol.ChangePINRequest](),
-	"Meetings":              reflect.TypeFor[protocol.Meetings](),
-	"CommandRequest":        reflect.TypeFor[protocol.CommandRequest](),
-	"CommandAnswer":         reflect.TypeFor[protocol.CommandResponse](),
-	"MeetingView":           reflect.TypeFor[protocol.MeetingView](),
-	"Uploaded":              reflect.TypeFor[protocol.UploadResponse](),
-	"TurnPages":             reflect.TypeFor[protocol.RotatePagesRequest](),
-	"UploadPart":            reflect.TypeFor[protocol.UploadProgress](),
-	"DocumentInfo":          reflect.TypeFor[protocol.DocumentInfo](),
-	"Carried":               reflect.TypeFor[reanchor.Map](),
-	"Changes":               reflect.TypeFor[protocol.Changes](),
-	"Recognition":           reflect.TypeFor[protocol.Recognition](),
-	"PageText":              reflect.TypeFor[protocol.PageText](),
-	"NoteList":              reflect.TypeFor[protocol.NoteList](),
-	"FoundMeetings":         reflect.TypeFor[protocol.MeetingSearchResponse](),
-	"Found":                 reflect.TypeFor[protocol.SearchResponse](),
-	"VoteView":              reflect.TypeFor[protocol.VoteView](),
-	"CredentialRequest":     reflect.TypeFor[protocol.CredentialRequest](),
-	"CredentialAnswer":      reflect.TypeFor[protocol.CredentialResponse](),
-	"SecretBallot":          reflect.TypeFor[protocol.SecretBallot](),
-	"BallotAnswer":          reflect.TypeFor[protocol.BallotResponse](),
-	"BallotList":            reflect.TypeFor[protocol.BallotList](),
-	"ErasableFiles":         reflect.TypeFor[protocol.ErasableFiles](),
-	"EraseFile":             reflect.TypeFor[protocol.EraseFileRequest](),
-	"Erasures":              reflect.TypeFor[protocol.Erasures](),
-	"ExportApprovals":       reflect.TypeFor[protocol.ExportApprovals](),
-	"Statistics":            reflect.TypeFor[protocol.Statistics](),
-	"MeetingTasks":          reflect.TypeFor[protocol.MeetingTasks](),
-	"TaskFigures":           reflect.TypeFor[protocol.TaskStats](),
-	"TaskCalendar":          reflect.TypeFor[protocol.TaskCalendar](),
-	"Problem":               reflect.TypeFor[protocol.Problem](),
+	"MeetingSnapshot":        reflect.TypeFor[meeting.State](),
+	"ItemSnapshot":           reflect.TypeFor[meeting.Content](),
+	"DeskSnapshot":           reflect.TypeFor[secretariat.State](),
+	"BoxSnapshot":            reflect.TypeFor[secretariat.Inbox](),
+	"Voting":                 reflect.TypeFor[meeting.Voting](),
+	"LayerSnapshot":          reflect.TypeFor[ink.Layer](),
+	"RoomSnapshot":           reflect.TypeFor[roster.State](),
+	"Rule":                   reflect.TypeFor[roster.Rule](),
+	"HolidaySchedule":        reflect.TypeFor[workday.HolidaySchedule](),
+	"SetRoomName":            reflect.TypeFor[roster.SetRoomName](),
+	"SetProfile":             reflect.TypeFor[roster.SetProfile](),
+	"Security":               reflect.TypeFor[protocol.Security](),
+	"IdleLockRequest":        reflect.TypeFor[protocol.IdleLockRequest](),
+	"UnlockRequest":          reflect.TypeFor[protocol.UnlockRequest](),
+	"AccountList":            reflect.TypeFor[protocol.AccountList](),
+	"SetEmblem":              reflect.TypeFor[roster.SetEmblem](),
+	"SocketTicket":           reflect.TypeFor[socketTicket](),
+	"Health":                 reflect.TypeFor[protocol.Health](),
+	"HealthReport":           reflect.TypeFor[protocol.HealthReport](),
+	"RoomInfo":               reflect.TypeFor[protocol.RoomInfo](),
+	"SignInRequest":          reflect.TypeFor[protocol.SignInRequest](),
+	"Session":                reflect.TypeFor[protocol.Session](),
+	"CreatePersonRequest":    reflect.TypeFor[protocol.CreatePersonRequest](),
+	"Contact":                reflect.TypeFor[roster.Contact](),
+	"Contacts":               reflect.TypeFor[protocol.Contacts](),
+	"SendInvitations":        reflect.TypeFor[protocol.SendInvitations](),
+	"RecordInvitationCopy":   reflect.TypeFor[protocol.RecordInvitationCopy](),
+	"Invitations":            reflect.TypeFor[protocol.Invitations](),
+	"PINHandoutRequest":      reflect.TypeFor[protocol.PINHandoutRequest](),
+	"AuditLog":               reflect.TypeFor[protocol.AuditLog](),
+	"DocumentActivities":     reflect.TypeFor[protocol.DocumentActivities](),
+	"SetClockRequest":        reflect.TypeFor[protocol.SetClockRequest](),
+	"Backups":                reflect.TypeFor[protocol.Backups](),
+	"RecoveryConfirmation":   reflect.TypeFor[protocol.RecoveryConfirmation](),
+	"OrgChange":              reflect.TypeFor[org.Change](),
+	"SetCertificate":         reflect.TypeFor[roster.SetCertificate](),
+	"Bindings":               reflect.TypeFor[protocol.Bindings](),
+	"SetHall":                reflect.TypeFor[roster.SetHall](),
+	"AccountLock":            reflect.TypeFor[protocol.AccountLock](),
+	"ImportPreview":          reflect.TypeFor[protocol.ImportPreview](),
+	"UnitMeetings":           reflect.TypeFor[protocol.UnitMeetings](),
+	"Group":                  reflect.TypeFor[roster.Group](),
+	"SuggestionList":         reflect.TypeFor[protocol.SuggestionList](),
+	"ReportText":             reflect.TypeFor[protocol.ReportText](),
+	"PassageChange":          reflect.TypeFor[protocol.PassageChange](),
+	"PaperForms":             reflect.TypeFor[protocol.ReportTemplates](),
+	"OfficialStatus":         reflect.TypeFor[protocol.OfficialStatus](),
+	"ConfigureOfficial":      reflect.TypeFor[protocol.ConfigureOfficial](),
+	"SubmitOfficial":         reflect.TypeFor[protocol.SubmitOfficial](),
+	"OfficialFile":           reflect.TypeFor[protocol.OfficialFile](),
+	"NumberOfficial":         reflect.TypeFor[protocol.NumberOfficial](),
+	"IssueOfficial":          reflect.TypeFor[protocol.IssueOfficial](),
+	"BeginSigning":           reflect.TypeFor[protocol.BeginSigning](),
+	"SigningProgress":        reflect.TypeFor[protocol.SigningProgress](),
+	"SignedDigest":           reflect.TypeFor[protocol.SignedDigest](),
+	"SigningTarget":          reflect.TypeFor[protocol.SigningTarget](),
+	"SignServiceURLs":        reflect.TypeFor[protocol.SignServiceURLs](),
+	"SignServiceReceipt":     reflect.TypeFor[protocol.SignServiceReceipt](),
+	"ExportRequest":          reflect.TypeFor[protocol.ExportRequest](),
+	"ExportStatus":           reflect.TypeFor[protocol.ExportStatus](),
+	"DraftPage":              reflect.TypeFor[protocol.DraftPage](),
+	"ArchiveContents":        reflect.TypeFor[protocol.ArchiveContents](),
+	"TimestampServer":        reflect.TypeFor[protocol.TimestampServer](),
+	"TimestampServerStatus":  reflect.TypeFor[protocol.TimestampServerStatus](),
+	"ImportedNotes":          reflect.TypeFor[protocol.ImportedNotes](),
+	"ArchiveStatus":          reflect.TypeFor[protocol.ArchiveStatus](),
+	"NumberRegister":         reflect.TypeFor[protocol.NumberRegister](),
+	"Integrations":           reflect.TypeFor[protocol.Integrations](),
+	"WebhookSettings":        reflect.TypeFor[protocol.WebhookSettings](),
+	"ServiceAccountSettings": reflect.TypeFor[protocol.ServiceAccountSettings](),
+	"IdentitySettings":       reflect.TypeFor[protocol.IdentitySettings](),
+	"IdentityProvider":       reflect.TypeFor[protocol.IdentityProvider](),
+	"IdentityLinks":          reflect.TypeFor[protocol.IdentityLinks](),
+	"MailSettings":           reflect.TypeFor[protocol.MailSettings](),
+	"MailRelease":            reflect.TypeFor[protocol.MailRelease](),
+	"MailTest":               reflect.TypeFor[protocol.MailTest](),
+	"MailTestResult":         reflect.TypeFor[protocol.MailTestResult](),
+	"SignatureTrust":         reflect.TypeFor[protocol.SignatureTrust](),
+	"SignInUnblockCode":      reflect.TypeFor[protocol.SignInUnblockCode](),
+	"Devices":                reflect.TypeFor[protocol.Devices](),
+	"AllDevices":             reflect.TypeFor[protocol.AllDevices](),
+	"Directory":              reflect.TypeFor[protocol.Directory](),
+	"ServerLog":              reflect.TypeFor[protocol.ServerLog](),
+	"DeviceReport":           reflect.TypeFor[protocol.DeviceReport](),
+	"IndependentLAN":         reflect.TypeFor[protocol.IndependentLAN](),
+	"LANDeclaration":         reflect.TypeFor[protocol.LANDeclaration](),
+	"RecallConfirmation":     reflect.TypeFor[protocol.RecallConfirmation](),
+	"Deliveries":             reflect.TypeFor[protocol.Deliveries](),
+	"SecretRegister":         reflect.TypeFor[protocol.SecretRegister](),
+	"CacheKey":               reflect.TypeFor[protocol.CacheKey](),
+	"ChangePINRequest":       reflect.TypeFor[protocol.ChangePINRequest](),
+	"Meetings":               reflect.TypeFor[protocol.Meetings](),
+	"CommandRequest":         reflect.TypeFor[protocol.CommandRequest](),
+	"CommandResponse":        reflect.TypeFor[protocol.CommandResponse](),
+	"MeetingView":            reflect.TypeFor[protocol.MeetingView](),
+	"UploadResponse":         reflect.TypeFor[protocol.UploadResponse](),
+	"RotatePagesRequest":     reflect.TypeFor[protocol.RotatePagesRequest](),
+	"UploadProgress":         reflect.TypeFor[protocol.UploadProgress](),
+	"DocumentInfo":           reflect.TypeFor[protocol.DocumentInfo](),
+	"PositionMap":            reflect.TypeFor[reanchor.Map](),
+	"Changes":                reflect.TypeFor[protocol.Changes](),
+	"Recognition":            reflect.TypeFor[protocol.Recognition](),
+	"PageText":               reflect.TypeFor[protocol.PageText](),
+	"NoteList":               reflect.TypeFor[protocol.NoteList](),
+	"MeetingSearchResponse":  reflect.TypeFor[protocol.MeetingSearchResponse](),
+	"SearchResponse":         reflect.TypeFor[protocol.SearchResponse](),
+	"VoteView":               reflect.TypeFor[protocol.VoteView](),
+	"CredentialRequest":      reflect.TypeFor[protocol.CredentialRequest](),
+	"CredentialResponse":     reflect.TypeFor[protocol.CredentialResponse](),
+	"SecretBallot":           reflect.TypeFor[protocol.SecretBallot](),
+	"BallotResponse":         reflect.TypeFor[protocol.BallotResponse](),
+	"BallotList":             reflect.TypeFor[protocol.BallotList](),
+	"ErasableFiles":          reflect.TypeFor[protocol.ErasableFiles](),
+	"EraseFileRequest":       reflect.TypeFor[protocol.EraseFileRequest](),
+	"Erasures":               reflect.TypeFor[protocol.Erasures](),
+	"ExportApprovals":        reflect.TypeFor[protocol.ExportApprovals](),
+	"Statistics":             reflect.TypeFor[protocol.Statistics](),
+	"MeetingTasks":           reflect.TypeFor[protocol.MeetingTasks](),
+	"TaskStats":              reflect.TypeFor[protocol.TaskStats](),
+	"TaskCalendar":           reflect.TypeFor[protocol.TaskCalendar](),
+	"Problem":                reflect.TypeFor[protocol.Problem](),
 }
 
 // socketTicket is the response of POST /v1/socket-ticket.
@@ -199,36 +157,36 @@ type socketTicket struct {
 // Every example in SPEC.md round-trips through the code.
 func TestSpecExamplesRoundTrip(t *testing.T) {
 	seen := map[string]bool{}
-	for _, b := range specExamples(t) {
+	for _, b := range spec.Examples(t) {
 		var err error
-		switch b.kind {
+		switch data := []byte(b.Body); b.Label {
 		case "message":
 			var m protocol.Message
-			if err = decodeStrict(b.data, &m); err == nil {
+			if err = decodeStrict(data, &m); err == nil {
 				seen["message "+m.Type] = true
 				err = checkMessage(m, seen)
 			}
 		case "command":
-			err = checkCommand(b.data, seen)
+			err = checkCommand(data, seen)
 		case "event":
-			err = checkEvent(b.data, seen)
+			err = checkEvent(data, seen)
 		case "roster":
-			err = checkRosterExample(b.data, seen)
+			err = checkRosterExample(data, seen)
 		case "NotesSnapshot":
-			err = checkNotesSnapshot(b.data)
+			err = checkNotesSnapshot(data)
 		case "task command", "task event", "TasksSnapshot":
-			err = checkTaskExample(b.kind, b.data, seen)
+			err = checkTaskExample(b.Label, data, seen)
 		default:
-			typ, ok := exampleBodyTypes[b.kind]
+			typ, ok := exampleBodyTypes[b.Label]
 			if !ok {
-				t.Errorf("SPEC.md, line %d: no such kind of example: %s", b.line, b.kind)
+				t.Errorf("%s: no such kind of example: %s", b.Position, b.Label)
 				continue
 			}
-			seen[b.kind] = true
-			err = checkBody(typ, b.data, seen)
+			seen[b.Label] = true
+			err = checkBody(typ, data, seen)
 		}
 		if err != nil {
-			t.Errorf("SPEC.md, line %d: %v", b.line, err)
+			t.Errorf("%s: %v", b.Position, err)
 		}
 	}
 	want := []string{"roster room.named", "roster person.set", "roster person.removed", "roster list.set"}
@@ -457,7 +415,7 @@ var ruleIDPattern = regexp.MustCompile(`\[([A-Z]\d+)\]`)
 func TestRuleIDs(t *testing.T) {
 	rules := map[string]bool{}
 	last := map[byte]int{}
-	for _, m := range regexp.MustCompile(`(?m)^\*\*\[([A-Z])(\d+)\]\*\*`).FindAllStringSubmatch(readSpec(t), -1) {
+	for _, m := range regexp.MustCompile(`(?m)^\*\*\[([A-Z])(\d+)\]\*\*`).FindAllStringSubmatch(spec.Text(t), -1) {
 		var n int
 		if _, err := fmt.Sscan(m[2], &n); err != nil {
 			t.Fatal(err)
@@ -471,7 +429,7 @@ func TestRuleIDs(t *testing.T) {
 	if len(rules) < 80 {
 		t.Errorf("only %d rules were found", len(rules))
 	}
-	for _, m := range ruleIDPattern.FindAllStringSubmatch(readSpec(t), -1) {
+	for _, m := range ruleIDPattern.FindAllStringSubmatch(spec.Text(t), -1) {
 		if !rules[m[1]] {
 			t.Errorf("SPEC.md cites [%s], which is no rule", m[1])
 		}

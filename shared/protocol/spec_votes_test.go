@@ -10,12 +10,13 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/test/spec"
 )
 
 // SPEC.md must list every vote field, so that a client can be written from it alone.
 func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 	var told []string
-	for _, row := range specRows(t, "Field of a vote") {
+	for _, row := range spec.Rows(t, "Field of a vote") {
 		for _, m := range regexp.MustCompile("`([a-z_]+)`").FindAllStringSubmatch("`"+strings.Join(row, "` "), -1) {
 			told = append(told, m[1])
 		}
@@ -30,7 +31,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
-	all := readSpec(t)
+	all := spec.Text(t)
 	for _, of := range []any{poll.VoterRoll{}, poll.Result{}, poll.OptionResult{}, poll.ManualTally{}, poll.Ballot{}, meeting.Voting{}, ink.Stroke{}} {
 		for _, f := range fieldsOf(reflect.TypeOf(of)) {
 			if name := strings.TrimSuffix(f, "?"); !strings.Contains(all, "`"+name+"`") {
@@ -56,7 +57,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 
 // The annotation examples in SPEC.md must pass the server's validation.
 func TestSpecInkExamplesAreValid(t *testing.T) { // [W4]
-	found := regexp.MustCompile(`"ink":"([^"]*)"`).FindAllStringSubmatch(readSpec(t), -1)
+	found := regexp.MustCompile(`"ink":"([^"]*)"`).FindAllStringSubmatch(spec.Text(t), -1)
 	if len(found) == 0 {
 		t.Fatal("no ink was found")
 	}

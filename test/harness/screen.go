@@ -194,6 +194,11 @@ func (s *Screen) ShiftClick(ctx context.Context, at image.Point) error {
 	return s.xdotool(ctx, slices.Concat([]string{"keydown", "Shift_L"}, pressArgs(at, TapDrifts[0]), []string{"keyup", "Shift_L"})...)
 }
 
+// MovePointerAway moves the pointer to a corner, so that no control is hovered.
+func (s *Screen) MovePointerAway(ctx context.Context) error {
+	return s.xdotool(ctx, "mousemove", strconv.Itoa(s.Spec.Width-1), "0")
+}
+
 // xdotool runs xdotool on the screen.
 func (s *Screen) xdotool(ctx context.Context, args ...string) error {
 	cmd := command(ctx, "xdotool", args...)

@@ -1,7 +1,7 @@
 // Package guide loads the embedded user guides as a Guide of Blocks for the client's help.
 //
-// It parses only the Markdown that the guides use: headings, paragraphs, flat lists, tables, bold, code and links. A
-// full parser (goldmark) would add 1 MB to the browser client. A test compares the two on every guide.
+// It parses only the Markdown that the guides use: headings, paragraphs, flat lists, tables, pictures, bold, code and
+// links. A full parser (goldmark) would add 1 MB to the browser client. A test compares the two on every guide.
 package guide
 
 import (
@@ -30,11 +30,12 @@ type Guide struct {
 	Blocks []Block
 }
 
-// Block is a heading, a paragraph, a list item or a table row.
+// Block is a heading, a paragraph, a list item, a table row or a picture.
 type Block struct {
 	HeadingAnchor string // set only for a heading: the fragment that links to it
 	ListMarker    string // set only for a list item: "•" or a number such as "2."
-	Text          []Span // nil for a table row
+	Picture       string // set only for a picture: its name within docs/images
+	Text          []Span // nil for a table row; the caption of a picture
 	Cells         []Cell // set only for a table row
 }
 
@@ -83,7 +84,7 @@ func Find(file string) Guide {
 	return Guide{}
 }
 
-// parse converts Markdown to a Guide. It skips pictures, which must be on lines of their own.
+// parse converts Markdown to a Guide. Pictures must be on lines of their own.
 func parse(file, source string) Guide {
 	g := Guide{File: file}
 	var headers []string // of the current table
@@ -96,7 +97,10 @@ func parse(file, source string) Guide {
 			g.Title = rest
 		case strings.HasPrefix(marker, "#"):
 			g.Blocks = append(g.Blocks, Block{HeadingAnchor: anchorOf(rest), Text: parseSpans(file, rest)})
-		case strings.HasPrefix(line, "!["), strings.HasPrefix(line, "<img"), strings.HasPrefix(line, "|-"):
+		case strings.HasPrefix(line, "!["):
+			caption, target, _ := strings.Cut(strings.Trim(line, "![)"), "](")
+			g.Blocks = append(g.Blocks, Block{Picture: path.Base(target), Text: []Span{{Text: caption}}})
+		case strings.HasPrefix(line, "|-"):
 		case line[0] != '|':
 			g.Blocks = append(g.Blocks, Block{ListMarker: strings.Replace(marker, "-", "•", 1), Text: parseSpans(file, rest)})
 		case headers == nil:

@@ -62,6 +62,7 @@ func TestParse(t *testing.T) {
 	want := Guide{File: "a.md", Title: "Title", Blocks: []Block{
 		{HeadingAnchor: "hai-ba", Text: []Span{{Text: "Hai, ba"}}},
 		{Text: []Span{{Text: "One "}, {Text: "bold word", Bold: true}, {Text: " "}, {Text: "a*b", Code: true}, {Text: "."}}},
+		{Picture: "x.png", Text: []Span{{Text: "x"}}},
 		{ListMarker: "1.", Text: []Span{{Text: "Here", Link: Link{"a.md", "x"}}}},
 		{Cells: []Cell{{"A", []Span{{Text: "b", Link: Link{"b.md", "y"}}}}, {"B", []Span{{Text: "c (docs/admin/c.md)"}}}}},
 		{ListMarker: "2.", Text: []Span{{Text: "Next"}}},
@@ -81,7 +82,7 @@ func TestParseAgreesWithGoldmark(t *testing.T) {
 		}
 		got := []string{g.Title}
 		for _, b := range g.Blocks {
-			if b.Cells == nil {
+			if b.Cells == nil && b.Picture == "" {
 				got = append(got, b.ListMarker+formatSpans(b.Text))
 			}
 			for _, c := range b.Cells {

@@ -132,15 +132,11 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if err != nil {
 		return nil, err
 	}
-	handler := web.Config{
-		Registry: dataDir.Registry, Accounts: dataDir.Accounts, Approvals: dataDir.Approvals, AuditLog: dataDir.AuditLog, KV: dataDir.KV, Documents: dataDir.Documents, Ballots: dataDir.Ballots, Notes: dataDir.Notes, Mail: s.mail, Annotator: dataDir.documentTools.pdfPool, RoomID: dataDir.RoomID, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
+	handler := dataDir.withServices(web.Config{
+		Mail: s.mail, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
 		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
-		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Now: dataDir.Clock.Now, Log: options.Log, Metrics: reg, Gatherer: reg,
+		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Log: options.Log, Metrics: reg, Gatherer: reg,
 		Statistics:     s.statistics,
-		Erasure:        dataDir.Erasure,
-		Confidential:   dataDir.Confidential,
-		Installers:     dataDir.Installers,
-		Restore:        dataDir.Restore,
 		Certificates:   s.certificateStore(),
 		FallbackAddr:   options.FallbackAddr,
 		TrustedProxies: options.TrustedProxies,
@@ -150,7 +146,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		CheckHealth:    s.runHealthChecks,
 		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
-	}
+	})
 	handler.Backups, handler.LastPostgresBackup = s.backupsForAPI(), dataDir.lastPostgresBackup()
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
 		return nil, err
@@ -169,6 +165,25 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	return s, nil
+}
+
+// withServices returns c with the room's services.
+func (f *DataDir) withServices(c web.Config) web.Config {
+	c.Registry, c.Accounts, c.Approvals, c.AuditLog, c.KV = f.Registry, f.Accounts, f.Approvals, f.AuditLog, f.KV
+	c.Documents, c.Annotator, c.Ballots, c.Notes, c.Erasure = f.Documents, f.documentTools.pdfPool, f.Ballots, f.Notes, f.Erasure
+	c.Confidential, c.Installers, c.Restore, c.RoomID, c.Now = f.Confidential, f.Installers, f.Restore, f.RoomID, f.Clock.Now
+	return c
+}
+
+// LocalAPI returns the HTTP API for official documents, for requests from this process to a room that is not being served.
+// It sends no e-mail. Other routes may lack their services.
+func (f *DataDir) LocalAPI(ctx context.Context, log *slog.Logger) (http.Handler, error) {
+	provider, err := f.OpenIdentityProvider(ctx, f.Clock.Now, log)
+	if err != nil {
+		return nil, err
+	}
+	mail := mailqueue.New(mailqueue.Config{Store: f.Mail, KV: f.KV, Now: f.Clock.Now, Log: log})
+	return web.New(f.withServices(web.Config{Identity: provider, Mail: mail, Log: log}))
 }
 
 // backupsForAPI returns nil if the server makes no backups.

@@ -1,15 +1,14 @@
 package web_test
 
 import (
-	"bytes"
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"go/types"
 	"net/http"
-	"os"
 	"path/filepath"
-	"regexp"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -20,6 +19,7 @@ import (
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
 
 // routeCase is a row of the access table: a route, its SPEC.md rules and a sample request. Requests that could change
@@ -56,6 +56,7 @@ var routeCases = []routeCase{
 	route("GET /{$}", "H6", allowEveryone),
 	route("GET /client/{file}", "H6", denyAsNotFound),
 	route(protocol.GetHealth, "H6", allowEveryone),
+	route(protocol.GetGuidePicture, "H6", allowIfBoth(allowEveryone, denyAsNotFound)),
 	route("GET /metrics", "H6", denyAsFeatureDisabled),
 	route("GET /join", "H6", allowEveryone),
 	route("GET /help", "H6", allowEveryone),
@@ -293,12 +294,9 @@ func declaredEndpoints(t *testing.T) (patterns []string) {
 	return patterns
 }
 
-// The Endpoint constants, the router, the access table and SPEC.md must have the same routes.
-func TestEveryRouteIsDeclaredServedTestedAndSpecified(t *testing.T) { // [H6] [I12]
-	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
+// The Endpoint constants, the router and the access table must have the same routes.
+func TestEveryRouteIsDeclaredServedAndTested(t *testing.T) { // [H6] [I12]
+	text := spec.Text(t)
 	var served, servedToApps, tested []string
 	for _, r := range serverRoutes(servertest.New(t)) {
 		pattern := r.Template.Pattern()
@@ -312,7 +310,7 @@ func TestEveryRouteIsDeclaredServedTestedAndSpecified(t *testing.T) { // [H6] [I
 	for _, row := range routeCases {
 		tested = append(tested, row.route)
 		for rule := range strings.FieldsSeq(row.specRuleIDs) {
-			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {
+			if !strings.Contains(text, "**["+rule+"]**") {
 				t.Errorf("%s: SPEC.md has no rule %s", row.route, rule)
 			}
 		}
@@ -321,17 +319,43 @@ func TestEveryRouteIsDeclaredServedTestedAndSpecified(t *testing.T) { // [H6] [I
 			t.Errorf("%s names a document, so its row needs servesContent", row.route)
 		}
 	}
-	specified := []string{"GET /{$}", "GET /client/{file}"} // only for browsers, so SPEC.md does not list them
-	for _, m := range regexp.MustCompile("(?m)^\\| `((?:GET|POST|PUT|DELETE) /[^`]*)` \\|").FindAllSubmatch(spec, -1) {
-		specified = append(specified, string(m[1]))
-	}
 	for name, lists := range map[string][2][]string{
-		"the Endpoint constants": {servedToApps, declaredEndpoints(t)}, "routeCases": {served, tested}, "SPEC.md": {served, specified},
+		"the Endpoint constants": {servedToApps, declaredEndpoints(t)}, "routeCases": {served, tested},
 	} {
 		if diff := cmp.Diff(slices.Sorted(slices.Values(lists[0])), slices.Sorted(slices.Values(lists[1]))); diff != "" {
 			t.Errorf("the router (-) differs from %s (+):\n%s", name, diff)
 		}
 	}
+}
+
+func TestSpecTableOfRoutes(t *testing.T) { // [H6] [I12]
+	table := spec.Table{}
+	for _, r := range serverRoutes(servertest.New(t)) {
+		var body, reply string // those that are not JSON are described by hand
+		if r.Body != nil {
+			body = specTypeName(r.Body)
+		}
+		if r.Reply != nil {
+			reply = fmt.Sprint(r.SuccessStatus(), " ", specTypeName(r.Reply))
+			if r.Produces != "" {
+				reply += ", or " + strings.ToUpper(r.Produces)
+			}
+		} else if r.SuccessStatus() == http.StatusNoContent {
+			reply = "204"
+		}
+		table[r.Template.Pattern()] = []string{body, reply}
+	}
+	delete(table, "GET /{$}") // these two only deliver the browser client
+	delete(table, "GET /client/{file}")
+	spec.Generate(t, "Route", table)
+}
+
+// specTypeName returns a type's name, unless that is unclear without its package.
+func specTypeName(typ reflect.Type) string {
+	if name, ok := map[string]string{"org.Change": "OrgChange", "reanchor.Map": "PositionMap"}[typ.String()]; ok {
+		return name
+	}
+	return typ.Name()
 }
 
 // The time of a recorded request could link a secret ballot to its voter.

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
 
 // These are the people who appear in the examples of SPEC.md.
@@ -221,22 +221,17 @@ var specExampleSetupsByCommandKind = map[string]struct {
 
 // specExample is an example command from SPEC.md.
 type specExample struct {
-	lineNumber int
-	key        string
-	body       string
+	position string
+	key      string
+	body     string
 }
 
 // specExamplesWithLabel returns the SPEC.md code blocks with the given label.
 func specExamplesWithLabel(t *testing.T, format string) (out []specExample) {
 	t.Helper()
-	data, err := os.ReadFile("../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	lines := strings.Split(string(data), "\n")
-	for i, line := range lines {
-		if line == "```json "+format {
-			out = append(out, specExample{lineNumber: i + 2, body: lines[i+1]})
+	for _, e := range spec.Examples(t) {
+		if e.Label == format {
+			out = append(out, specExample{position: e.Position, body: e.Body})
 		}
 	}
 	return out
@@ -256,17 +251,17 @@ func commandExamples(t *testing.T) (out []specExample) {
 			Body json.RawMessage `json:"body"`
 		}
 		if err := json.Unmarshal([]byte(e.body), &m); err != nil {
-			t.Fatalf("SPEC.md, line %d: %v", e.lineNumber, err)
+			t.Fatalf("%s: %v", e.position, err)
 		}
 		if m.Type == "" || m.Type == protocol.TypeCommand {
-			all = append(all, specExample{lineNumber: e.lineNumber, body: string(m.Body)})
+			all = append(all, specExample{position: e.position, body: string(m.Body)})
 		}
 	}
 	seen := map[string]int{}
 	for _, e := range all {
 		var c struct{ Kind string }
 		if err := json.Unmarshal([]byte(e.body), &c); err != nil {
-			t.Fatalf("SPEC.md, line %d: %v", e.lineNumber, err)
+			t.Fatalf("%s: %v", e.position, err)
 		}
 		if e.key = c.Kind; seen[c.Kind] > 0 {
 			e.key = fmt.Sprint(c.Kind, " ", seen[c.Kind]+1)
@@ -388,20 +383,20 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 	s := newSpecExampleRunner(t)
 	all := commandExamples(t)
-	for _, e := range all {
+	for n, e := range all {
 		f, ok := specExampleSetupsByCommandKind[e.key]
 		if !ok {
-			t.Errorf("SPEC.md, line %d: specExampleSetupsByCommandKind has no entry for %s", e.lineNumber, e.key)
+			t.Errorf("%s: specExampleSetupsByCommandKind has no entry for %s", e.position, e.key)
 			continue
 		}
-		id := fmt.Sprint("m-", e.lineNumber)
+		id := fmt.Sprint("m-example-", n)
 		s.runSetupSteps(id, f.stage, f.before)
 		if e.key == "attendance.correct" { // the arrival must be within the sitting
 			e.body = strings.Replace(e.body, "2026-11-24T01:20:00Z", s.room.Now().UTC().Format(time.RFC3339Nano), 1)
 			s.room.AdvanceClock(time.Second)
 		}
 		if m := s.mustSendCommand(id, f.who, e.body); m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
-			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.lineNumber, e.body, m.Type, m.Code, m.What)
+			t.Errorf("%s: the server answers %s with %s %s %s", e.position, e.body, m.Type, m.Code, m.What)
 		}
 		if e.key == "document.set_handling" { // the rules would apply to the same file in the other examples
 			s.mustSendCommand(id, f.who, `{"kind":"document.set_handling","data":{"item":"i-03","document":"d-1"}}`)

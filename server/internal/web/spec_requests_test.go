@@ -8,7 +8,6 @@ import (
 	"image/png"
 	"io"
 	"net/http"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -22,6 +21,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
 
 // The server accepts every request body in SPEC.md and responds with the documented status.
@@ -42,19 +42,18 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	admin.runCommand(testMeetingID, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	admin.runCommand(testMeetingID, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
-	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "positions", "{rule}", "r-1", "{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028")
 	requests := 0
-	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(string(spec), -1) {
+	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(spec.Text(t), -1) {
 		route, body, want := m[1], m[2], m[3]
 		if body == "CredentialRequest" || body == "SecretBallot" {
 			continue // the examples belong to another vote's key; see votes_test.go
 		}
 		if body == "XLSX" || route == protocol.ReadAnnotatedCopy.Pattern() {
 			continue // not JSON; see units_test.go and package officetest
+		}
+		if strings.Contains(route, " /api/") {
+			continue // needs an API key; see package officetest
 		}
 		if body == "MailSettings" {
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
@@ -84,8 +83,8 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			continue
 		}
 		method, path, _ := strings.Cut(route, " ")
-		who, person := admin, "p-binh" // added by an earlier example
-		if body == "NewPIN" {          // the example changes the caller's own PIN
+		who, person := admin, "p-binh"  // added by an earlier example
+		if body == "ChangePINRequest" { // the example changes the caller's own PIN
 			who, person = &testDevice{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}, personAn
 		}
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
@@ -191,7 +190,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		for range m.StreamPositions {
 			got := ws.readUntil(protocol.TypeStream)
 			if isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.StreamPositions, isRequested) || got.Code != "" || got.Snapshot == nil {
-				t.Errorf("SPEC.md, line %d: %s is answered: %q", e.lineNumber, got.Stream, got.Code)
+				t.Errorf("%s: %s is answered: %q", e.position, got.Stream, got.Code)
 			}
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/seating"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/test/spec"
 )
 
 // sampleCommands returns one valid command of each kind.
@@ -219,11 +220,7 @@ func TestRestrictedItemPermissions(t *testing.T) {
 // specPermission returns who may give the command according to the tables in SPEC.md.
 func specPermission(t *testing.T, kind string) string {
 	t.Helper()
-	spec, err := os.ReadFile("../../protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(spec)) {
+	for line := range strings.Lines(spec.Text(t)) {
 		if cells := strings.Split(line, " | "); len(cells) == 4 && cells[0] == "| `"+kind+"`" {
 			return cells[2]
 		}

@@ -28,6 +28,7 @@ type View struct {
 	headingsByAnchor map[string]fyne.CanvasObject // by anchor
 	pendingAnchor    string                       // shown as soon as the view has a size
 	onOpenLink       func(guide.Link)
+	pictures         []*picture
 }
 
 // New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpenLink
@@ -54,6 +55,8 @@ func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 		}
 		v.headingsByAnchor[b.HeadingAnchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
 		return v.headingsByAnchor[b.HeadingAnchor]
+	case b.Picture != "":
+		return v.buildPicture(b)
 	case b.ListMarker != "":
 		return widget.HangingIndent(8, widget.NewText(b.ListMarker, widget.StyleStrong.Colored(theme.AccentColor)), v.buildText(b.Text))
 	case b.Cells != nil:

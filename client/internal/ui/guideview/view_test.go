@@ -1,6 +1,7 @@
 package guideview
 
 import (
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -10,8 +11,11 @@ import (
 
 	"phonghop/client/internal/guide"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/docs/images"
+	"phonghop/shared/protocol"
 )
 
 var (
@@ -57,6 +61,9 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 				}
 			}
 			for _, b := range g.Blocks {
+				if b.Picture != "" {
+					continue
+				}
 				spans := append([]guide.Span{{Text: b.ListMarker}}, b.Text...)
 				for _, cell := range b.Cells {
 					spans = slices.Concat(spans, []guide.Span{{Text: cell.Header}}, cell.Text)
@@ -129,5 +136,30 @@ func TestScreenshots(t *testing.T) {
 			_, c := showGuide(t, s.at, o, size, nil)
 			return c
 		})
+	}
+}
+
+// pictureServer answers with the real pictures of the guides.
+type pictureServer struct{}
+
+func (pictureServer) Send(call protocol.Call, reply any, done func(error)) {
+	data, err := images.Files.ReadFile(path.Base(call.Path))
+	reply.(*protocol.File).Data = data
+	done(err)
+}
+
+func TestPicturesAppearWithoutMovingTheText(t *testing.T) {
+	for _, anchor := range []string{"", "nhiệm-vụ"} {
+		v, c := showGuide(t, guide.Link{File: guide.DelegateGuideFile, Anchor: anchor}, lightTheme, phoneSize, nil)
+		before := visibleLines(c)
+		v.LoadPictures(&pane.Host{Server: pictureServer{}, Lifecycle: pane.NewLifecycle()})
+		if after := visibleLines(c); !slices.Equal(before, after) || len(v.pictures) == 0 {
+			t.Errorf("with %d pictures, the text moved from %q to %q", len(v.pictures), before, after)
+		}
+		for _, p := range v.pictures {
+			if size := p.image.Size(); !p.figure.Visible() || size.Height < 100 || size.Width > phoneSize.Width {
+				t.Errorf("%s has the size %v", p.file, size)
+			}
+		}
 	}
 }

@@ -142,7 +142,9 @@ type guidePage struct {
 }
 
 func (a *Area) openGuide(link guide.Link) {
-	a.Shell.Push(&guidePage{Area: a, view: guideview.New(link, a.openGuide)})
+	view := guideview.New(link, a.openGuide)
+	a.Shell.Push(&guidePage{Area: a, view: view})
+	view.LoadPictures(a.Shell.ScreenHost())
 }
 
 func (v *guidePage) Model() any { return i18n.CurrentLanguage() }

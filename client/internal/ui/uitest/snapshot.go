@@ -7,7 +7,6 @@ import (
 	"image"
 	"image/draw"
 	"image/png"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -25,10 +24,6 @@ const (
 	updateSnapshotsEnvVar = "UPDATE_SNAPSHOTS" // if not empty, golden files are rewritten instead of compared
 	screenshotDirEnvVar   = "SCREENSHOT_DIR"   // an existing folder that receives a PNG of every screen
 )
-
-// imagePathHeaderPrefix starts the optional first line of a snapshot. The rest of the line is the path of the screen's
-// golden image, relative to the module root.
-const imagePathHeaderPrefix = "# image: "
 
 // positionsHeader is the first line of a snapshot that holds positions, sizes and colours. A snapshot with an image
 // holds them too.
@@ -48,7 +43,7 @@ const (
 type RunQueuedFunc func(wait time.Duration) bool
 
 // AssertSnapshot compares c with the text snapshot testdata/NAME.snap. With the patched Fyne, it also compares the pixels if testdata/NAME.png
-// exists or the snapshot's first line names an image. A mismatch prints a diff and saves testdata/failed/NAME.png.
+// exists. A mismatch prints a diff and saves testdata/failed/NAME.png.
 //
 // For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
 // compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.
@@ -84,27 +79,24 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 
 // goldenSnapshot holds the expected state of one screen.
 type goldenSnapshot struct {
-	path, header, text  string
-	imageDir, imagePath string       // imagePath is relative to imageDir, and empty if pixels are not compared
-	image               *image.NRGBA // nil if the file is missing or invalid
+	path, header, text string
+	imagePath          string       // empty if pixels are not compared
+	image              *image.NRGBA // nil if the file is missing or invalid
 }
 
 // readGolden loads the golden files of a screen. A file that cannot be read is treated as empty, so a comparison with
 // that file fails.
 func readGolden(name string) goldenSnapshot {
-	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap"), imageDir: "."}
+	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap")}
 	data, _ := os.ReadFile(g.path)
 	g.text = string(data)
 	sibling := filepath.Join("testdata", name+".png")
-	if first, rest, _ := strings.Cut(g.text, "\n"); strings.HasPrefix(first, imagePathHeaderPrefix) {
-		g.header, g.text = first+"\n", rest
-		g.imageDir, g.imagePath = moduleRoot(), strings.TrimPrefix(first, imagePathHeaderPrefix)
-	} else if _, err := os.Stat(sibling); err == nil {
-		g.imagePath = filepath.ToSlash(sibling)
-	} else if first+"\n" == positionsHeader {
+	if _, err := os.Stat(sibling); err == nil {
+		g.imagePath = sibling
+	} else if rest, ok := strings.CutPrefix(g.text, positionsHeader); ok {
 		g.header, g.text = positionsHeader, rest
 	}
-	data, _ = fs.ReadFile(os.DirFS(g.imageDir), g.imagePath)
+	data, _ = os.ReadFile(g.imagePath)
 	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
 		g.image = toNRGBA(img)
 	}
@@ -156,9 +148,9 @@ func (g goldenSnapshot) update(c fyne.Canvas) error {
 		return err
 	}
 	if got := toNRGBA(c.Capture()); !samePixels(g.image, got) {
-		return writePNG(g.imageDir, g.imagePath, got)
+		return writePNG(".", g.imagePath, got)
 	}
-	return os.Chtimes(filepath.Join(g.imageDir, g.imagePath), time.Now(), time.Now())
+	return os.Chtimes(g.imagePath, time.Now(), time.Now())
 }
 
 // waitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
@@ -256,15 +248,4 @@ func writeFile(dir, path string, data []byte) error {
 		return err
 	}
 	return root.WriteFile(path, data, 0o600)
-}
-
-// moduleRoot returns the nearest folder at or above the working directory that contains go.mod.
-func moduleRoot() string {
-	dir, _ := os.Getwd()
-	for {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil || dir == filepath.Dir(dir) {
-			return dir
-		}
-		dir = filepath.Dir(dir)
-	}
 }

@@ -83,16 +83,15 @@ func TestSnapshotReportsChanges(t *testing.T) {
 		change func(*sampleScreen)
 		want   string
 	}{
-		"text":       {map[string]string{}, func(s *sampleScreen) { s.text.Text = "Minutes" }, `+   1 text "Minutes"`},
-		"position":   {withPositions(), func(s *sampleScreen) { s.text.Move(fyne.NewPos(50, 0)) }, `-   2 text "Agenda"`},
-		"colour":     {withPositions(), func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
-		"icon":       {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.AccentColor) }, "icon eye"},
-		"state":      {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
-		"pixels":     {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
-		"docs image": {map[string]string{"testdata/sample.snap": imagePathHeaderPrefix + "docs/guide.png\n"}, repaint, "guide.png"},
+		"text":     {map[string]string{}, func(s *sampleScreen) { s.text.Text = "Minutes" }, `+   1 text "Minutes"`},
+		"position": {withPositions(), func(s *sampleScreen) { s.text.Move(fyne.NewPos(50, 0)) }, `-   2 text "Agenda"`},
+		"colour":   {withPositions(), func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
+		"icon":     {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.AccentColor) }, "icon eye"},
+		"state":    {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
+		"pixels":   {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name == "pixels" || name == "docs image" {
+			if name == "pixels" {
 				RequirePatchedFyne(t)
 			}
 			s := newSampleScreen(t, c.files)

@@ -36,3 +36,12 @@ func PastMeetings() []PastMeeting {
 		{19, "xử lý trụ sở dôi dư", "trach", "", "lập danh mục trụ sở cần xử lý", 45, 0},
 	}
 }
+
+// LibraryFolders returns the folders of the shared library. Only Title and DocumentKeys are set.
+func LibraryFolders() []Item {
+	return []Item{
+		{Title: "Chỉ đạo, điều hành", DocumentKeys: []string{ConclusionsDocumentID, WorkProgrammeDocumentID}},
+		{Title: "Kinh tế - xã hội, ngân sách", DocumentKeys: []string{MonthlyReportDocumentID, SlidesDocumentID, BudgetAnnexDocumentID}},
+		{Title: "Quy hoạch, đầu tư công", DocumentKeys: []string{LandUseMapDocumentID, ProjectListDocumentID}},
+	}
+}

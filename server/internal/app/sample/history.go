@@ -3,7 +3,9 @@ package sample
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -27,10 +30,22 @@ func (c *Clock) Now() time.Time { return time.Now().Add(time.Duration(c.offset.L
 
 func (c *Clock) set(t time.Time) { c.offset.Store(int64(time.Until(t))) }
 
-// history records the past meetings and their tasks.
+// Past is what Seed needs to record the office's earlier work. Both fields belong to the room that is seeded.
+type Past struct {
+	Clock *Clock
+	API   http.Handler
+}
+
+// The people who run the past meetings.
+const secretaryID, chairID meeting.PersonID = "van", "tuong"
+
+// issuedWithinDays limits the meetings whose documents are issued, because signing takes seconds for each.
+const issuedWithinDays = 45
+
+// history records the past meetings with their documents and tasks, the library, and an open consultation.
 type history struct {
+	*Past
 	services *app.Services
-	clock    *Clock
 	files    map[string]uploadedFile
 	// steps must run in the order of their times, because the times in a log never decrease.
 	steps []step
@@ -52,13 +67,15 @@ func pastStart(day time.Time, daysAgo int) time.Time {
 
 // record holds the meetings before day, and leaves the clock at the present.
 func (h *history) record(ctx context.Context, day time.Time) error {
-	defer h.clock.offset.Store(0)
+	defer h.Clock.offset.Store(0)
+	documents := &issuer{history: h, tokens: map[roster.PersonID]string{}, keys: map[string]signingKey{}}
+	h.steps = []step{{pastStart(day, 5), h.fillLibrary}, {pastStart(day, 2), h.openConsultation}}
 	for n, m := range demodata.PastMeetings() {
-		h.plan(n, m, pastStart(day, m.DaysAgo))
+		h.plan(n, m, pastStart(day, m.DaysAgo), documents)
 	}
 	slices.SortStableFunc(h.steps, func(a, b step) int { return a.at.Compare(b.at) })
 	for _, s := range h.steps {
-		h.clock.set(s.at)
+		h.Clock.set(s.at)
 		if err := s.run(ctx); err != nil {
 			return fmt.Errorf("sample history on %s: %w", s.at.Format(time.DateOnly), err)
 		}
@@ -67,11 +84,10 @@ func (h *history) record(ctx context.Context, day time.Time) error {
 }
 
 // plan adds the steps of the nth past meeting.
-func (h *history) plan(n int, past demodata.PastMeeting, start time.Time) {
+func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, documents *issuer) {
 	const item, minutes = "item-1", 90
 	m, members := newPastMeeting(n, past, start)
-	secretary := &commandSubmitter{services: h.services, meetingID: m.Key, personID: "van", clientID: "history"}
-	chair := &commandSubmitter{services: h.services, meetingID: m.Key, personID: string(members[0]), clientID: "history"}
+	secretary, chair := h.submitter(m.Key, secretaryID), h.submitter(m.Key, chairID)
 	at := func(minute int, by *commandSubmitter, commands ...meeting.Command) {
 		h.steps = append(h.steps, step{start.Add(time.Duration(minute) * time.Minute), func(ctx context.Context) error { return by.submit(ctx, commands...) }})
 	}
@@ -80,7 +96,7 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time) {
 	reporter, deputy := meeting.PersonID(past.ReporterKey), members[1+n%3]
 	absent := slices.DeleteFunc([]meeting.PersonID{members[4+n%15], members[4+(n+7)%15]}[:1+n%2], func(p meeting.PersonID) bool { return p == reporter })
 	present := slices.DeleteFunc(slices.Clone(members), func(p meeting.PersonID) bool { return slices.Contains(absent, p) })
-	at(-10, secretary, meeting.RecordPresence{People: append(present, "van"), As: attendance.Present})
+	at(-10, secretary, meeting.RecordPresence{People: append(present, secretaryID), As: attendance.Present})
 	for _, p := range absent {
 		at(-10, secretary, meeting.RecordPresence{People: []meeting.PersonID{p}, As: attendance.Absent})
 	}
@@ -92,13 +108,22 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time) {
 	at(minutes-5, secretary, meeting.RecordConclusion{Item: item, Text: "Thống nhất với báo cáo của " + m.Items[0].Unit + ".\n" + order})
 	at(minutes, chair, meeting.ApproveConclusion{Item: item, Number: 1}, meeting.Close{})
 
+	letters := []rune(past.Task)
+	description := strings.ToUpper(string(letters[:1])) + string(letters[1:])
 	ref := task.Ref{Task: task.ID(m.Key)}
-	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{Ref: ref, Description: order, Due: due.Format(time.DateOnly),
+	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{Ref: ref, Description: description, Due: due.Format(time.DateOnly),
 		Assignee: task.Party{Person: reporter}, Source: task.Source{Meeting: m.Key, Item: item, Conclusion: 1}})
+	if past.DaysAgo <= issuedWithinDays {
+		h.steps = append(h.steps, step{start.Add(7 * time.Hour), func(ctx context.Context) error { return documents.issue(ctx, m.Key) }})
+	}
 	h.planTask(start.Add(6*time.Hour), reporter, task.Accept{Ref: ref})
 	if past.DoneInDays > 0 {
 		h.planTask(start.AddDate(0, 0, past.DoneInDays), members[0], task.Confirm{Ref: ref})
 	}
+}
+
+func (h *history) submitter(meetingID string, person meeting.PersonID) *commandSubmitter {
+	return &commandSubmitter{services: h.services, meetingID: meetingID, personID: string(person), clientID: "history"}
 }
 
 // newPastMeeting returns the nth past meeting, and the committee's members in order of precedence.
@@ -113,7 +138,7 @@ func newPastMeeting(n int, past demodata.PastMeeting, start time.Time) (m demoda
 		if p.IsCommitteeMember {
 			members = append(members, meeting.PersonID(p.Key))
 		}
-		if p.IsCommitteeMember || p.Key == "van" {
+		if p.IsCommitteeMember || p.Key == string(secretaryID) {
 			m.Participants = append(m.Participants, demodata.Participant{PersonKey: p.Key, Role: p.Role})
 		}
 		if p.Key == past.ReporterKey {

@@ -29,11 +29,11 @@ type Person struct {
 }
 
 // Seed creates the demo people, meetings and documents. The meetings take place on the given day or later. Seed returns
-// the people in order of precedence. If clock is not nil, it must be the clock of s, and Seed also records the
-// demodata.PastMeetings before that day.
-func Seed(ctx context.Context, s *app.Services, day time.Time, clock *Clock) ([]Person, error) {
-	if clock != nil {
-		clock.set(day.AddDate(-1, 0, 0))
+// the people in order of precedence. If past is not nil, Seed also records the demodata.PastMeetings before that day
+// with their tasks, the issued documents of the latest ones, a library, and an open consultation.
+func Seed(ctx context.Context, s *app.Services, day time.Time, past *Past) ([]Person, error) {
+	if past != nil {
+		past.Clock.set(day.AddDate(-1, 0, 0))
 	}
 	people, err := addPeople(ctx, s)
 	if err != nil {
@@ -52,8 +52,8 @@ func Seed(ctx context.Context, s *app.Services, day time.Time, clock *Clock) ([]
 			return nil, fmt.Errorf("sample hall: %w", err)
 		}
 	}
-	if clock != nil {
-		if err := (&history{services: s, clock: clock, files: files}).record(ctx, day); err != nil {
+	if past != nil {
+		if err := (&history{services: s, Past: past, files: files}).record(ctx, day); err != nil {
 			return nil, err
 		}
 	}

@@ -19,6 +19,7 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
 
 const providerPath = "/v1/identity-provider"
@@ -152,10 +153,8 @@ func startProgram(t *testing.T, isReady func() bool, name string, args ...string
 }
 
 func TestSpecExamplesAreAccepted(t *testing.T) { // [G22] [G23]
-	spec, err := os.ReadFile("../../../../shared/protocol/SPEC.md")
-	must(t, err)
 	example := func(label string) json.RawMessage {
-		body := regexp.MustCompile("```json " + label + "\n(.*)\n").FindSubmatch(spec)[1]
+		body := regexp.MustCompile("```json " + label + "\n(.*)\n").FindSubmatch([]byte(spec.Text(t)))[1]
 		return bytes.ReplaceAll(body, []byte("dc1.hailam.gov.vn"), []byte("127.0.0.1:1"))
 	}
 	r := newRoom(t)

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/server/internal/docgen/decree30/decree30test"
 	"phonghop/shared/protocol"
+	"phonghop/test/spec"
 )
 
 func sampleMinutes() Document {
@@ -124,11 +125,7 @@ func TestUnknownFieldsInAllParts(t *testing.T) {
 }
 
 func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
-	spec, err := os.ReadFile("../../../../shared/protocol/SPEC.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, rule, _ := strings.Cut(string(spec), "**[H32]**")
+	_, rule, _ := strings.Cut(spec.Text(t), "**[H32]**")
 	rule, _, _ = strings.Cut(rule, "\n\n")
 	var listed []string
 	for _, field := range fieldPattern.FindAllStringSubmatch(rule, -1) {

@@ -1,10 +1,13 @@
 package api
 
 import (
+	"bytes"
 	"context"
+	"net/http"
 	"strconv"
 	"time"
 
+	"phonghop/docs/images"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
@@ -37,6 +40,8 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	h.registerRoomInfo(r)
 	h.registerUnits(r)
 	httpx.Handle(r, protocol.GetHealth, h.serveLivenessCheck, httpx.Route{Summary: "Check that the server runs", Public: true})
+	httpx.Handle(r, protocol.GetGuidePicture, serveGuidePicture,
+		httpx.Route{Summary: "Get a picture of the user guides", Public: true, Produces: "image/*"})
 	httpx.Handle(r, protocol.RenameRoom, h.setRoomName, httpx.Route{Summary: "Rename the room"})
 	httpx.Handle(r, protocol.SetSuggestionList, h.setSuggestionList, httpx.Route{Summary: "Replace a suggestion list"})
 	httpx.Handle(r, protocol.SetEmblem, h.setEmblem, httpx.Route{Summary: "Replace the emblem"})
@@ -50,6 +55,16 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Check the server and its host", OwnAuth: true})
 	httpx.Handle(r, protocol.GetServerLog, h.serveRecentLogs,
 		httpx.Route{Summary: "List recent warnings and errors", Role: roster.Administrator})
+}
+
+func serveGuidePicture(r httpx.Request) error {
+	data, err := images.Files.ReadFile(r.PathValue("file"))
+	if err != nil {
+		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "file")
+	}
+	r.Writer.Header().Set("Cache-Control", "max-age=3600")
+	http.ServeContent(r.Writer, r.Request, "picture.png", time.Time{}, bytes.NewReader(data))
+	return nil
 }
 
 // serveHealthReport reports the health of the server and its host. Administrators may call it, and programs on the

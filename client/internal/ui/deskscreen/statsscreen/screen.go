@@ -131,7 +131,7 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 		objects = append(objects, s.figures.Status()...)
 	case len(f.Meetings) == 0 && len(f.Polls) == 0:
 		help := i18n.Join(" ", i18n.T("stats.none_help", i18n.T(scopeKey(f))), exclusions(f))
-		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), help, nil))
+		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), help, s.lastYearButton()))
 	default:
 		objects = append(objects, tiles(f, isWide), charts(f, isWide), s.tablePanel(f), widget.NewText(exclusions(f), widget.StyleSecondary))
 	}
@@ -143,6 +143,17 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	}
 	pane.SetScrollContent(s.scroll, widget.WithPadding(20, theme.Gap, widget.Column(theme.Gap, objects...)))
 	return widget.NewTopMiddleBottomLayout(s.callbacks.Header(header), widget.WithNotices(s.scroll, notice), nil)
+}
+
+// lastYearButton returns nil unless the period is the current year, which has no figures in its first weeks.
+func (s *Screen) lastYearButton() *widget.Button {
+	if s.query.Period != calendarPeriod(s.host.Now(), monthsPerYear, 0) {
+		return nil
+	}
+	return widget.NewButton(i18n.T("stats.last_year"), widget.ButtonTinted, func() {
+		s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, -1)
+		s.fetch()
+	})
 }
 
 func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {

@@ -268,3 +268,13 @@ func TestScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "statistics-approval", fake, besideSidebar, i18n.Vietnamese, mouse, showApprovalToLeader)
 	suite.TakeScreenshot(t, "statistics-polls-phone-en", fake, fyne.NewSize(360, 1500), i18n.English, desktest.DarkTheme, showTab(2))
 }
+
+func TestEmptyYearOffersTheLastOne(t *testing.T) {
+	run(t, func(b harness) {
+		b.Fake.Requests[0].Respond(protocol.Statistics{}, nil)
+		b.PressButton(i18n.T("stats.last_year"))
+		if got := b.Fake.Requests[1].String(); got != "GET /v1/statistics?from=2025-01-01&until=2025-12-31" {
+			t.Errorf("got %s", got)
+		}
+	})
+}
