@@ -283,7 +283,7 @@ var errorHints = []struct {
 	{sqlite.ErrLocked, "another server uses this data folder: stop it, or give another folder"},
 	{sqlite.ErrForeignDatabase, "phonghop.db in this folder belongs to another program: use another folder"},
 	{sqlite.ErrNewerSchema, "a newer server has used this folder: update this program"},
-	{sqlite.ErrDamaged, "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"},
+	{sqlite.ErrDamaged, "the database is damaged: move the data folder's contents away, and restore the last backup with phonghop-server restore"},
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
 	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
 	{cluster.ErrNodeReplaced, "each server needs an address of its own for --cluster"},
@@ -295,7 +295,7 @@ var errorHints = []struct {
 	{postgres.ErrDataDirOfOtherDatabase, useOriginalStoresHint},
 	{app.ErrDocumentStoreMismatch, useOriginalStoresHint},
 	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
-	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +
+	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder's contents away, " +
 		"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"},
 	{backup.ErrKeyRequired, "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"},
 	{backup.ErrDocumentDamaged, "to restore everything else, add --skip-damaged"},

@@ -41,7 +41,8 @@ func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error
 		fmt.Fprintln(&text, "MISMATCH:", line)
 	}
 	if len(report.Problems) == 0 {
-		fmt.Fprintf(&text, "The file is consistent.\nSHA-256 %s\nCompare it with the SHA-256 that was noted at the export: only then is this the file that the server wrote.\n", report.SHA256)
+		fmt.Fprintf(&text, "The file is consistent.\nSHA-256 %s\n"+
+			"If the server's log has the same SHA-256 in a line \"export finished\", this is the file that the server wrote.\n", report.SHA256)
 	}
 	if _, err := io.WriteString(out, text.String()); err != nil || len(report.Problems) == 0 {
 		return err

@@ -138,6 +138,30 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	}
 }
 
+func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
+	prereq.RequirePrograms(t, "qpdf", "pdftotext")
+	o := startDossierMeeting(t)
+	merged, err := exec.CommandContext(t.Context(), "qpdf", "--warning-exit-0", "--empty", "--pages",
+		"../internal/document/pdf/testdata/contents-by-name.pdf", "../internal/document/testdata/scan.pdf", "1", "--", "-").Output()
+	o.must(err)
+	report := o.attach("bao-cao.pdf", merged)
+	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+	for progress := (protocol.Recognition{}); progress.Recognized == 0; time.Sleep(20 * time.Millisecond) {
+		o.call(clerk, http.MethodGet, report+"/recognition", nil, &progress)
+	}
+	request := protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: dossierMeeting, Dossier: protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
+		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính"}}}
+	var text string
+	for name, data := range o.unzip(o.export(clerk, request)) {
+		if path.Ext(name) == ".pdf" && !bytes.Equal(data, merged) {
+			text += strings.Join(strings.Fields(o.requirePDFA(data)), " ")
+		}
+	}
+	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "Sở Tài chính") {
+		t.Errorf("the copy and the index have: %s", text)
+	}
+}
+
 func TestIssuingKeepsTheRevocationListsOfItsDay(t *testing.T) { // [O19]
 	o, authority := startDossierMeeting(t), signtest.NewTimestampAuthority()
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
@@ -148,6 +172,11 @@ func TestIssuingKeepsTheRevocationListsOfItsDay(t *testing.T) { // [O19]
 	v := document{office: o, meetingID: dossierMeeting, chair: dossierChair}.of(official.Minutes, "").approve().issue().version()
 	if x := v.Extension; x.File.Bytes <= v.LatestFile().Bytes || !x.Timestamp.IsZero() || x.Complete { // the signers' roots are missing
 		t.Errorf("got %+v", x)
+	}
+	var contents protocol.ArchiveContents
+	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
+	if !strings.Contains(fmt.Sprint(contents.Warnings), protocol.WarningNoValidationData) {
+		t.Errorf("before packing: %+v", contents.Warnings)
 	}
 }
 

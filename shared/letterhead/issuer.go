@@ -61,6 +61,9 @@ func findMotto(rows []row) (index int, left float64) {
 	return -1, 0
 }
 
+// namesWithoutPlace are folded names that continue in the next row, even if only that row is bold.
+var namesWithoutPlace = []string{"uy ban nhan dan", "hoi dong nhan dan", "ubnd", "hdnd"}
+
 // issuerOf joins the rows in capitals at the top of the left column. The issuer is bold, and a parent body above it is not.
 func issuerOf(left []row) string {
 	var names []string
@@ -69,7 +72,7 @@ func issuerOf(left []row) string {
 		if name == "" || !isUpper(name) || strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/") {
 			break
 		}
-		if i > 0 && r.bold && !left[i-1].bold {
+		if i > 0 && r.bold && !left[i-1].bold && !slices.Contains(namesWithoutPlace, text.FoldedForm(names[len(names)-1])) {
 			names = nil
 		}
 		names = append(names, name)

@@ -108,3 +108,15 @@ func TestIssuerOfAPartyDocumentLacksItsParentBody(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestCommitteeKeepsItsNameIfOnlyItsPlaceIsBold(t *testing.T) {
+	for _, body := range []string{"ỦY BAN NHÂN DÂN", "UỶ BAN NHÂN DÂN", "HĐND"} {
+		page := layOut(body + "|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nXÃ AN PHÚ|Độc lập - Tự do - Hạnh phúc")
+		for i, line := range page.Lines {
+			page.Lines[i].Bold = line.Words[0].Text == "XÃ"
+		}
+		if got := letterhead.ReadOrigin(page).Issuer; got != body+" XÃ AN PHÚ" {
+			t.Errorf("got %q", got)
+		}
+	}
+}

@@ -250,14 +250,14 @@ func (d *Doc) WrapText(text, style string, size, width float64) (lines []string)
 }
 
 // splitWord splits a word of several runes so that head fits a width, or has one rune. It prefers the place after a slash or a
-// hyphen, as in a document's number.
+// hyphen, as in a document's number, but not after the scheme of a URL.
 func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 	end, preferredEnd := 0, 0
 	for i := range w.text {
 		if end > 0 && d.TextWidth(w.text[:i], w.style, size) > width {
 			break
 		}
-		if end = i; i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') {
+		if end = i; i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') && !strings.HasSuffix(strings.TrimRight(w.text[:i], "/"), ":") {
 			preferredEnd = i
 		}
 	}

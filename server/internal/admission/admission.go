@@ -144,6 +144,14 @@ func (t *Ticket) Release() {
 	q.grantFreeSlots(limitsByKind[t.kind])
 }
 
+// Yield gives others a turn: it releases the slot, calls wait unless that is nil, and acquires a slot again.
+func (t *Ticket) Yield(ctx context.Context, wait func()) error {
+	if t.Release(); wait != nil {
+		wait()
+	}
+	return t.Acquire(ctx)
+}
+
 // Close releases the slot and ends the ticket. Further calls do nothing.
 func (t *Ticket) Close() {
 	if t.share == nil {

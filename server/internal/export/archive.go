@@ -120,7 +120,7 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	if e.Remark != "" {
 		subject += " (" + e.Remark + ")"
 	}
-	return []string{number, date, subject, strconv.Itoa(e.Pages)}
+	return []string{number, date, subject, e.Issuer, strconv.Itoa(e.Pages)}
 }
 
 // issuedDocuments lists every version that was issued. A scan is followed by the approved PDF/A, which has the text.

@@ -33,7 +33,10 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 	if err != nil {
 		return out, err
 	}
-	for _, e := range entries {
+	for n, e := range entries {
+		if err := j.Progress(float64(n) / float64(len(entries))); err != nil {
+			return out, err
+		}
 		switch {
 		case e.issued.IsSignedDigitally():
 			err = j.checkSignatureSupport(ctx, e)
@@ -63,7 +66,7 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 		return err
 	}
 	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
-	if needsSearchableCopy(scans.Scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
+	if needsSearchableCopy(scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
 		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
 	}
 	origin := letterhead.ReadOrigin(page.PageText(1))
@@ -77,9 +80,10 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 
 func isScan(scans document.Scans, pages int) bool { return 2*scans.Count() > pages }
 
-// needsSearchableCopy is also true for a typed document with a scanned annex.
-func needsSearchableCopy(scans document.Scans, pages int) bool {
-	return isScan(scans, pages) || scans.RecognizedCount > 0
+// needsSearchableCopy is also true for a typed document with a scanned annex. Without text recognition, a blank page stays
+// pending, and is not taken for an annex.
+func needsSearchableCopy(p document.RecognitionProgress, pages int) bool {
+	return isScan(p.Scans, pages) || p.RecognizedCount > 0 || p.IsRunning && len(p.PendingPages) > 0
 }
 
 // checkSignatureSupport warns of what the room lacks to extend the signatures of an issued document.
@@ -91,12 +95,12 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 	if url == "" && e.issued.Extension.Timestamp.IsZero() {
 		j.Warn(protocol.WarningNoTimestamp, e.Subject)
 	}
-	set, err := j.Documents.Trust().Current(ctx)
+	signatures, err := j.Documents.Signatures(ctx, e.hash)
 	if err != nil {
 		return err
 	}
-	signatures, err := j.Documents.Signatures(ctx, e.hash)
-	if signing.ValidationDataOf(set, signatures, j.Now, e.issued.Extension.Complete).Incomplete {
+	set, err := j.Documents.Trust().CurrentAndAt(ctx, signing.CertifiedTimes(signatures))
+	if err == nil && signing.ValidationDataOf(set, signatures, j.Now, e.issued.Extension.Complete).Incomplete {
 		j.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
 	return err

@@ -69,15 +69,15 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 	}
 	e.Scanned = e.Scanned || isScan(scans.Scans, e.Pages)
 	isPDFA, err := a.add(e, a.copyVerified(f))
-	switch {
-	case err != nil:
-		return err
-	case e.isIncoming && needsSearchableCopy(scans.Scans, e.Pages):
-		return a.addSearchableCopy(ctx, e, scans.Scans)
-	case !isPDFA && !e.Scanned: // an issued scan is followed by the approved PDF/A
+	count := len(a.index)
+	if err == nil && e.isIncoming && needsSearchableCopy(scans, e.Pages) {
+		err = a.addSearchableCopy(ctx, e, scans.Scans)
+	}
+	// A scan has its own warning, or is followed by the approved PDF/A.
+	if hasCopy := len(a.index) > count; err == nil && !isPDFA && !hasCopy && !e.Scanned {
 		a.Warn(protocol.WarningNotPDFA, e.Subject)
 	}
-	return nil
+	return err
 }
 
 // checkMayArchive fails if the person has lost access to a file, or it has become confidential, since the export started.
@@ -135,6 +135,9 @@ func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, s
 		return err
 	}
 	e.Remark = "bản sao tìm kiếm được của bản quét ở trên; chữ do máy nhận dạng, không có chữ ký số"
+	if !e.Scanned {
+		e.Remark = "bản sao tìm kiếm được của tài liệu ở trên; chữ ở các trang quét do máy nhận dạng, không có chữ ký số"
+	}
 	_, err = a.add(e, copyFrom(f))
 	return err
 }

@@ -83,7 +83,9 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 }
 
 // IsPDF reports whether the export is a PDF file. Otherwise it is a ZIP file.
-func (j *Job) IsPDF() bool { return j.Kind == protocol.ExportPack || j.Kind == protocol.ExportForms }
+func IsPDF(kind protocol.ExportKind) bool {
+	return kind == protocol.ExportPack || kind == protocol.ExportForms
+}
 
 // Write checks the request again, and writes the file. After an error, what was written is not a usable file.
 func (j *Job) Write(ctx context.Context, w io.Writer) error {
@@ -115,7 +117,7 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 		return s, refuse(meeting.Invalid, "meeting")
 	case j.Kind == protocol.ExportOffice:
 		return s, j.Approvals.check(ctx, j.Person.ID)
-	case !j.IsPDF() && j.Kind != protocol.ExportArchive && j.Kind != protocol.ExportData:
+	case !IsPDF(j.Kind) && j.Kind != protocol.ExportArchive && j.Kind != protocol.ExportData:
 		return s, refuse(meeting.Invalid, "kind")
 	case j.Person.Kind == roster.KindProjector:
 		return s, refuse(meeting.NotAllowed, "projector")

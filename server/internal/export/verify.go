@@ -72,6 +72,10 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 		a.AddProblem("%v", errors.Join(err, roomErr))
 		return
 	}
+	if s.Phase != meeting.Closed || s.IsCancelled() {
+		a.AddProblem("the package names a meeting that has not been held")
+	}
+	a.AddUnchecked("whether this is the right dossier; it belongs to the meeting %q", s.Title)
 	a.Logs, a.Events = 1, len(entries)
 	isPresent := func(hash string) bool { return slices.Contains(header.Files, hash) }
 	for _, f := range bundle.IssuedFiles(entries) {

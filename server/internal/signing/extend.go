@@ -36,6 +36,8 @@ type Extender struct {
 	Now    time.Time
 	// Offline makes it act as if the room had no timestamp server.
 	Offline bool
+	// Yield is called with each request to the timestamp server; see admission.Ticket.Yield. It must call wait.
+	Yield func(ctx context.Context, wait func()) error
 
 	timestampErr error
 }
@@ -44,7 +46,7 @@ type Extender struct {
 // returns the same file if that has all of them and a recent timestamp. A failing timestamp server is not an error: a file that
 // never had a timestamp then gets only the validation data.
 func (x *Extender) Extend(ctx context.Context, old Extension, signatures []document.Signature) (Extension, error) {
-	set, err := x.Trust.Current(ctx)
+	set, err := x.Trust.CurrentAndAt(ctx, CertifiedTimes(signatures))
 	if err != nil {
 		return old, err
 	}
@@ -53,20 +55,27 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	// The second round adds the certificates of the first round's timestamp. B-LTA also needs it if that one stands in for a
 	// signature's own timestamp.
 	needsBothRounds := !isCertified && old.Timestamp.IsZero()
-	for range 2 {
+	wasInterrupted := !old.Timestamp.IsZero() && !old.Complete && !data.Incomplete
+	for round := range 2 {
 		out.LacksValidationData = data.Incomplete
 		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
-		if err != nil || len(file) == len(out.File) && x.Now.Sub(out.Timestamp) < renewalAge && !needsBothRounds {
+		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || wasInterrupted && round == 0
+		if err != nil || len(file) == len(out.File) && !isDue {
 			return out, err
 		}
 		stamped, token, err := x.addTimestamp(ctx, file)
 		if out.TimestampErr = x.timestampErr; x.timestampErr != nil {
 			if out.Timestamp.IsZero() {
 				out.File, out.Complete = file, isCertified && !data.Incomplete
+			} else if round > 0 {
+				out.Complete = old.Complete // this attempt did not finish
 			}
 			return out, nil
 		} else if err != nil {
 			return out, err
+		}
+		if round == 0 { // the room's clock may be behind
+			data = ValidationDataOf(set, signatures, token.Time, old.Complete)
 		}
 		set.AddValidationData(&data, token.Certificates, token.Time)
 		out.File, out.Timestamp, out.Complete = stamped, token.Time, !data.Incomplete
@@ -74,8 +83,18 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	return out, nil
 }
 
+// CertifiedTimes returns the times of all timestamps of the signatures.
+func CertifiedTimes(signatures []document.Signature) (times []time.Time) {
+	for _, s := range signatures {
+		for _, t := range s.Timestamps {
+			times = append(times, t.Time)
+		}
+	}
+	return times
+}
+
 // ValidationDataOf returns what a set has for the signers and their timestamps. A signature whose time is not certified must be
-// shown to be valid now. If the file isComplete, the set may lack the data: it keeps only the newest revocation lists.
+// shown to be valid now. If the file isComplete, the set may lack the data: it does not keep all revocation lists.
 func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.Time, isComplete bool) (data trust.ValidationData) {
 	isInvalid := false
 	for _, s := range signatures {
@@ -102,8 +121,8 @@ func (x *Extender) addTimestamp(ctx context.Context, file []byte) (stamped []byt
 		return nil, token, err
 	}
 	stamped, err = pades.AttachTimestamp(prepared, func(data []byte) (der []byte, _ error) {
-		token, der, x.timestampErr = x.Trust.Timestamp(ctx, data)
-		return der, x.timestampErr
+		err := x.Yield(ctx, func() { token, der, x.timestampErr = x.Trust.Timestamp(ctx, data) })
+		return der, cmp.Or(x.timestampErr, err)
 	})
 	return stamped, token, err
 }

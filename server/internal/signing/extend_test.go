@@ -79,7 +79,8 @@ func (f *longTermFixture) signatures(file []byte) []document.Signature {
 }
 
 func (f *longTermFixture) extend(old Extension, at time.Time) Extension {
-	out, err := (&Extender{Worker: pool, Trust: f.store, Now: at}).Extend(f.t.Context(), old, f.signatures(old.File))
+	yield := func(_ context.Context, wait func()) error { wait(); return nil }
+	out, err := (&Extender{Worker: pool, Trust: f.store, Now: at, Yield: yield}).Extend(f.t.Context(), old, f.signatures(old.File))
 	if f.must(err); !bytes.HasPrefix(out.File, old.File) {
 		f.t.Fatal("the issued bytes have changed")
 	}
@@ -121,6 +122,31 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 	}
 }
 
+func TestExtendJudgesAtTheCertifiedTimeIfTheRoomsClockIsBehind(t *testing.T) { // [O19]
+	f := newLongTermFixture(t)
+	issued, trueTime := f.seal(), time.Now().AddDate(0, 0, 12) // the signer's list has expired by then
+	f.must(f.store.Add(t.Context(), f.authority.RevocationListAt(trueTime.AddDate(0, 0, -1)), "admin", now))
+	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { return trueTime }).URL)
+	if got := f.extend(Extension{File: issued}, time.Now()); got.Timestamp.IsZero() || got.Complete || !got.LacksValidationData {
+		t.Errorf("timestamp %v, complete %t", got.Timestamp, got.Complete)
+	}
+}
+
+func TestExtendIsIncompleteIfTheSecondTimestampFails(t *testing.T) { // [O19]
+	f := newLongTermFixture(t)
+	issued, gone := f.seal(), f.authority.ServeTimestamps(t, time.Now)
+	gone.Close()
+	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { f.useServer(gone.URL); return time.Now() }).URL)
+	half := f.extend(Extension{File: issued}, time.Now())
+	if half.Timestamp.IsZero() || half.TimestampErr == nil || half.Complete {
+		t.Fatalf("timestamp %v, error %v, complete %t", half.Timestamp, half.TimestampErr, half.Complete)
+	}
+	f.useServer(f.authority.ServeTimestamps(t, time.Now).URL)
+	if whole := f.extend(half, time.Now()); !whole.Complete || len(whole.File) == len(half.File) {
+		t.Errorf("the second attempt did not complete the file: %v", whole.TimestampErr)
+	}
+}
+
 func (f *longTermFixture) issue(file []byte) Extension {
 	out, err := (&Extender{Worker: pool, Trust: f.store, Now: time.Now(), Offline: true}).Extend(f.t.Context(), Extension{File: file}, f.signatures(file))
 	f.must(err)
@@ -137,6 +163,7 @@ func TestLaterRevocationListsAffectOnlyUncertifiedSignatures(t *testing.T) { // 
 	}
 	revoked := x509.RevocationListEntry{SerialNumber: f.signer.Certificate.SerialNumber, RevocationTime: tomorrow.Add(-time.Hour)}
 	f.must(f.store.Add(t.Context(), f.signer.RevocationListAt(tomorrow, revoked), "admin", tomorrow))
+	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { return tomorrow }).URL)
 	if !f.extend(uncertified, tomorrow).LacksValidationData {
 		t.Error("a timestamp after the revocation gives no warning")
 	}
@@ -178,8 +205,16 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { return time.Now().AddDate(0, 0, -2) }).URL)
 	sealed := f.seal()
 	earlier := f.issue(sealed)
-	f.must(f.store.Add(t.Context(), f.signer.RevocationListAt(time.Now().Add(-time.Minute)), "admin", now))
+	newer := f.signer.RevocationListAt(time.Now().Add(-time.Minute))
+	f.must(f.store.Add(t.Context(), newer, "admin", now))
 	f.useServer(url)
+	files["issued after a newer list"] = f.extend(Extension{File: sealed}, time.Now()).File
+	set, err := f.store.Current(t.Context())
+	for _, e := range set.Entries() {
+		if e.Kind == protocol.TrustRevocationList && time.Since(e.ValidFrom) < time.Hour {
+			f.must(errors.Join(err, f.store.Remove(t.Context(), e.ID), f.store.Add(t.Context(), newer, "admin", now)))
+		}
+	}
 	withNewerListOnly := f.extend(Extension{File: sealed}, time.Now()).File
 	if out := validate(withNewerListOnly, "--ltv-profile", "pades-lta", "--force-revinfo"); strings.Contains(out, ":INTACT:TRUSTED") {
 		t.Errorf("pyHanko does not examine the lists: %s", out)

@@ -94,6 +94,7 @@ func (f *stallFixture) stallEveryTransfer(t testing.TB, ballots int) (stop func(
 	for range admission.MaxTickets {
 		f.chair.stall(ctx, &requests, "POST", "/v1/documents?name=a.pdf")
 	}
+	f.chair.stall(ctx, &requests, "POST", f.documentPath+"/annotated")
 	anonymous := newSignedInDevice(t, f.chair.room, "")
 	for range ballots {
 		anonymous.stall(ctx, &requests, "POST", protocol.CastSecretBallot.At().Path)
@@ -159,6 +160,30 @@ func TestSecretaryHasAnUploadQuota(t *testing.T) { // [H81]
 	r.ContentLength = 20_000_000_000 // too much only together with the meeting's files
 	secretary.room.Handler().ServeHTTP(response, r)
 	wantTexts(t, response.Body.String(), protocol.CodeUploadLimit)
+}
+
+func TestImportsCountTowardsTheUploadQuota(t *testing.T) { // [H22d] [H81]
+	f := newStallFixture(t)
+	delegate := newSignedInDevice(t, f.chair.room, servertest.Delegate)
+	r, response := httptest.NewRequestWithContext(t.Context(), "POST", delegate.room.URL+f.documentPath+"/annotated", http.NoBody), httptest.NewRecorder()
+	r.Header.Set("Authorization", "Bearer "+delegate.token)
+	r.ContentLength = meeting.MaxPrivateShelfBytes + 1
+	delegate.room.Handler().ServeHTTP(response, r)
+	wantTexts(t, response.Body.String(), protocol.CodeUploadLimit)
+}
+
+func TestDownloadThatTheClientBreaksOffHasNoErrorCode(t *testing.T) { // [X2]
+	f := newStallFixture(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	var requests sync.WaitGroup
+	path := f.chair.createExport(packRequest)
+	f.chair.stall(ctx, &requests, "GET", path+"/file")
+	cancel()
+	requests.Wait()
+	var status protocol.ExportStatus
+	if f.chair.callJSON("GET", path, nil, &status); status.State != protocol.ExportFailed || status.Code != "" {
+		t.Errorf("got %+v", status)
+	}
 }
 
 func TestSocketTicketsOfOnePersonDisplaceOnlyTheirOwn(t *testing.T) { // [M2]

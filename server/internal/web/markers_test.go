@@ -193,7 +193,9 @@ func (s *markerSweep) sweepExports(role string) {
 	requests := []protocol.ExportRequest{{Kind: protocol.ExportData}}
 	for _, id := range []string{testMeetingID, "m2", "poll", meeting.SharedShelfID, meeting.PrivateShelfID(servertest.Delegate)} {
 		requests = append(requests, protocol.ExportRequest{Kind: protocol.ExportData, Meeting: id},
-			protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: id, Notes: true, Restricted: true})
+			protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: id, Notes: true, Restricted: true},
+			protocol.ExportRequest{Kind: protocol.ExportForms, Meeting: id, Restricted: true},
+			protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true, Dossier: archiveRequest.Dossier})
 	}
 	for _, request := range requests {
 		var status protocol.ExportStatus

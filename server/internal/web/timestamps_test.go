@@ -6,7 +6,9 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"phonghop/server/internal/app"
 	"phonghop/server/servertest"
@@ -70,6 +72,32 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	}
 }
 
+func TestSlowTimestampServerHoldsNoSlot(t *testing.T) { // [H80] [O19]
+	f := newApprovedMinutes(t, servertest.New(t))
+	f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey)
+	f.signWithKey(f.chair, official.ChairSigner, chairKey)
+	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
+	f.signWithKey(f.secretary, official.Seal, officeKey)
+	f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
+	var duringRequest atomic.Pointer[func()]
+	authority := signtest.NewTimestampAuthority()
+	f.secretary.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.Issuer.Raw))
+	f.secretary.setTimestampServer(authority.ServeTimestamps(t, func() time.Time {
+		if run := duringRequest.Swap(nil); run != nil {
+			(*run)()
+		}
+		return f.room.Now()
+	}).URL)
+	var isExported atomic.Bool
+	duringRequest.Store(new(func() { // a person has one slot for ZIP files
+		f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID})
+		isExported.Store(true)
+	}))
+	if f.secretary.export(archiveRequest); !isExported.Load() || f.latestMinutes().Extension.Timestamp.IsZero() {
+		t.Error("another export waited for the timestamp server")
+	}
+}
+
 func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	f := newOfficialFixture(t, servertest.New(t))
 	early, _ := f.secretary.export(archiveRequest)
@@ -100,6 +128,21 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	files.rewriteChecksums()
 	wantTexts(t, strings.Join(verifyExport(t, files.zip(t)).Problems, "\n"), "lacks the issued documents")
 	wantTexts(t, problems(files.zip(t)), "lacks the issued documents")
+
+	removedCount := 0
+	for name := range unzip(t, archive) {
+		if rest := unzip(t, archive); strings.HasSuffix(name, ".pdf") {
+			delete(rest, name)
+			if got := problems(rest.zip(t)); strings.Contains(got, "the package lacks") {
+				removedCount++
+			} else {
+				t.Errorf("without %s, the log shows nothing: %s", name, got)
+			}
+		}
+	}
+	if removedCount < 3 {
+		t.Errorf("%d files were removed, want at least the minutes, an item's document and the index", removedCount)
+	}
 
 	// A backdated package without the minutes would look like this one.
 	wantTexts(t, problems(early), "the package lacks")

@@ -216,6 +216,9 @@ func (v Version) ArchivalFile() File { return cmp.Or(v.Extension.File, v.LatestF
 // IsSignedDigitally reports whether the latest file has digital signatures.
 func (v Version) IsSignedDigitally() bool { return len(v.Revisions) > 0 && v.Scan.Hash == "" }
 
+// LacksValidationData reports whether the version is signed digitally and has no complete extension.
+func (v Version) LacksValidationData() bool { return v.IsSignedDigitally() && !v.Extension.Complete }
+
 // LacksTimestamp reports whether the time of a digital signature is certified neither by its own timestamp nor by a later one.
 func (v Version) LacksTimestamp() bool {
 	return v.IsSignedDigitally() && v.Extension.Timestamp.IsZero() && slices.ContainsFunc(v.Revisions, func(r Revision) bool {

@@ -3,6 +3,7 @@
 package exports
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -125,21 +126,13 @@ func (svc *Service) download(ctx context.Context, s *session.Server, export prot
 		export = final
 	}
 	if session.CodeOf(err) == session.CodeNetwork || errors.Is(err, context.Canceled) {
-		err = device.NewError(failureCode(export))
+		err = device.NewError(cmp.Or(export.Code, CodeInterrupted))
 	}
 	if export.State, export.Code = protocol.ExportDone, device.ErrorCode(err); err != nil {
 		export.State = protocol.ExportFailed
 	}
 	svc.update(View{ExportStatus: export}, export.ID)
 	return err
-}
-
-// failureCode returns why a transfer broke off. The server reports a lost connection as "unavailable".
-func failureCode(s protocol.ExportStatus) string {
-	if s.Code == "" || s.Code == protocol.CodeUnavailable {
-		return CodeInterrupted
-	}
-	return s.Code
 }
 
 // WatchExport follows an export that a browser downloads by itself. It calls download with the URL, on any goroutine.
@@ -151,7 +144,7 @@ func (svc *Service) WatchExport(export protocol.ExportStatus, download func(url 
 		download(s.BaseURL() + protocol.DownloadExport.At(export.ID).Path)
 		final, _ := svc.poll(ctx, s, export)
 		if final.State != protocol.ExportDone {
-			final.State, final.Code = protocol.ExportFailed, failureCode(final)
+			final.State, final.Code = protocol.ExportFailed, cmp.Or(final.Code, CodeInterrupted)
 		}
 		svc.update(View{ExportStatus: final}, export.ID)
 	}, func(error) {}) // the user has signed out

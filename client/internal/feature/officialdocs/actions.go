@@ -97,7 +97,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
 	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
 	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue), v.CanMail)
-	allow(ActionTimestamp, secretary, v.State == official.Issued, v.LacksTimestamp || v.Extension.File.Hash != "" && !v.Extension.Complete)
+	allow(ActionTimestamp, secretary, v.State == official.Issued, v.LacksTimestamp || v.LacksValidationData)
 	allow(ActionDownloadArchival, v.Extension.File.Hash != "")
 	allow(ActionFillBlanks, secretary, !frozen, len(v.Blanks) > 0)
 	allow(ActionChooseIssuing, secretary, !frozen)

@@ -77,9 +77,9 @@ type View struct {
 	MissingSignatures           []official.SignerRole
 	Signers                     official.Signers
 	HasScan                     bool
-	// LacksTimestamp and Extension are as in official.Version.
-	LacksTimestamp bool
-	Extension      official.Extension
+	// LacksTimestamp, LacksValidationData and Extension are as in official.Version.
+	LacksTimestamp, LacksValidationData bool
+	Extension                           official.Extension
 	// ScanPages and ApprovedPages count the pages of the scan, if any, and of the file that it must show.
 	ScanPages, ApprovedPages int
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
@@ -202,7 +202,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.Submitted = milestone(v.Submitted)
 	}
 	out.MissingSignatures, out.Signers, out.HasScan = v.MissingSignatures(ref.Type), v.Signers, v.Scan.Hash != ""
-	out.LacksTimestamp, out.Extension = v.LacksTimestamp(), v.Extension
+	out.LacksTimestamp, out.LacksValidationData, out.Extension = v.LacksTimestamp(), v.LacksValidationData(), v.Extension
 	out.ScanPages, out.ApprovedPages = v.Scan.Pages, v.File.Pages
 	for _, r := range v.Revisions {
 		out.Signatures = append(out.Signatures, r.Signatures...)

@@ -82,3 +82,22 @@ func TruncateURL(address string) string {
 	}
 	return string(runes[:limit]) + "…"
 }
+
+// FindTapped returns the first link and the first comment at a point of a page, in points from its top left. Each may be nil.
+func FindTapped(t protocol.PageText, x, y float32) (link *protocol.PageLink, comment *protocol.Comment) {
+	isTapped := func(b [4]float64) bool {
+		const around = 3 // tolerance in points
+		return float64(x) >= b[0]-around && float64(x) <= b[2]+around && float64(y) >= b[1]-around && float64(y) <= b[3]+around
+	}
+	for i := range t.Links {
+		if link == nil && isTapped(t.Links[i].Box) {
+			link = &t.Links[i]
+		}
+	}
+	for i := range t.Comments {
+		if comment == nil && isTapped(t.Comments[i].Box) {
+			comment = &t.Comments[i]
+		}
+	}
+	return link, comment
+}

@@ -42,14 +42,23 @@ func ClockTimes(a agenda.ClockAlert, now time.Time) string {
 }
 
 // ClockButtons returns an administrator's answers to a problem of the room's clock. Nobody types a time, so that a slip
-// cannot move the room by a year.
-func ClockButtons(a agenda.ClockAlert, send func(protocol.Call)) []fyne.CanvasObject {
-	answer := func(key string, now func() time.Time) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { send(protocol.SetClock.With(protocol.SetClockRequest{Now: now()}).Call) })
+// cannot move the room by a year. If the room and the device disagree, an answer is sent only after a question that states its time.
+func ClockButtons(a agenda.ClockAlert, confirm func(widget.Confirmation, func()), send func(protocol.Call)) []fyne.CanvasObject {
+	answer := func(key string, offset time.Duration, now func() time.Time) fyne.CanvasObject {
+		submit := func() { send(protocol.SetClock.With(protocol.SetClockRequest{Now: now()}).Call) }
+		return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
+			if a.Offset == 0 {
+				submit()
+				return
+			}
+			confirm(widget.Confirmation{Title: i18n.T("clock.ask", datefmt.TimeAndDate(clock.Now().Add(offset).Local())),
+				HelpText: ClockTimes(a, clock.Now()) + "\n" + i18n.T("clock.ask_help"),
+				YesLabel: i18n.T("clock.ask_yes"), NoLabel: i18n.T("common.cancel")}, submit)
+		})
 	}
-	out := []fyne.CanvasObject{answer("clock.confirm", func() time.Time { return time.Time{} })}
+	out := []fyne.CanvasObject{answer("clock.confirm", a.Offset, func() time.Time { return time.Time{} })}
 	if a.Offset != 0 {
-		out = append(out, answer("clock.use_device", func() time.Time { return clock.Now().UTC() }))
+		out = append(out, answer("clock.use_device", 0, func() time.Time { return clock.Now().UTC() }))
 	}
 	return out
 }

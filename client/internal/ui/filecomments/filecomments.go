@@ -35,6 +35,21 @@ func List(doc display.Document, v reader.View, show func(protocol.Comment)) []fy
 	return out
 }
 
+// Bar shows a tapped comment with a button for each action, or returns nil if c is nil. Every button calls onClose. A long
+// comment is cut; List has all of it.
+func Bar(c *protocol.Comment, actions []widget.MenuItem, onClose func()) fyne.CanvasObject {
+	if c == nil {
+		return nil
+	}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, onClose)}
+	for _, a := range actions {
+		buttons = append(buttons, widget.NewButton(a.Label, widget.ButtonPlain, func() { onClose(); a.Run() }))
+	}
+	style := widget.StyleBody
+	style.MaxLines = 4
+	return widget.Column(8, widget.NewText(i18n.Join(": ", c.Author, c.Text), style), widget.NewWrappingRow(8, buttons...))
+}
+
 // Importer is implemented by annotations.Service.
 type Importer interface {
 	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))

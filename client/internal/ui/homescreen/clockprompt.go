@@ -44,7 +44,9 @@ func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone f
 	title, help := display.ClockTitle(d.Problem), display.ClockHelp(d.Problem)
 	var buttons []fyne.CanvasObject
 	if d.mayAnswer {
-		buttons = display.ClockButtons(d.ClockAlert, func(call protocol.Call) { a.Shell.Host.Send(call, a.Shell.ShowCommandResult) })
+		buttons = display.ClockButtons(d.ClockAlert, a.Shell.Confirm, func(call protocol.Call) {
+			a.Shell.Host.Send(call, a.Shell.ShowCommandResult)
+		})
 	} else {
 		help = i18n.Join(" ", help, i18n.T("clock.ask_administrator"))
 	}

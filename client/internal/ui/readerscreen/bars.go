@@ -197,6 +197,9 @@ func (r *Page) buildSittingMessage() fyne.CanvasObject {
 // buildNotice returns the most important notice about the document, or nil. The order is: search hits, meeting ended,
 // back to presenter, newer version, everybody locked to one page, a bad signature, the next document.
 func (r *Page) buildNotice() fyne.CanvasObject {
+	if !r.panelCoversPage() && (r.textLayer.tappedComment != nil || r.textLayer.tappedURL != "") {
+		return nil // their bar has the same place
+	}
 	window := r.Shell.Window.Canvas().Size()
 	if hits := r.documentFinder.NavigationBar(r.isEmbedded || window.Width < theme.Scaled(minWideReaderWidth)); hits != nil {
 		return widget.NewTightPanel(hits)
@@ -217,7 +220,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 		return widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, r.annotator.view.DeleteSelection).WithIcon(icons.Trash2)
 	case r.readerView.IsAwayFromPresentedPage && !(over && low):
 		return r.buildBackToPresenterButton()
-	case over:
+	case over, r.textLayer.actionBar() != nil:
 	case r.readerView.HasNewerVersion && !r.isIndependent():
 		return r.newVersionBanner()
 	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():

@@ -313,8 +313,7 @@ func (r *Page) togglePanel(p sidePanelKind) {
 	if r.isTinyWindow {
 		r.Shell.HideToast() // a panel leaves no room for it
 	}
-	r.openSidePanel = p
-	r.scroll.Offset = fyne.NewPos(0, 0)
+	r.openSidePanel, r.scroll.Offset, r.textLayer.tappedComment = p, fyne.Position{}, nil
 	if p != pagesPanel {
 		r.pages.close()
 	}

@@ -142,6 +142,17 @@ func TestReflowScreenshots(t *testing.T) {
 	}
 }
 
+func TestTextViewSaysThatHandwritingCouldNotBeRead(t *testing.T) {
+	doc := sampleTextDocument()
+	doc.PageText = protocol.PageText{Page: 1, Unreadable: true}
+	s, r := newReflowHarness(t, doc, screentest.VietnameseOptions(1), screentest.PhoneSize)
+	enableReflow(s, r)
+	waitForTextLayer(s, r)
+	if s.Update(); !s.ShowsText(i18n.T("reader.text_unreadable")) {
+		t.Error("the reader is not told")
+	}
+}
+
 func TestOpenPageGetsRecognizedText(t *testing.T) {
 	doc := sampleTextDocument()
 	doc.PageText.Pending = true

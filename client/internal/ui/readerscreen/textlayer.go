@@ -9,6 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/filecomments"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -34,8 +35,9 @@ type textLayer struct {
 	description []a11y.Description // of text; built on first use
 	cancelFetch context.CancelFunc
 
-	tappedURL                      string // URL of the tapped link, or "" if none is shown
-	linkSourcePage, linkTargetPage int    // source and target pages of the followed link, or 0
+	tappedURL                      string            // URL of the tapped link, or "" if none is shown
+	tappedComment                  *protocol.Comment // nil if none is shown
+	linkSourcePage, linkTargetPage int               // source and target pages of the followed link, or 0
 }
 
 func newTextLayer(r *Page) *textLayer {
@@ -70,7 +72,8 @@ func (w *textLayer) snapshot() textLayerState {
 		if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
 			delay = browserTextDelay
 		}
-		w.loadedPage, w.loaded, w.text, w.words, w.tappedURL, w.cancelFetch = want, false, protocol.PageText{}, nil, "", func() {}
+		w.loadedPage, w.loaded, w.text, w.words, w.cancelFetch = want, false, protocol.PageText{}, nil, func() {}
+		w.tappedURL, w.tappedComment = "", nil
 		if r.doc != nil {
 			w.fetch(want, delay)
 		}
@@ -150,19 +153,22 @@ func (w *textLayer) show() {
 	r.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
-// actionBar returns the actions for the selection or the tapped link, or nil if there are none.
+// actionBar returns the actions for the selection or the tapped link, or the tapped comment, or nil if there are none.
 func (w *textLayer) actionBar() fyne.CanvasObject {
 	r := w.reader
 	if w.tappedURL != "" {
 		return w.linkBar()
 	}
-	if w.linkSourcePage > 0 && w.linkTargetPage == r.readerView.Page {
+	if w.linkSourcePage > 0 && w.linkTargetPage == r.readerView.Page && w.tappedComment == nil {
 		return w.backButton()
 	}
-	if _, _, ok := r.pageView.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
+	if r.reflow.isShowing() || r.doc == nil {
 		return nil
 	}
-	return w.selectionBar()
+	if _, _, ok := r.pageView.Selection(); ok {
+		return w.selectionBar()
+	}
+	return filecomments.Bar(w.tappedComment, r.commentsMenu(), func() { w.tappedComment = nil; r.Shell.Redraw() })
 }
 
 // linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet
@@ -201,41 +207,39 @@ func (w *textLayer) followLink(page int) {
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.linkSourcePage
-	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
+	return widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 		r.ShowPage(from)
 	}).WithIcon(icons.Undo2)
-	return back
 }
 
 // withActionBar places the action bar over the bottom of the page. If the bar took its own space, the page would move
 // when the bar appears, while the user is still selecting text.
 func (w *textLayer) withActionBar(page fyne.CanvasObject) fyne.CanvasObject {
-	bar := w.actionBar()
-	if bar == nil {
-		return page
+	if bar := w.actionBar(); bar != nil {
+		return pane.WithBottomPanel(page, bar)
 	}
-	return pane.WithBottomPanel(page, bar)
+	return page
 }
 
-// handleTap handles a tap on a link and reports whether there was one.
+// handleTap handles a tap on a link or on a comment that came with the file, and reports whether there was one.
 func (w *textLayer) handleTap(x, y float32) bool {
 	r := w.reader
 	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.FingerWrites() {
 		return false
 	}
-	const around = 3 // tolerance in points
-	for _, l := range w.text.Links {
-		if b := l.Box; float64(x) < b[0]-around || float64(x) > b[2]+around || float64(y) < b[1]-around || float64(y) > b[3]+around {
-			continue
-		}
-		if l.Page > 0 {
-			w.followLink(l.Page)
-			return true
-		}
-		w.tappedURL = l.URI
-		r.Shell.Redraw()
+	link, comment := display.FindTapped(w.text, x, y)
+	switch {
+	case link != nil && link.Page > 0:
+		w.followLink(link.Page)
 		return true
+	case link != nil:
+		w.tappedURL = link.URI
+	case comment != nil && !r.controlsProjector(): // the presenter's taps move the projected region
+		w.tappedComment, w.tappedURL = comment, ""
+	default:
+		return false
 	}
-	return false
+	r.Shell.Redraw()
+	return true
 }

@@ -225,3 +225,23 @@ func TestCommentsButtonAppearsWhenTheTextOfItsPageArrives(t *testing.T) { // [H2
 		t.Error("nothing shows that the page has a comment")
 	}
 }
+
+func TestTapOnAStickyNoteShowsItsWords(t *testing.T) { // [H22e]
+	const words = "Sở Tài chính: Không thống nhất"
+	f := screentest.SignedInFake()
+	f.Doc.CommentList = []protocol.Comment{{Page: 1, Box: [4]float64{500, 20, 520, 40}, Author: "Sở Tài chính", Text: "Không thống nhất"}}
+	f.Doc.PageText.Comments, f.ReaderView.IsAwayFromPresentedPage = f.Doc.CommentList, true
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(screensUnderTest(s), "m")
+	s.Push(r)
+	if waitForTextLayer(s, r); r.handleTapAt(480, 30) || s.ShowsText(words) || r.buildNotice() == nil {
+		t.Error("a tap beside the note opens it")
+	}
+	if !r.handleTapAt(510, 30) || !s.ShowsText(words) || r.buildNotice() != nil {
+		t.Error("a tap on the note does not show its words, or a notice covers them")
+	}
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page = 2, 2
+	if s.Update(); s.ShowsText(words) {
+		t.Error("the note stays on another page")
+	}
+}

@@ -270,11 +270,16 @@ func (v *signPage) sign() {
 }
 
 // offerBinding asks the signer to confirm the certificate with which they have just tried to sign, and then signs again.
-func (v *signPage) offerBinding(secret string) {
-	pane.Fetch(v.Shell.Host, protocol.ListBindings.At(), func(all protocol.Bindings, _ error) { // the refusal is already shown
+// It shows the refusal only if there is nothing that they can confirm.
+func (v *signPage) offerBinding(secret string, refusal error) {
+	pane.Fetch(v.Shell.Host, protocol.ListBindings.At(), func(all protocol.Bindings, _ error) {
 		i := slices.IndexFunc(all.Bindings, func(b protocol.Binding) bool { return b.Own })
 		if i < 0 || v.closed {
+			v.showProblem(refusal)
 			return
+		}
+		if v.change(func() { v.state.signing = false }); session.CodeOf(refusal) != protocol.CodeCertificateUnbound {
+			v.showProblem(refusal) // SignService may have failed for another reason
 		}
 		ask, request := nextChange(all.Bindings[i])
 		v.Shell.Confirm(ask, func() {
@@ -294,11 +299,11 @@ func (v *signPage) signWith(secret string) {
 	v.change(func() { v.state.signing, v.state.problem = true, "" })
 	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
 		mainthread.DoAfterTap(func() {
-			if err != nil {
+			if code := session.CodeOf(err); code == protocol.CodeCertificateUnbound || code == signing.CodeSignServiceFailed {
+				v.offerBinding(secret, err)
+				return
+			} else if err != nil {
 				v.showProblem(err)
-				if code := session.CodeOf(err); code == protocol.CodeCertificateUnbound || code == signing.CodeSignServiceFailed {
-					v.offerBinding(secret)
-				}
 				return
 			}
 			if v.Shell.TopView() == shell.View(v) {

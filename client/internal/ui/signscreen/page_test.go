@@ -198,11 +198,22 @@ func TestFirstSignatureAsksForTheBindingAndSignsAgain(t *testing.T) {
 		if !s.DialogShowsText(i18n.T("bindings.name_differs")) {
 			t.Error("no warning that Hưng is not Hùng")
 		}
+		if s.ShowsText(i18n.T("refusal.certificate_unbound")) {
+			t.Error("a normal first signature shows an error")
+		}
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.TapDialogButton(i18n.T("bindings.confirm"))
 		s.RunQueuedWork()
 		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:5e01 Subject:Nguyễn Văn Hưng Person:hung}", signs)
 	})
+}
+
+func TestCertificateThatSomebodyElseMustConfirmIsRefused(t *testing.T) {
+	s := start(t, desktop(chairChoice, chairCertificate))
+	enterSecret(s, "1")
+	if finish(s, device.NewError(protocol.CodeCertificateUnbound)); !s.ShowsText(i18n.T("refusal.certificate_unbound")) {
+		t.Error("the signer is not told who confirms the certificate")
+	}
 }
 
 func TestRevokeABinding(t *testing.T) {

@@ -187,15 +187,19 @@ func (s MeetingData) drawOptionTable(d *typeset.Doc, p poll.Poll, emptyColumn st
 	d.DrawTable(typeset.Table{Columns: columns, Size: 13, PlainHeader: true, MinRowHeight: handwritingRowHeight}, rows)
 }
 
-// DossierIndex returns the list of contents of an archive dossier. Each row has a document's number, date, subject and
-// number of pages.
+// DossierIndex returns the list of contents of an archive dossier. Each row has a document's number, date, subject,
+// issuer and number of pages.
 func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time) decree30.Document {
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 38},
-		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 72}, {Title: "Số trang", Width: 15, Center: true}}}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Số, ký hiệu", Width: 34},
+		{Title: "Ngày", Width: 25, Center: true}, {Title: "Tên loại và trích yếu", Width: 48}, {Title: "Cơ quan ban hành", Width: 28},
+		{Title: "Số trang", Width: 15, Center: true}}}
 	for i, row := range rows {
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))
 	}
-	return decree30.Document{Title: "Mục lục văn bản " + fileCode, Author: s.Room, Created: at.In(s.Zone), FontSize: 13,
-		Head: s.workingPaperHead(at),
+	head := s.workingPaperHead(at)
+	if len(head.Issuer) == 0 { // the package names the same creator
+		head.Issuer = []string{strings.ToUpper(s.Issuer())}
+	}
+	return decree30.Document{Title: "Mục lục văn bản " + fileCode, Author: s.Room, Created: at.In(s.Zone), FontSize: 13, Head: head,
 		Kind: "MỤC LỤC VĂN BẢN", Subject: []string{s.Meeting.Title, "Mã hồ sơ: " + fileCode}, Body: []decree30.Block{table}}
 }

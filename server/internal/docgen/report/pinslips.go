@@ -75,7 +75,7 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	line("Mã PIN", "", 9, narrow, 1)
 	line(groupDigits(p.PIN), "B", 21, narrow, 2)
 	for _, text := range s.steps() {
-		line(typeset.Sanitize(text), "", 7.5, narrow, 2)
+		line(typeset.Sanitize(text), "", 7.5, narrow, 3)
 	}
 }
 

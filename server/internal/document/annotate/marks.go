@@ -176,11 +176,15 @@ func (im *importer) uneditedStroke(a *annotation, at place) ([]ink.Stroke, bool)
 
 func (p place) top() float64 { return float64(p.sheet) * p.original.height }
 
+func hashID(parts ...any) string {
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, parts...)))[:32]
+}
+
 // add appends a stroke, and returns its ID. A stroke that is not valid counts as skipped.
 func (im *importer) add(s ink.Stroke, at place) string {
 	s.Page, s.Version = at.original.number, 1
 	if s.ID == "" {
-		s.ID = fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, s.Page, s.Tool, s.Ink, s.Text)))[:32]
+		s.ID = hashID(s.Page, s.Tool, s.Ink, s.Text)
 	}
 	s, err := s.Normalize()
 	switch {
@@ -296,7 +300,9 @@ func (im *importer) addNotes(a *annotation, at place, highlightID string) {
 			return notetext.Fit(note, a.box.MinX, y, level.MaxX-level.MinX+2*ink.NotePadding, at.bounds())
 		}
 	}
-	for _, note.Text = range splitNoteText(a.text) {
+	for i, part := range splitNoteText(a.text) {
+		note.Text = part
+		note.ID = hashID(a.identity(at.original.number), a.author, at.sheet, i) // its place in the margin depends on other notes
 		placed, err := fit()
 		if err != nil {
 			im.out.Skipped++

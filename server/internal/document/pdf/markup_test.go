@@ -259,6 +259,15 @@ func TestImportedCommentsNeverCoverEachOther(t *testing.T) { // [H22d]
 	}
 }
 
+func TestImportedCommentKeepsItsIDWhenItsNeighbourIsDeleted(t *testing.T) { // [H22d]
+	const first, second = "/Text/Rect[10 100 30 120]/Contents(dong y)/T(An)", "/Text/Rect[10 100 30 120]/Contents(dong y)/T(Binh)"
+	p, original := newPool(t, nil), markedPage(t, "")
+	before, after := importMarks(t, p, original, markedPage(t, "", first, second)), importMarks(t, p, original, markedPage(t, "", second))
+	if len(before.Strokes) != 2 || before.Strokes[1].ID != after.Strokes[0].ID {
+		t.Errorf("got %+v, and then %+v", before.Strokes, after.Strokes)
+	}
+}
+
 func TestTypedNoteTurnsWithItsPage(t *testing.T) { // [H22e]
 	file := markedPage(t, "/Rotate 90", "/FreeText/Rect[20 200 250 220]/Rotate 0/Contents(Nghiem thu truoc thang muoi)", "/Text/Rect[5 5 25 25]/Contents(Kinh phi)")
 	got := pageTextOf(t, newPool(t, nil), file)

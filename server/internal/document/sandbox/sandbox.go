@@ -6,6 +6,8 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"strings"
 	"time"
 )
 
@@ -14,6 +16,12 @@ import (
 var IsolationLevels = [][]string{
 	{"--unshare-all", "--proc", "/proc"},
 	{"--unshare-user", "--unshare-net", "--unshare-ipc", "--unshare-uts", "--ro-bind", "/proc", "/proc"},
+}
+
+// systemPaths are readable in the sandbox.
+var systemPaths = []string{
+	"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd",
+	"/var/lib/libreoffice", "/var/cache/fontconfig",
 }
 
 // Bubblewrap returns the result of BubblewrapWith for the strongest isolation level that works, or nil.
@@ -28,17 +36,21 @@ func Bubblewrap(dir string) []string {
 
 // BubblewrapWith returns a command prefix that exposes only system programs, fonts and dir, with no network. It returns
 // nil if bubblewrap is not installed, or if the isolation level does not work on this system.
+//
+// dir is an absolute path of the form DATA/cache/NAME. The rest of DATA is hidden even if it is below /opt or /usr.
 func BubblewrapWith(dir string, isolation []string) []string {
 	path, err := exec.LookPath("bwrap")
 	if err != nil {
 		return nil
 	}
 	bwrap := append([]string{path, "--die-with-parent", "--dev", "/dev", "--tmpfs", "/tmp"}, isolation...)
-	for _, visible := range []string{
-		"/usr", "/bin", "/lib", "/lib64", "/opt", "/etc/alternatives", "/etc/fonts", "/etc/ld.so.cache", "/etc/libreoffice", "/etc/passwd", "/var/lib/libreoffice",
-		"/var/cache/fontconfig",
-	} {
+	dataDir, _ := filepath.EvalSymlinks(filepath.Dir(filepath.Dir(dir))) // "" if dir does not exist, which fails below
+	for _, visible := range systemPaths {
 		bwrap = append(bwrap, "--ro-bind-try", visible, visible)
+		source, err := filepath.EvalSymlinks(visible)
+		if rest, ok := strings.CutPrefix(dataDir, source+"/"); ok && err == nil {
+			bwrap = append(bwrap, "--tmpfs", filepath.Join(visible, rest))
+		}
 	}
 	bwrap = append(bwrap, "--bind", dir, dir, "--chdir", dir)
 	if exec.Command(path, append(bwrap[1:], "true")...).Run() != nil { //nolint:gosec,noctx // exits immediately

@@ -124,6 +124,13 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 	}
 	s.cached = nil
 	slices.SortStableFunc(added, func(a, b entry) int { return a.ValidFrom.Compare(b.ValidFrom) }) // the newest edition wins
+	for _, old := range set.entries {
+		if slices.ContainsFunc(added, func(e entry) bool { return e.ID == old.ID && e.ValidFrom.After(old.ValidFrom) }) {
+			if err := s.keepEdition(ctx, old, by, at); err != nil {
+				return err
+			}
+		}
+	}
 	for _, e := range added {
 		if err := s.kv.Put(ctx, kvstore.File{Name: kvstore.TrustKeyPrefix + e.ID, Title: e.Name, By: by, At: at, Data: e.der}); err != nil {
 			return err
@@ -159,10 +166,13 @@ func (s *Set) checkAddition(added []entry) error {
 	return nil
 }
 
-// Remove deletes a stored entry. A missing entry is not an error. Files in the directory are never deleted.
+// Remove deletes a stored entry with its earlier editions. A missing entry is not an error. Files in the directory are never deleted.
 func (s *Store) Remove(ctx context.Context, id string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.cached = nil
+	if err := s.pruneEditions(ctx, id, 0); err != nil {
+		return err
+	}
 	return s.kv.Delete(ctx, kvstore.TrustKeyPrefix+id)
 }

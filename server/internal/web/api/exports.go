@@ -97,9 +97,9 @@ func (j *exportJob) isActive() bool {
 
 var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "exports")
 
-// newJob returns an export for the caller, without its Progress and Warn functions.
-func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest) *export.Job {
-	d, extender := h.Documents, h.Reports.newExtender()
+// newJob returns an export for the caller, without its Progress and Warn functions. Only Job.Check works without a ticket.
+func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest, ticket *admission.Ticket) *export.Job {
+	d, extender := h.Documents, h.Reports.newExtender(ticket)
 	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
 		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
 		Approvals: h.Approvals,
@@ -118,7 +118,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 
 // createExport checks a request and remembers it.
 func (h *ExportHandler) createExport(r httpx.Request, request protocol.ExportRequest) (out protocol.ExportStatus, err error) {
-	name, err := h.newJob(r.Caller, request).Check(r.Context())
+	name, err := h.newJob(r.Caller, request, nil).Check(r.Context())
 	if err != nil {
 		return out, err
 	}
@@ -201,7 +201,9 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		return nil
 	}
 	problem := h.Auth.ToClientError(r.Request, err)
-	end.Code = problem.Code
+	if end.Code = problem.Code; out.isBroken || r.Context().Err() != nil {
+		end.Code = ""
+	}
 	h.Auth.Log.Info("export stopped", append(attributes, "err", err)...)
 	if out.started {
 		panic(http.ErrAbortHandler)
@@ -211,8 +213,8 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 
 // writeExport writes the file to out. It takes a slot to prepare each document, and holds it until it has bytes to send.
 func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error {
-	job, kind := h.newJob(r.Caller, out.job.request), admission.ZIPExport
-	if out.contentType = "application/zip"; job.IsPDF() {
+	kind := admission.ZIPExport
+	if out.contentType = "application/zip"; export.IsPDF(out.job.request.Kind) {
 		out.contentType, kind = "application/pdf", admission.PDFExport
 	}
 	var err error
@@ -220,9 +222,9 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 		return err
 	}
 	defer out.ticket.Close()
+	job := h.newJob(r.Caller, out.job.request, out.ticket)
 	job.Progress = func(share float64) error {
-		out.ticket.Release() // so that others get a turn
-		if err := out.ticket.Acquire(r.Context()); err != nil {
+		if err := out.ticket.Yield(r.Context(), nil); err != nil {
 			return err
 		}
 		h.update(out.job, func(s *protocol.ExportStatus) { s.State, s.Percent = protocol.ExportRunning, int(100*share) })
@@ -273,6 +275,7 @@ type exportResponse struct {
 	contentType string
 	sum         hash.Hash
 	started     bool
+	isBroken    bool // a write to the client has failed
 }
 
 func (e *exportResponse) Write(p []byte) (total int, err error) {
@@ -292,6 +295,7 @@ func (e *exportResponse) Write(p []byte) (total int, err error) {
 		n, err := e.response.Write(chunk)
 		_ = e.controller.SetWriteDeadline(time.Time{})
 		if total += n; err != nil {
+			e.isBroken = true
 			return total, err
 		}
 		e.sum.Write(chunk)

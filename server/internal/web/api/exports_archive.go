@@ -53,13 +53,16 @@ func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.Archiv
 // serveArchiveContents lists a meeting's incoming documents with the facts that were last confirmed, or else with those of
 // their letterheads. See [X11].
 func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.ArchiveContents, err error) {
-	ticket, err := h.Documents.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
+	httpx.SetDeadlines(r.Writer, exportTimeout, 0)
+	ticket, err := h.Documents.Admission.Enter(r.Context(), admission.ZIPExport, r.Caller.ID())
 	if err != nil {
 		return out, err
 	}
 	defer ticket.Close()
 	id := r.PathValue("meeting")
-	if out, err = h.newJob(r.Caller, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true}).ArchiveContents(r.Context()); err != nil {
+	job := h.newJob(r.Caller, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true}, ticket)
+	job.Progress = func(float64) error { return ticket.Yield(r.Context(), nil) }
+	if out, err = job.ArchiveContents(r.Context()); err != nil {
 		return protocol.ArchiveContents{}, err
 	}
 	confirmed, err := h.confirmedDocuments(r.Context(), id)

@@ -71,7 +71,7 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 		return err
 	}
 	defer ticket.Close()
-	files := &notedFiles{h, r, map[audittrail.File]notespdf.Access{}}
+	files := &notedFiles{h, r, ticket, map[audittrail.File]notespdf.Access{}}
 	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
 		defer ticket.Release()
 		if err := summary.Write(ctx, w, files); err != nil {
@@ -105,6 +105,7 @@ func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (ou
 type notedFiles struct {
 	*DocumentHandler
 	request httpx.Request
+	ticket  *admission.Ticket
 	granted map[audittrail.File]notespdf.Access
 }
 
@@ -146,6 +147,9 @@ func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
 }
 
 func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesummary.Content, error) {
+	if err := f.ticket.Yield(ctx, nil); err != nil { // once for each page
+		return notesummary.Content{}, err
+	}
 	record, err := f.Documents.Document(ctx, p.Hash)
 	if err != nil || p.Page > record.Info.PageCount() {
 		return notesummary.Content{}, err

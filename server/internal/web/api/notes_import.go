@@ -21,6 +21,11 @@ func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.Impor
 	if err != nil {
 		return out, err
 	}
+	quota := admission.Quota{Account: r.Caller.ID(), Bytes: max(h.uploadQuota(r.Caller), memberUploadQuota), Now: h.Now()}
+	body, err := h.Admission.LimitUpload(limitBody(r, protocol.MaxAnnotatedCopy), r.ContentLength, quota)
+	if err != nil {
+		return out, err
+	}
 	ticket, err := h.Admission.Open(admission.Rewrite, r.Caller.ID())
 	if err != nil {
 		return out, err
@@ -32,7 +37,7 @@ func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.Impor
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 	annotated := filepath.Join(folder, "annotated.pdf")
-	if err := receiveFile(r, annotated); err != nil {
+	if err := receiveFile(body, annotated); err != nil {
 		return out, err
 	}
 	httpx.SetDeadlines(r.Writer, exportTimeout, exportTimeout)
@@ -49,7 +54,7 @@ func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.Impor
 	return h.Annotator.ReadMarks(ctx, original.Name(), annotated)
 }
 
-func receiveFile(r httpx.Request, path string) error {
+func receiveFile(body io.Reader, path string) error {
 	if err := document.CheckTempSpace(filepath.Dir(path), protocol.MaxAnnotatedCopy); err != nil {
 		return err
 	}
@@ -57,6 +62,6 @@ func receiveFile(r httpx.Request, path string) error {
 	if err != nil {
 		return err
 	}
-	_, err = io.Copy(f, limitBody(r, protocol.MaxAnnotatedCopy))
+	_, err = io.Copy(f, body)
 	return errors.Join(err, f.Close())
 }

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/document/trust"
 	"phonghop/server/internal/signing"
 	"phonghop/server/internal/web/httpx"
@@ -22,7 +23,13 @@ func (h *ReportHandler) timestampOfficial(r httpx.Request, o officialRequest, bo
 		return timestampError(errors.Join(err, trust.ErrNoTimestampServer))
 	}
 	httpx.SetDeadlines(r.Writer, exportTimeout, 0)
-	_, result, err := h.extendOfficial(r.Context(), h.newExtender(), o.meetingID, o.viewer.Person, meeting.OfficialVersion{Ref: o.ref, Version: version})
+	ticket, err := h.Admission.Enter(r.Context(), admission.Rewrite, r.Caller.ID())
+	if err != nil {
+		return err
+	}
+	defer ticket.Close()
+	v := meeting.OfficialVersion{Ref: o.ref, Version: version}
+	_, result, err := h.extendOfficial(r.Context(), h.newExtender(ticket), o.meetingID, o.viewer.Person, v)
 	if err == nil && result.TimestampErr != nil {
 		return timestampError(result.TimestampErr)
 	}
@@ -39,7 +46,7 @@ func (h *ReportHandler) keepValidationData(r httpx.Request, o officialRequest, n
 	if !version.HasTimestampedSignature() {
 		return
 	}
-	x, v := h.newExtender(), meeting.OfficialVersion{Ref: o.ref, Version: version}
+	x, v := h.newExtender(nil), meeting.OfficialVersion{Ref: o.ref, Version: version}
 	x.Offline = true
 	if _, _, err := h.extendOfficial(context.WithoutCancel(r.Context()), x, o.meetingID, o.viewer.Person, v); err != nil {
 		slog.Error("cannot add validation data to an issued document", "meeting", o.meetingID, "err", err)
@@ -56,8 +63,9 @@ func timestampError(err error) error {
 	return httpx.NewError(http.StatusConflict, protocol.CodeTimestampFailed, "")
 }
 
-func (h *ReportHandler) newExtender() *signing.Extender {
-	return &signing.Extender{Worker: h.Worker, Trust: h.Documents.Trust(), Now: h.Now()}
+// newExtender returns an Extender that holds no slot of the ticket while it waits. An offline one needs no ticket.
+func (h *ReportHandler) newExtender(ticket *admission.Ticket) *signing.Extender {
+	return &signing.Extender{Worker: h.Worker, Trust: h.Documents.Trust(), Now: h.Now(), Yield: ticket.Yield}
 }
 
 // extendOfficial extends the signatures of an issued version as far as it can, and returns the version's archival file.
@@ -67,6 +75,9 @@ func (h *ReportHandler) extendOfficial(ctx context.Context, x *signing.Extender,
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return file, result, err
+	}
+	if current, ok := state.OfficialDocument(v.Ref).Version(v.Version.Version); ok { // it may have been extended during the wait for a slot
+		v.Version = current
 	}
 	file = v.ArchivalFile()
 	cmd := meeting.ExtendOfficial{OfficialRef: v.Ref, Version: v.Version.Version, PreviousHash: file.Hash, File: placeholderFile}

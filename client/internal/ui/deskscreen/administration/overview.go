@@ -203,7 +203,7 @@ func (o *overview) openReport(title, text string) {
 // openClock lets the administrator compare the room's time with the device's, and confirm or correct it.
 func (o *overview) openClock() {
 	alert := o.services.Agenda.Meetings().Maintenance.Clock
-	buttons := display.ClockButtons(alert, func(call protocol.Call) {
+	buttons := display.ClockButtons(alert, o.host.Confirm, func(call protocol.Call) {
 		o.host.Back()
 		o.host.Send(call, func(err error) {
 			o.actionErr = err

@@ -123,6 +123,9 @@ func SignatureIcon(signatures []protocol.Signature) icons.Name {
 // version that the signature with a 1-based number has signed; it is nil if that is not offered.
 func SignatureDetails(signatures []protocol.Signature, saveSigned func(number int)) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
+	if len(signatures) == 0 {
+		return append(out, widget.NewText(i18n.T("signed.none"), widget.StyleBody))
+	}
 	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		out = append(out, widget.NewText(i18n.T("signed.rewritten_help"), widget.StyleBody), widget.Divider())
 	}
