@@ -144,8 +144,17 @@ func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) 
 	return f, nil
 }
 
-// newBroadcasterWithMemory is like newBroadcaster, and also measures the server's memory per device.
+// newBroadcasterWithMemory is like newBroadcaster, and also measures the server's memory per device, as the growth
+// of its resident size. It first restarts the server, like the comparison servers, because free heap from earlier work would hide
+// that growth. For a server that it did not start, the figure may be too low.
 func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID string, n int) (*broadcastServerUnderTest, error) {
+	if env := r.room.env; env != nil && n == r.deviceCount {
+		env.Server.Kill()
+		if err := errors.Join(env.RestartServer(ctx), r.room.loadStreamsAndDisconnect(ctx, protocol.MeetingStream(meetingID))); err != nil {
+			return nil, err
+		}
+		waitForIdle()
+	}
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
 		return nil, err
