@@ -239,6 +239,8 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 			if b, _ := h.member.Votes.Ballot(h.voteRef); b.BallotState != votes.BallotWaitingForConnection || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
+			} else if b.VotedCount != 0 {
+				t.Error("the turnout counts a ballot that was not sent")
 			}
 			h.room.Start()
 			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.BallotState == votes.BallotCounted })

@@ -116,6 +116,9 @@ type View struct {
 	// background commands such as reading positions.
 	PendingCommandCount int
 	Outbox              []replica.OutboxCommand
+	// ConfirmedBallotCounts has the number of people who have voted according to the server, for each vote with a ballot in
+	// Outbox. Meetings counts that ballot already.
+	ConfirmedBallotCounts map[VoteKey]int
 	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
 	// while online.
 	CacheFailing bool
@@ -139,4 +142,11 @@ func copyMapWithEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {
 	maps.Copy(out, m)
 	out[k] = v
 	return out
+}
+
+// VoteKey identifies a vote.
+type VoteKey struct {
+	Meeting string
+	Item    meeting.ItemID
+	Vote    meeting.VoteID
 }

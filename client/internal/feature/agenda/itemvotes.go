@@ -79,6 +79,14 @@ func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteI
 	})
 }
 
+// VotedCount returns how many people have voted, without the ballots that have not yet left this device.
+func (c MeetingContext) VotedCount(item meeting.ItemID, v meeting.Voting) int {
+	if count, ok := c.View.ConfirmedBallotCounts[session.VoteKey{Meeting: c.ID, Item: item, Vote: v.ID}]; ok {
+		return count
+	}
+	return v.Voted.Len()
+}
+
 // HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server's answer.
 // Unlike other commands, such a command has no visible effect on the device until the server confirms it.
 func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.VoteID) bool {

@@ -197,7 +197,7 @@ func (r *Page) buildSittingMessage() fyne.CanvasObject {
 // buildNotice returns the most important notice about the document, or nil. The order is: search hits, meeting ended,
 // back to presenter, newer version, everybody locked to one page, a bad signature, the next document.
 func (r *Page) buildNotice() fyne.CanvasObject {
-	if !r.panelCoversPage() && (r.textLayer.tappedComment != nil || r.textLayer.tappedURL != "") {
+	if !r.panelCoversPage() && !r.reflow.isShowing() && (r.textLayer.tappedComment != nil || r.textLayer.tappedURL != "") {
 		return nil // their bar has the same place
 	}
 	window := r.Shell.Window.Canvas().Size()

@@ -153,6 +153,17 @@ func TestTextViewSaysThatHandwritingCouldNotBeRead(t *testing.T) {
 	}
 }
 
+func TestTappedLinkHidesNoNoticeInTheTextView(t *testing.T) {
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s.Fake.ReaderView.IsAwayFromPresentedPage = true
+	waitForTextLayer(s, r)
+	r.textLayer.tappedURL = "https://example.org"
+	enableReflow(s, r)
+	if s.Update(); r.textLayer.tappedURL == "" || r.buildNotice() == nil {
+		t.Error("the way back to the presenter is missing")
+	}
+}
+
 func TestOpenPageGetsRecognizedText(t *testing.T) {
 	doc := sampleTextDocument()
 	doc.PageText.Pending = true

@@ -156,14 +156,14 @@ func (w *textLayer) show() {
 // actionBar returns the actions for the selection or the tapped link, or the tapped comment, or nil if there are none.
 func (w *textLayer) actionBar() fyne.CanvasObject {
 	r := w.reader
+	if r.reflow.isShowing() || r.doc == nil {
+		return nil
+	}
 	if w.tappedURL != "" {
 		return w.linkBar()
 	}
 	if w.linkSourcePage > 0 && w.linkTargetPage == r.readerView.Page && w.tappedComment == nil {
 		return w.backButton()
-	}
-	if r.reflow.isShowing() || r.doc == nil {
-		return nil
 	}
 	if _, _, ok := r.pageView.Selection(); ok {
 		return w.selectionBar()
