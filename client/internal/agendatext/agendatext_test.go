@@ -42,6 +42,10 @@ Bế mạc|||0`},
 		"1\tBáo cáo quý IV\tTrần Thị Bình\t20 phút\n2\tÝ kiến khác\t\t10'\n", `
 Báo cáo quý IV|Trần Thị Bình||20
 Ý kiến khác|||10`},
+	"minutes without a unit or a header": {
+		"Báo cáo quý IV\tTrần Thị Bình\t20\nDự toán\t15\tLê Văn Cường\n", `
+Báo cáo quý IV|Trần Thị Bình||20
+Dự toán|Lê Văn Cường||15`},
 	"table with bars": {
 		"| Thời gian | Nội dung | Người thực hiện |\n|---|---|---|\n| 08:30–08:45 | Khai mạc | Chủ tọa |\n", `
 Khai mạc|Chủ tọa||15`},

@@ -196,7 +196,10 @@ func parseLine(line string) (e entry) {
 	e.marker, line = cutMarker(line)
 	var texts []string
 	for cell := range strings.SplitSeq(line, "\t") {
-		if cell = strings.TrimSpace(cell); cell != "" && !e.takeTime(cell) {
+		cell = strings.TrimSpace(cell)
+		if minutes, err := strconv.ParseUint(cell, 10, 8); err == nil && len(texts) > 0 { // a bare number after the title
+			e.Minutes = cmp.Or(e.Minutes, int(minutes))
+		} else if cell != "" && !e.takeTime(cell) {
 			texts = append(texts, cell)
 		}
 	}

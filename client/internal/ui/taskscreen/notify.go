@@ -21,7 +21,7 @@ func (a *Area) NotifyUpdates() {
 	case len(w.ChangedTasks) == 1 && w.ChangedTasks[0].State == task.Open && w.ChangedTasks[0].IsAssignee:
 		caption = i18n.T("task.arrived", taskTitle(w.ChangedTasks[0].Task))
 	case len(w.ChangedTasks) == 1:
-		caption = i18n.T("task.moved", taskTitle(w.ChangedTasks[0].Task))
+		caption = i18n.T("task.moved", taskTitle(w.ChangedTasks[0].Task), stateCell(w.ChangedTasks[0]).Text)
 	default:
 		return
 	}

@@ -21,6 +21,10 @@ func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
+	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive), func(v *votes.BallotView) { v.UserRunsSitting = true }))(b)
+	if showsText(canvas, "báo chủ tọa") {
+		t.Error("the chair is asked to tell the chair")
+	}
 	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
 	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")

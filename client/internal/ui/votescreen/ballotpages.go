@@ -361,7 +361,11 @@ func (b *Ballot) statusPage() *overlayPage {
 	case votes.BallotSending:
 		return b.messagePage(icons.Send, theme.AccentColor, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
 	case votes.BallotWaitingForConnection:
-		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
+		help := i18n.T("vote.waiting_help")
+		if !v.UserRunsSitting {
+			help += " " + i18n.T("vote.waiting_tell_chair")
+		}
+		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), help)
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
 		if v.IsWrittenOpinion {

@@ -110,7 +110,8 @@ func (inv *Pages) describeSending(isOnline, isIssued bool) (lines []string) {
 	add(isOnline && status.Due > 0, i18n.N("desk.send_mail", status.Due))
 	add(isOnline && missing > 0, i18n.N("desk.send_no_address", missing))
 	add(unreachable > 0, i18n.N("desk.lacking_unit_admin", unreachable)+".")
-	add(isOnline && !isIssued, i18n.T("desk.send_unsigned"))
+	add(isOnline && !isIssued && status.Mail, i18n.T("desk.send_unsigned"))
+	add(isOnline && !isIssued && !status.Mail, i18n.T("desk.send_unsigned_no_mail"))
 	return lines
 }
 
