@@ -64,11 +64,11 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 			services := administration.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
 				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room, Templates: room}
 			return administration.New(nav.Stack, services, administration.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
-				PickWorkbook:   filepicker.FileDialogs{Window: on, Extensions: []string{".xlsx"}, OneFile: true}.Pick,
+				PickWorkbook:   pickFiles(on, false, ".xlsx"),
 				OpenRegister:   func() { nav.OpenPlace(shell.PlaceDocuments) },
-				PickTemplate:   filepicker.FileDialogs{Window: on, Extensions: []string{".docx", ".doc"}, OneFile: true}.Pick,
-				PickEmblem:     filepicker.FileDialogs{Window: on, Extensions: admin.EmblemExtensions, OneFile: true}.Pick,
-				PickTrustFiles: filepicker.FileDialogs{Window: on, Extensions: admin.TrustFileExtensions}.Pick}, section)
+				PickTemplate:   pickFiles(on, false, ".docx", ".doc"),
+				PickEmblem:     pickFiles(on, false, admin.EmblemExtensions...),
+				PickTrustFiles: pickFiles(on, true, admin.TrustFileExtensions...)}, section)
 		},
 	}
 }
@@ -109,4 +109,11 @@ func (f *fileDrops) add(window fyne.Window, isOnTop func() bool, desk *deskscree
 func (t *dropTarget) Close() {
 	t.drops.desks = slices.DeleteFunc(t.drops.desks, func(other *dropTarget) bool { return other == t })
 	t.Desk.Close()
+}
+
+// pickFiles returns a function that lets the user choose one file or, if multiple is true, several files of the given types.
+func pickFiles(on fyne.Window, multiple bool, extensions ...string) func(onChosen func([]admin.File)) {
+	return func(onChosen func([]admin.File)) {
+		filepicker.FileDialogs{Window: on, Extensions: extensions}.Pick(multiple, onChosen)
+	}
 }

@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/platform/android"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/platform/pdfrender"
@@ -132,7 +131,7 @@ func run(settings settings) {
 		SaveFile:               func(_ fyne.Window, name string, data []byte, done func(error)) { files.Save(name, data, done) },
 		SaveStream:             files.SaveStream,
 		DownloadURL:            filepicker.DownloadURL,
-		PickFiles:              func(_ fyne.Window, onChosen func([]admin.File)) { files.Pick(onChosen) },
+		PickFiles:              files.Pick,
 		Consoles:               newConsoles(ctrl, files),
 	})
 	ui.Shell = screens.Shell

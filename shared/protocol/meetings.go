@@ -43,6 +43,8 @@ type (
 		OtherRooms  []OtherRoomMeeting `json:"other_rooms,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
 		Maintenance *MaintenanceAlerts `json:"maintenance,omitempty"`
+		// RestoredTo is when the backup was made from which the room was restored in the last seven days (SPEC [E17]).
+		RestoredTo time.Time `json:"restored_to,omitzero"`
 		// ClockInDoubt is true while the room's time may be wrong (SPEC [E13]).
 		ClockInDoubt bool `json:"clock_in_doubt,omitempty"`
 		// Recalled lists the hashes of the files that this device must delete, and then confirm.

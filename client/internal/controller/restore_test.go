@@ -147,7 +147,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	told := func() bool {
 		all := strings.Split(secretary.Agenda.Meetings().Status.LostTitles, "; ")
 		slices.Sort(all)
-		return strings.Join(all, "; ") == lacks
+		return strings.Join(all, "; ") == lacks && !secretary.Agenda.Meetings().Status.RestoredTo.IsZero()
 	}
 	secretary.waitFor("what is missing", told)
 	secretary.Device.Close()
@@ -157,9 +157,12 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary.Device.Close()
 	secretary = startDevice(t, dir)
 	secretary.waitFor("live", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.ConnLive })
-	if s := secretary.Agenda.Meetings().Status; s.LostTitles != "" || s.ResentNotes != 0 {
+	if s := secretary.Agenda.Meetings().Status; s.LostTitles != "" || s.ResentNotes != 0 || !s.RestoredTo.IsZero() {
 		t.Errorf("told again: %+v", s)
 	}
+	newcomer := startDevice(t, t.TempDir())
+	newcomer.signIn(room, servertest.Secretary, false)
+	newcomer.waitFor("the time of the backup", func() bool { return !newcomer.Agenda.Meetings().Status.RestoredTo.IsZero() })
 }
 
 // If a meeting is lost because the restored backup does not contain it, the device tells the user, whether or not the

@@ -242,6 +242,9 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			} else if b.VotedCount != 0 {
 				t.Error("the turnout counts a ballot that was not sent")
 			}
+			if row := h.member.Votes.ListVotes(h.voteRef.Meeting).Votes[0]; row.VotedCount != 0 || len(row.NotYetVoted) != row.VoterCount {
+				t.Errorf("the list of votes counts a ballot that was not sent: %+v", row)
+			}
 			h.room.Start()
 			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.BallotState == votes.BallotCounted })
 			h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 })

@@ -11,13 +11,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// How long the meeting list marks an issued document as new, and mentions minutes that were never submitted.
+// How long the meeting list marks an issued document as new, and mentions a needed one that was never submitted.
 const (
 	issuedNoticePeriod      = 7 * 24 * time.Hour
 	unsubmittedNoticePeriod = 14 * 24 * time.Hour
 )
 
-// officialNotices holds the notices about one submitted document in a meeting's summary.
+// officialNotices holds the notices about one document in a meeting's summary.
 type officialNotices struct {
 	meeting.OfficialRef
 	Groups []officialNoticeGroup `json:"groups,omitempty"`
@@ -65,6 +65,28 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 	return out
 }
 
+// unsubmittedNoticesOf returns the secretaries' notices about the documents that a closed meeting needs and nobody has submitted.
+func unsubmittedNoticesOf(s meeting.State, closedAt time.Time) (out []officialNotices) {
+	if s.Phase != meeting.Closed || closedAt.IsZero() {
+		return nil
+	}
+	people := slices.Sorted(maps.Keys(s.People))
+	for _, ref := range s.OfficialRefs() {
+		if len(s.OfficialDocument(ref).Versions) > 0 || !s.NeedsOfficial(ref) {
+			continue
+		}
+		g := officialNoticeGroup{Notice: newOfficialNotice(s, ref, official.StepSubmit)}
+		g.Notice.Until = closedAt.Add(unsubmittedNoticePeriod)
+		for _, who := range people {
+			if s.People[who].HasRole(meeting.Secretary) && s.NextOfficialStep(who, ref, time.Time{}) == official.StepSubmit {
+				g.People = append(g.People, who)
+			}
+		}
+		out = append(out, officialNotices{ref, []officialNoticeGroup{g}})
+	}
+	return out
+}
+
 func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.Step) protocol.OfficialNotice {
 	doc := s.OfficialDocument(ref)
 	v, until := doc.Latest(), time.Time{}
@@ -88,22 +110,12 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 
 // officialNoticesFor returns the notices that a person has at the given time.
 func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (out []protocol.OfficialNotice) {
-	var groups []officialNoticeGroup
-	hasMinutes, minutes := false, official.Minutes
-	if b.Purpose == string(meeting.ForOpinions) {
-		minutes = official.OpinionSummary // it takes the place of the minutes
-	}
 	for _, doc := range b.OfficialNotices {
-		hasMinutes = hasMinutes || doc.OfficialRef == meeting.OfficialRef{Type: minutes}
-		groups = append(groups, doc.Groups...)
-	}
-	for _, g := range groups {
-		if _, gets := slices.BinarySearch(g.People, meeting.PersonID(person)); gets {
-			out = append(out, g.Notice)
+		for _, g := range doc.Groups {
+			if _, gets := slices.BinarySearch(g.People, meeting.PersonID(person)); gets {
+				out = append(out, g.Notice)
+			}
 		}
-	}
-	if !hasMinutes && isClosed(b.Phase) && !b.Since.IsZero() && slices.Contains(b.RolesByPerson[person], string(meeting.Secretary)) {
-		out = slices.Insert(out, 0, protocol.OfficialNotice{Kind: minutes, Step: official.StepSubmit, Until: b.Since.Add(unsubmittedNoticePeriod)})
 	}
 	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.Step != official.StepRead && n.HasExpired(now) })
 }

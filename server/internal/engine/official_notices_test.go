@@ -52,3 +52,18 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		}
 	}
 }
+
+func TestNoticeOfConclusionsWaitsAfterTheMinutesAreIssued(t *testing.T) {
+	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
+	s := meeting.State{Phase: meeting.Closed, Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
+		People: map[meeting.PersonID]meeting.Participant{"secretary": {Roles: []meeting.Role{meeting.Secretary}}},
+		Agenda: []meeting.ItemID{"road"}, Items: map[meeting.ItemID]meeting.AgendaItem{"road": {State: meeting.Done}},
+		Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Issued}}}}}
+	for conclusions, want := range []int{0, 1} {
+		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: make([]meeting.Conclusion, conclusions)}}
+		got := unsubmittedNoticesOf(s, closed)
+		if len(got) != want || want == 1 && (got[0].Type != official.Notice || len(got[0].Groups[0].People) != 1) {
+			t.Errorf("with %d conclusions: %+v", conclusions, got)
+		}
+	}
+}

@@ -65,7 +65,6 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
 	}
-	b.OfficialNotices = officialNoticesOf(s)
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
 		if b.Since.IsZero() {
@@ -85,6 +84,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		}
 	}
 	b.addConsultation(s)
+	b.OfficialNotices = append(unsubmittedNoticesOf(s, b.Since), officialNoticesOf(s)...)
 	out, err := json.Marshal(b)
 	if err != nil {
 		return nil, fmt.Errorf("summary of %s: %w", id, err)

@@ -164,7 +164,7 @@ type Vote struct {
 	Verdict         string       `json:"verdict" enum:"passed,failed,undecided,noted" doc:"\"noted\" is the verdict of a vote that is not binding."`
 	Replaced        bool         `json:"replaced,omitempty" doc:"This result does not count: it was annulled, or the question was put to the vote again."`
 	AnnulmentReason string       `json:"annulment_reason,omitempty" doc:"Set if the chair annulled the result."`
-	Kind            string       `json:"kind" enum:"procedural,amendment,adoption,election,confidence,removal"`
+	Kind            string       `json:"kind" enum:"procedural,approval,amendment,adoption,election,confidence,removal"`
 	Matter          string       `json:"matter" doc:"The same for the rounds of a vote, and for a draft and its amendments. Unique within its item."`
 	MatterVerdict   string       `json:"matter_verdict,omitempty" enum:"passed,failed,undecided,noted" doc:"The outcome of all votes on the matter."`
 	Document        string       `json:"document,omitempty" doc:"The ID of the document that was voted on."`

@@ -87,6 +87,17 @@ func (s *State) update(ctx context.Context, change func(*record) bool) error {
 // BackupAt returns when the restored backup was made, or the zero time.
 func (s *State) BackupAt() time.Time { return s.get().BackupAt }
 
+// announcementPeriod is how long after a restore the room tells its users about it.
+const announcementPeriod = 7 * 24 * time.Hour
+
+// RecentBackupAt is like BackupAt, but returns the zero time if the restore was more than a week before now.
+func (s *State) RecentBackupAt(now time.Time) time.Time {
+	if r := s.get(); now.Sub(r.RestoredAt) < announcementPeriod {
+		return r.BackupAt
+	}
+	return time.Time{}
+}
+
 // HoldsMail reports whether e-mails must wait, because they may have been sent after the backup.
 func (s *State) HoldsMail() bool { return s.get().HoldsMail }
 

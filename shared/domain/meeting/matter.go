@@ -16,6 +16,8 @@ const (
 	Procedural VoteKind = "procedural"
 	// Amendment changes the draft that VotePlan.About names.
 	Amendment VoteKind = "amendment"
+	// Approval is a binding decision for which no resolution is issued, such as one on a plan or on a draft decision.
+	Approval VoteKind = "approval"
 	// Adoption adopts the text that VotePlan.About names or, without a text, what the question says.
 	Adoption   VoteKind = "adoption"
 	Election   VoteKind = "election"
@@ -25,7 +27,7 @@ const (
 
 // VoteKinds returns all kinds of vote, the most common first.
 func VoteKinds() []VoteKind {
-	return []VoteKind{Adoption, Amendment, Procedural, Election, Confidence, Removal}
+	return []VoteKind{Approval, Adoption, Amendment, Procedural, Election, Confidence, Removal}
 }
 
 // Fits reports whether a vote of this kind can be held with the poll's method and rule.
@@ -35,7 +37,7 @@ func (k VoteKind) Fits(p poll.Poll) bool {
 	switch k {
 	case Procedural:
 		return true
-	case Adoption, Election:
+	case Approval, Adoption, Election:
 		return isBinding
 	case Amendment, Removal:
 		return isBinding && p.Method == poll.Approve
@@ -83,7 +85,7 @@ type Matter struct {
 
 // NeedsResolution reports whether the body has decided something that a resolution states.
 func (m Matter) NeedsResolution() bool {
-	return m.Kind != Procedural && (m.IsSettled() || len(m.Winners) > 0)
+	return m.Kind != Procedural && m.Kind != Approval && (m.IsSettled() || len(m.Winners) > 0)
 }
 
 // IsSettled reports whether the matter can be voted on again only after an annulment.

@@ -138,3 +138,15 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	subject := []rune(strings.Join(words, " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
 }
+
+// NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.
+func (s State) NeedsOfficial(ref OfficialRef) bool {
+	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() {
+		return false
+	}
+	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.Type == official.OpinionSummary || ref.IsAdded() ||
+		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id ItemID) bool { return len(s.Contents[id].Conclusions) > 0 })
+}
+
+// WasDiscussed reports whether the item was ever the running one.
+func (item AgendaItem) WasDiscussed() bool { return item.State == Done || item.TimeSpent != 0 }

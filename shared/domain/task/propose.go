@@ -3,6 +3,7 @@ package task
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -208,4 +209,20 @@ func endsSentence(runes []rune, i int) bool {
 	}
 	word := string(runes[from:i])
 	return len([]rune(word)) > 1 && strings.ToUpper(word) != word || strings.ContainsRune(word, '/')
+}
+
+// DescriptionNamesParties reports whether the description gives the work to exactly the task's assignee and helpers, by their
+// names or units.
+func (t Task) DescriptionNamesParties() bool {
+	var people []roster.Person
+	for i, p := range append([]Party{t.Assignee}, t.Helpers...) {
+		people = append(people, roster.Person{ID: PersonID(strconv.Itoa(i)), Name: p.Name, Unit: p.Unit, Order: i + 1})
+	}
+	found := ProposeFromConclusion(t.Description, people, "")
+	return len(found) == 1 && found[0].Assignee == people[0].ID && len(found[0].Helpers) == len(t.Helpers)
+}
+
+// DescriptionStatesDue reports whether the deadline in the description is the task's due date.
+func (t Task) DescriptionStatesDue() bool {
+	return t.Due != "" && parseDueDate(t.Description, t.Due) == t.Due
 }

@@ -29,7 +29,7 @@ func (s *Session) rebuildView() {
 	if v.EndErr != nil && NeedsClientUpdate(v.EndErr.Code) {
 		v.UpdateURL = s.opt.Server.UpdateURL()
 	}
-	v.ConfirmedBallotCounts = s.countConfirmedBallots(v.Outbox)
+	v.ConfirmedVoters = s.confirmedVoters(v.Outbox)
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
 	v.ClockOffset, _ = s.replica.ClockOffset()
 	v.IsClockInDoubt = s.isClockInDoubt
@@ -55,17 +55,17 @@ func (s *Session) rebuildView() {
 	s.view = v
 }
 
-func (s *Session) countConfirmedBallots(outbox []replica.OutboxCommand) map[VoteKey]int {
-	counts := map[VoteKey]int{}
+func (s *Session) confirmedVoters(outbox []replica.OutboxCommand) map[VoteKey]meeting.PersonSet {
+	voters := map[VoteKey]meeting.PersonSet{}
 	for _, p := range outbox {
 		if cast, ok := p.Command.(meeting.CastVote); ok {
 			stream, _ := protocol.ParseStream(p.Stream)
 			m, _ := s.replica.ConfirmedMeeting(stream.Meeting)
 			vote, _ := m.Contents[cast.Item].FindVote(cast.Vote)
-			counts[VoteKey{stream.Meeting, cast.Item, cast.Vote}] = vote.Voted.Len()
+			voters[VoteKey{stream.Meeting, cast.Item, cast.Vote}] = vote.Voted
 		}
 	}
-	return counts
+	return voters
 }
 
 // allSubscriptionsAnswered reports whether the server has answered every subscription.

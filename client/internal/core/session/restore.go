@@ -2,6 +2,7 @@ package session
 
 import (
 	"slices"
+	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -11,7 +12,9 @@ import (
 // RestoreReport describes data that this device had but that the server lost when the server was restored from a
 // backup. The device keeps the report until the user dismisses it.
 type RestoreReport struct {
-	ResentNoteCount int `json:"resent_note_count,omitempty"` // number of the user's own notes that were resent
+	// BackupAt is when the backup was made. It is zero if the server has not said so.
+	BackupAt        time.Time `json:"backup_at,omitzero"`
+	ResentNoteCount int       `json:"resent_note_count,omitempty"` // number of the user's own notes that were resent
 	// MissingTitles lists the titles of the content that the server lost. The list covers content that a secretary had
 	// prepared, and lost meetings in which the user had notes.
 	MissingTitles []string `json:"missing_titles,omitempty"`
@@ -32,8 +35,8 @@ func (s *Session) recordLostTitles(titles ...string) {
 	}
 }
 
-// recordLostMeetings adds to the restore report the meetings that disappeared when the server was restored from a
-// backup. The caller holds s.mu.
+// recordLostMeetings adds to the restore report the time of a restored backup, and the meetings that it
+// lacks. The caller holds s.mu.
 func (s *Session) recordLostMeetings(current protocol.Meetings) {
 	if s.meetingListEpoch != "" && current.Epoch != "" && s.meetingListEpoch != current.Epoch {
 		exists := map[string]bool{}
@@ -51,6 +54,9 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 				s.recordLostTitles(s.replica.MeetingTitle(id))
 			}
 		}
+	}
+	if s.meetingListEpoch != current.Epoch && !current.RestoredTo.IsZero() {
+		s.restoreReport.BackupAt = current.RestoredTo
 	}
 	s.meetingListEpoch = current.Epoch
 }

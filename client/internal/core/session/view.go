@@ -116,9 +116,9 @@ type View struct {
 	// background commands such as reading positions.
 	PendingCommandCount int
 	Outbox              []replica.OutboxCommand
-	// ConfirmedBallotCounts has the number of people who have voted according to the server, for each vote with a ballot in
+	// ConfirmedVoters has the people who have voted according to the server, for each vote with a ballot in
 	// Outbox. Meetings counts that ballot already.
-	ConfirmedBallotCounts map[VoteKey]int
+	ConfirmedVoters map[VoteKey]meeting.PersonSet
 	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
 	// while online.
 	CacheFailing bool

@@ -92,7 +92,7 @@ const maxMissingTitlesShown = 3
 
 // SyncStatusOf returns the header status for a screen without a meeting.
 func SyncStatusOf(v session.View) Status {
-	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing}
+	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing, RestoredTo: v.RestoreReport.BackupAt}
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
 	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNoteCount, strings.Join(lacks[:few], "; "), len(lacks)-few

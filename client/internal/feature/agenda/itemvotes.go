@@ -79,12 +79,13 @@ func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteI
 	})
 }
 
-// VotedCount returns how many people have voted, without the ballots that have not yet left this device.
-func (c MeetingContext) VotedCount(item meeting.ItemID, v meeting.Voting) int {
-	if count, ok := c.View.ConfirmedBallotCounts[session.VoteKey{Meeting: c.ID, Item: item, Vote: v.ID}]; ok {
-		return count
+// Voted returns who has voted, without the ballots that have not yet left this device. It needs the whole context, not the input
+// of a memo.
+func (c MeetingContext) Voted(item meeting.ItemID, v meeting.Voting) meeting.PersonSet {
+	if voted, ok := c.View.ConfirmedVoters[session.VoteKey{Meeting: c.ID, Item: item, Vote: v.ID}]; ok {
+		return voted
 	}
-	return v.Voted.Len()
+	return v.Voted
 }
 
 // HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server's answer.

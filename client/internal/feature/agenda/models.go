@@ -26,6 +26,7 @@ type Status struct {
 	// These fields describe the effects of restoring the server from a backup. ResentNotes is the number of the user's
 	// notes that the device sent again. LostTitles lists the first few titles of lost content, and MoreLostCount is the
 	// number of remaining titles; MaintenanceAlerts has the full list. DismissRestoreReport clears these fields.
+	RestoredTo    time.Time // when the backup was made
 	ResentNotes   int
 	LostTitles    string
 	MoreLostCount int

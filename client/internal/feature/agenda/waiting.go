@@ -59,7 +59,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 		}
 	}
 	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
-		out.VoteOpen, out.VotedCount, out.VoterCount = true, c.VotedCount(s.Current, v), len(v.Roll.Voters)
+		out.VoteOpen, out.VotedCount, out.VoterCount = true, c.Voted(s.Current, v).Len(), len(v.Roll.Voters)
 	}
 	return out
 }

@@ -45,6 +45,8 @@ type View struct {
 	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
 	// was speaking at the first keystroke.
 	Speaker string
+	// VotedCount and VoterCount are the turnout of the vote that is open on Target. VoterCount is 0 if there is none.
+	VotedCount, VoterCount int
 	// TypingSince is when the user started typing, or zero.
 	TypingSince time.Time
 	// Rows holds the newest notes, up to the limit passed to NotesView. Total is the number of notes without that
@@ -104,6 +106,9 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	out.Speaker = c.PersonName(c.State.Contents[on].Floor.SpeakerAt(at))
+	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
+		out.VotedCount, out.VoterCount = c.Voted(on, v).Len(), len(v.Roll.Voters)
+	}
 	out.Rows, out.Total = c.newestNoteRows(itemID, limit)
 	return out
 }

@@ -26,15 +26,11 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 		vacancy := Vacancy{Vacancy: v, BlocksWork: !latest.WasIssued()}
 		if v.Ref.Item != "" {
 			vacancy.ItemNumber = c.State.ItemNumber(v.Ref.Item)
-			vacancy.BlocksWork = vacancy.BlocksWork && (latest.State != "" || wasDiscussed(item))
+			vacancy.BlocksWork = vacancy.BlocksWork && (latest.State != "" || item.WasDiscussed())
 		}
 		out = append(out, vacancy)
 	}
 	return out
-}
-
-func wasDiscussed(item meeting.AgendaItem) bool {
-	return item.State == meeting.Done || item.TimeSpent != 0
 }
 
 // Vacancies returns the vacancies of a meeting, as BuildVacancies does.

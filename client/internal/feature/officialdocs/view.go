@@ -131,20 +131,14 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 			continue
 		}
 		row, item := buildRow(c, ref, v), c.State.Items[ref.Item]
-		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !wasDiscussed(item) {
+		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !item.WasDiscussed() {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
 		row.IsDue = row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead &&
-			(row.State != "" || isNeeded(c.State, ref))
+			(row.State != "" || c.State.NeedsOfficial(ref))
 		out = append(out, row)
 	}
 	return out
-}
-
-// isNeeded reports whether a meeting's dossier is incomplete without a document. Many meetings do without the other kinds.
-func isNeeded(s meeting.State, ref meeting.OfficialRef) bool {
-	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.IsAdded() ||
-		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id meeting.ItemID) bool { return len(s.Contents[id].Conclusions) > 0 })
 }
 
 // shownVersion returns the version that View.Row describes.

@@ -176,16 +176,19 @@ type voteRowInput struct {
 	Item   meeting.ItemID
 	Vote   meeting.VoteID
 	Status fetchedVoteStatus
+	Voted  meeting.PersonSet
 }
 
 var voteRows = memo.New("vote row", func(in voteRowInput) VoteRow {
 	v, _ := in.State.Contents[in.Item].FindVote(in.Vote)
+	v.Voted = in.Voted
 	return meetingContext{in.MeetingContext}.voteRow(in.Item, v.WithCurrentRule(in.View.Roster, in.State.Body), in.Status)
 })
 
 // memoisedVoteRow builds the row for the start of the minute, or for the vote's deadline if that has passed since.
 func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, status fetchedVoteStatus) VoteRow {
-	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: status.loaded}}
+	isCurrent := status.loaded && c.View.ConnState == session.ConnLive
+	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: isCurrent}, c.Voted(item, v)}
 	if v.State != meeting.AcceptingBallots {
 		in.MeetingContext = c.WithoutBallots()
 	}
@@ -212,7 +215,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: c.VotedCount(item, v),
+		State: v.State, CloseCause: v.Cause, Threshold: v.Plan.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
 		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here, isKnown := status.view, status.loaded && out.UserManagesVote // others are not told who is connected
@@ -367,7 +370,7 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
 	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: c.VotedCount(item, v), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}
+		Threshold: v.Plan.DescribeRequiredVotes(roll), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Absent)}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

@@ -168,7 +168,7 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	}
 	switch {
 	case v.desk != nil && v.isWiderThan(pane.MinWidthForSidebar):
-		h.Actions = buttons
+		h.Actions, h.OneLineTitle = buttons, true
 	case v.isWiderThan(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
 	case len(buttons) > 0:

@@ -101,7 +101,7 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody), widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)))
 		out = append(out, display.UploadBanner(f.fileUpload)...)
 	case pick != nil && len(v.uploads) == 0:
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(v.Shell.Window, f.upload) }).WithIcon(icons.Upload)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload)))
 	}
 	return out
 }

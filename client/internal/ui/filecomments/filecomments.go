@@ -57,7 +57,7 @@ type Importer interface {
 
 // Import lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
 func Import(s *shell.Shell, notes Importer, meetingID string) {
-	s.Options.PickFiles(s.Window, func(files []admin.File) {
+	s.Options.PickFiles(false, func(files []admin.File) {
 		if len(files) == 0 {
 			return
 		}

@@ -203,7 +203,9 @@ func (x *fileBrowserPage) refresh() {
 	}
 	x.list.SetRows(rows)
 	count := min(len(x.selectedFiles()), MaxFiles)
-	x.addButton.SetLabel(i18n.N("desk.files_send", count))
+	if x.addButton.SetLabel(i18n.T("files.choose_file")); count > 0 {
+		x.addButton.SetLabel(i18n.N("desk.files_send", count))
+	}
 	x.addButton.SetEnabled(count > 0)
 	x.selectAllButton.SetLabel(i18n.T("files.all"))
 	if count > 0 && len(x.selectedFiles()) == len(x.listing.Files) {

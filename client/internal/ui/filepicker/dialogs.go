@@ -17,8 +17,6 @@ type FileDialogs struct {
 	Window fyne.Window
 	// Extensions lists the file types that Pick offers, such as ".cer". If it is nil, Pick offers documents.
 	Extensions []string
-	// OneFile makes Pick accept only one file.
-	OneFile bool
 	// Messages tells the user where a file went. It is needed only for saving and printing.
 	Messages Messages
 	// PDFEngine renders the pages that a browser prints. It is nil on other platforms.

@@ -19,10 +19,10 @@ import (
 const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's file dialog.
-func (d FileDialogs) Pick(onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
-	input.Set("multiple", !d.OneFile)
+	input.Set("multiple", multiple)
 	accepted := d.Extensions
 	if accepted == nil {
 		accepted = acceptedFileTypes()

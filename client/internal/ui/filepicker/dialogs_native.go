@@ -25,13 +25,13 @@ var (
 )
 
 // Pick implements FileChooser. A desktop can select several files, and a mobile device only one.
-func (d FileDialogs) Pick(onChosen func([]admin.File)) {
+func (d FileDialogs) Pick(multiple bool, onChosen func([]admin.File)) {
 	if !isDesktop() {
 		d.pickOnMobile(onChosen)
 		return
 	}
 	request := osfile.Dialog{Kind: osfile.OpenMany, Title: i18n.T("files.choose"), Extensions: d.extensions()}
-	if d.OneFile {
+	if !multiple {
 		request.Kind, request.Title = osfile.OpenOne, i18n.T("files.choose_file")
 	}
 	d.choose(request, func(paths []string) {

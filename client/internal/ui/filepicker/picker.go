@@ -35,7 +35,7 @@ func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: fp.closeBrowserThen(onChosen)})
 		return
 	}
-	fp.Chooser.Pick(onChosen)
+	fp.Chooser.Pick(multiple, onChosen)
 }
 
 // PickFolder is like PickFiles, but selects all files of a folder.
@@ -102,8 +102,8 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done fun
 // FileChooser lets the user choose files on the device. onChosen is called on the main goroutine, with no files if the
 // user cancels.
 type FileChooser interface {
-	// Pick selects one file, or several if the device's dialog supports that.
-	Pick(onChosen func([]admin.File))
+	// Pick selects one file, or several if multiple is true and the device's dialog supports that.
+	Pick(multiple bool, onChosen func([]admin.File))
 	// PickFolder selects all supported files of a folder.
 	PickFolder(onChosen func([]admin.File))
 	// CanPickFolder reports whether PickFolder is available.

@@ -113,7 +113,7 @@ func TestSaveAndPickWithBuiltinDialog(t *testing.T) {
 			t.Errorf("results %v, message %q", results, d.message)
 		}
 		var picked []admin.File
-		d.Pick(func(files []admin.File) { picked = files })
+		d.Pick(true, func(files []admin.File) { picked = files })
 		d.tap(longName)
 		d.tap(i18n.N("desk.files_send", 1))
 		if len(picked) != 1 || picked[0].Name != longName || picked[0].Size != 5 || d.Window.Canvas().Overlays().Top() != nil {

@@ -133,7 +133,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 
 // submitFiles lets the user choose files and uploads them.
 func (a *Area) submitFiles(request protocol.SubmissionRequest) {
-	a.Shell.Options.PickFiles(a.Shell.Window, func(files []admin.File) {
+	a.Shell.Options.PickFiles(true, func(files []admin.File) {
 		for _, f := range files {
 			a.Admin.SubmitDocument(request.Meeting, meeting.ItemID(request.Item), f)
 		}

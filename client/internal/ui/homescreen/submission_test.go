@@ -5,8 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -32,7 +30,7 @@ func fakeWithSubmittedPages() *screentest.Fake {
 
 func TestSubmitAndWithdrawFiles(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
+	o.PickFiles = func(_ bool, chosen func([]admin.File)) {
 		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
 	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)

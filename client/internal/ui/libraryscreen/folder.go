@@ -182,10 +182,8 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 // upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the only file
 // becomes a new version of that document.
 func (v *folderPage) upload(replaced meeting.DocumentID) {
-	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
-		if v.data.Problem = ""; replaced != "" && len(files) > 1 {
-			v.data.Problem, files = i18n.T("library.one_file"), nil
-		}
+	v.Shell.Options.PickFiles(replaced == "", func(files []admin.File) {
+		v.data.Problem = ""
 		for _, f := range files {
 			switch s := v.shelf(v.place.MeetingID); {
 			case f.Size > s.FreeBytes():

@@ -60,7 +60,7 @@ func tap(s *screentest.Harness, labels ...string) {
 // withPickedFiles returns options whose file picker returns a file of 3 MB and one of 1 MB.
 func withPickedFiles() shell.Options {
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
+	o.PickFiles = func(_ bool, chosen func([]admin.File)) {
 		chosen([]admin.File{{Name: "Báo cáo.pdf", Size: 3_000_000}, {Name: "Phụ lục.pdf", Size: 1_000_000}})
 	}
 	return o
@@ -162,12 +162,12 @@ func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
 	}
 }
 
-func TestReplacingRefusesSeveralFiles(t *testing.T) {
-	s := screentest.New(t, sampleFake(), withPickedFiles(), screentest.TabletSize)
+func TestReplacingOffersOneFile(t *testing.T) {
+	options, allowsSeveral := withPickedFiles(), true
+	options.PickFiles = func(multiple bool, _ func([]admin.File)) { allowsSeveral = multiple }
+	s := screentest.New(t, sampleFake(), options, screentest.TabletSize)
 	taps(lawsFolder, "common.edit")(s)
-	s.Fake.RecordedCommands = nil
-	if tap(s, "library.replace"); !s.ShowsText(i18n.T("library.one_file")) {
-		t.Error("the user is not told")
+	if tap(s, "library.replace"); allowsSeveral {
+		t.Error("the chooser offers several files as the new version")
 	}
-	s.ExpectCommands()
 }

@@ -48,6 +48,8 @@ func (v *tab) refreshNotes() {
 	switch m := v.notesView; {
 	case !m.TypingSince.IsZero():
 		v.speaker.SetText(display.JoinWithDots(datefmt.Time(m.TypingSince.Local()), m.Speaker))
+	case m.VoterCount > 0:
+		v.speaker.SetText(i18n.JoinWithDots(i18n.T("vote.state.accepting_ballots"), i18n.T("vote.turnout", m.VotedCount, m.VoterCount)))
 	case m.Speaker != "":
 		v.speaker.SetText(i18n.T("notes.speaks", m.Speaker))
 	default:

@@ -132,7 +132,7 @@ func fakeAfter(user meeting.PersonID, stages ...stage) func() *screentest.Fake {
 // installFileDialogs makes every file dialog succeed at once.
 func installFileDialogs(s *screentest.Harness) {
 	s.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { done(nil) }
-	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "signed.pdf"}}) }
+	s.Options.PickFiles = func(_ bool, chosen func([]admin.File)) { chosen([]admin.File{{Name: "signed.pdf"}}) }
 }
 
 func openMinutes(s *screentest.Harness) {
@@ -196,7 +196,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	}
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
 	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
-	c.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { c.count(); chosen([]admin.File{{Name: "signed.pdf"}}) }
+	c.Options.PickFiles = func(_ bool, chosen func([]admin.File)) { c.count(); chosen([]admin.File{{Name: "signed.pdf"}}) }
 	installDesk(c.Harness)
 	c.OpenAgenda("m")
 	c.Update()
@@ -471,12 +471,11 @@ func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {
 	}
 }
 
-func TestSeveralScannedFilesAreRefused(t *testing.T) {
-	s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered))
-	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "1.jpg"}, {Name: "2.jpg"}}) }
-	press(s, "issuing.attach_scan")
-	if expectText(s, i18n.T("issuing.one_file")); latestMinutes(s).Scan.Hash != "" {
-		t.Error("only the first page was attached")
+func TestAScanIsOneFile(t *testing.T) {
+	s, allowsSeveral := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered)), true
+	s.Options.PickFiles = func(multiple bool, _ func([]admin.File)) { allowsSeveral = multiple }
+	if press(s, "issuing.attach_scan"); allowsSeveral {
+		t.Error("the chooser offers several files, of which only the first would be attached")
 	}
 }
 

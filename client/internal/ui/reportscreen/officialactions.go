@@ -198,14 +198,9 @@ func (v *document) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
 
 func (v *document) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
 	t := v.view.Target
-	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
-		switch len(files) {
-		case 0:
-		case 1:
+	v.Shell.Options.PickFiles(false, func(files []admin.File) {
+		if len(files) > 0 {
 			upload(t, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open}, v.startRequest("issuing.uploading"))
-		default: // taking only the first would issue a document with missing pages
-			v.failure = i18n.T("issuing.one_file")
-			v.Shell.Update()
 		}
 	})
 }

@@ -72,10 +72,8 @@ func (a *Area) addDocument(f *form.Form, meetingID string, ref meeting.OfficialR
 
 // addOwnText asks for a Word or PDF file, and then for its kind, subject and audience.
 func (a *Area) addOwnText(meetingID string) {
-	a.Shell.Options.PickFiles(a.Shell.Window, func(files []admin.File) {
-		if len(files) > 1 {
-			a.Shell.ShowToast(i18n.T("issuing.add_one_file"))
-		} else if len(files) == 1 {
+	a.Shell.Options.PickFiles(false, func(files []admin.File) {
+		if len(files) > 0 {
 			a.openOwnTextForm(meetingID, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open})
 		}
 	})

@@ -73,7 +73,7 @@ func EnglishOptions(mode theme.Mode) shell.Options {
 }
 
 // StubPickFiles is a file picker that never returns a selection.
-func StubPickFiles(fyne.Window, func([]admin.File)) {}
+func StubPickFiles(bool, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.
 var StubConsoles = shell.ConsoleConstructors{

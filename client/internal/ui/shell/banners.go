@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 )
 
 // withUnencryptedWarning adds a warning above the screens if the connection is not encrypted.
@@ -44,8 +45,11 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
 		out = append(out, UpdateBanners(status.UpdateURL)...)
 	}
-	if status.ResentNotes > 0 || status.LostTitles != "" {
+	if status.ResentNotes > 0 || status.LostTitles != "" || !status.RestoredTo.IsZero() {
 		text := []string{i18n.T("restored.server")}
+		if !status.RestoredTo.IsZero() {
+			text[0] = i18n.T("restored.server_to", datefmt.TimeAndDate(status.RestoredTo.Local()))
+		}
 		if status.ResentNotes > 0 {
 			text = append(text, i18n.N("restored.notes", status.ResentNotes))
 		}

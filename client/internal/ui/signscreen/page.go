@@ -226,7 +226,7 @@ func (v *signPage) findCertificates() {
 }
 
 func (v *signPage) chooseImage() {
-	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
+	v.Shell.Options.PickFiles(false, func(files []admin.File) {
 		if len(files) == 0 {
 			return
 		}

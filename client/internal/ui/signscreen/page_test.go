@@ -128,7 +128,7 @@ func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
 func TestFirstSignatureWithKeyFileAndImage(t *testing.T) {
 	s := start(t, desktop(signing.Choice{Method: signing.KeyFile}))
 	screentest.ScreensOf[*Area](s).PickKeyFile = func(onChosen func(string)) { onChosen("/keys/hung.p12") }
-	s.Options.PickFiles = func(_ fyne.Window, onChosen func([]admin.File)) {
+	s.Options.PickFiles = func(_ bool, onChosen func([]admin.File)) {
 		onChosen([]admin.File{{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(chairChoice.Image)), nil }}})
 	}
 	s.Tap(i18n.T("sign.choose_file"))

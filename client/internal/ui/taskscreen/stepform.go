@@ -213,7 +213,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 	}
 	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {
-			f.Shell.Options.PickFiles(f.Shell.Window, func(files []admin.File) {
+			f.Shell.Options.PickFiles(true, func(files []admin.File) {
 				for _, file := range files {
 					f.Steps.AttachToStep(f.draftStorageKey(), file)
 				}

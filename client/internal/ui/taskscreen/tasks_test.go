@@ -268,7 +268,7 @@ func TestTaskLifecycle(t *testing.T) {
 func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	f := fakeWithTasks()
 	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
+	o.PickFiles = func(_ bool, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	areaUnderTest(s).OpenTask("late")
 	s.Tap(i18n.T("task.do.report"))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/docgen/decree30"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/task"
@@ -104,6 +105,27 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 			if want := item == data.Item; strings.Contains(plainText(doc), text) != want {
 				t.Errorf("%q should be in the notice of %q: %t\n%s", text, data.Item, want, plainText(doc))
 			}
+		}
+	}
+}
+
+func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
+	const order = "Giao Phòng Kinh tế chủ trì, phối hợp với Công an xã lập dự toán, hoàn thành trước ngày 15/12."
+	economy, police := task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}, task.Party{Name: "Trần Thị An", Unit: "Công an xã"}
+	for _, c := range []struct {
+		lead, helper          task.Party
+		due, conclusion, want string
+	}{
+		{economy, police, "2026-12-15", "Thống nhất.\n" + order, ""},
+		{economy, police, "2026-12-15", "Thống nhất.", "- " + order},
+		{economy, police, "2026-12-20", order, "- " + order + " Thời hạn: ngày 20/12/2026."},
+		{police, economy, "2026-12-15", order, "- " + order + " Chủ trì: Công an xã (Trần Thị An). Phối hợp: Phòng Kinh tế (Lê Văn D.)."},
+		{economy, task.Party{Name: "Vũ Hà"}, "2026-12-15", order, "- " + order + " Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Vũ Hà."},
+	} {
+		data := MeetingData{Tasks: []task.Task{{Description: order, Assignee: c.lead, Helpers: []task.Party{c.helper}, Due: c.due}}}
+		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), "Nhiệm vụ được giao:")
+		if got = strings.TrimSpace(got); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/task"
 )
 
 // ConclusionNotice returns the official notice of the meeting's conclusions. The notice omits restricted items.
@@ -48,11 +50,15 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	}
 	for _, item := range s.Meeting.Items {
 		if s.Item == item.ID || s.Item == "" && !item.Restricted {
-			add("item "+string(item.ID), item.Title+" (nội dung "+item.Number+")", s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
+			heading := item.Title
+			if s.Item != "" || item.Number != strconv.Itoa(len(parts)+1) {
+				heading += " (nội dung " + item.Number + ")"
+			}
+			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
 		}
 	}
 	if s.Item == "" {
-		add("other tasks", "Nội dung khác", s.taskBlocks(""))
+		add("other tasks", "Nội dung khác", s.taskBlocks("", ""))
 	}
 	if len(parts) > 0 {
 		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
@@ -89,7 +95,7 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 			out = append(out, s.matterPart(v))
 		}
 	}
-	out = append(out, s.taskBlocks(item.ID)...)
+	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
 	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened) {
 		out = append(out, paragraphPart("outcome", text))
 	}
@@ -116,27 +122,41 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	return part
 }
 
-// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole.
-func (s MeetingData) taskBlocks(item meeting.ItemID) (out []decree30.Block) {
+// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits the
+// tasks that the item's conclusion already states in full.
+func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
+	conclusion = strings.Join(strings.Fields(conclusion), " ")
 	for _, t := range s.Tasks {
 		if t.Source.Item != item {
+			continue
+		}
+		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
+		details := taskDetails(t)
+		if details == "" && strings.Contains(conclusion, work) {
 			continue
 		}
 		if len(out) == 0 {
 			out = append(out, paragraphPart("tasks", "Nhiệm vụ được giao:"))
 		}
-		text := "- " + strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;") + ". Chủ trì: " + partyName(t.Assignee) + "."
+		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
+	}
+	return out
+}
+
+// taskDetails returns the sentences about the task's people and deadline, where its description does not state them.
+func taskDetails(t task.Task) (out string) {
+	if !t.DescriptionNamesParties() {
+		out = " Chủ trì: " + partyName(t.Assignee) + "."
 		var helpers []string
 		for _, p := range t.Helpers {
 			helpers = append(helpers, partyName(p))
 		}
 		if len(helpers) > 0 {
-			text += " Phối hợp: " + strings.Join(helpers, ", ") + "."
+			out += " Phối hợp: " + strings.Join(helpers, ", ") + "."
 		}
-		if t.Due != "" {
-			text += " Thời hạn: ngày " + datefmt.Day(t.Due) + "."
-		}
-		out = append(out, paragraphPart("task "+string(t.ID), text))
+	}
+	if t.Due != "" && !t.DescriptionStatesDue() {
+		out += " Thời hạn: ngày " + datefmt.Day(t.Due) + "."
 	}
 	return out
 }

@@ -69,6 +69,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
 	out.Bookings, out.UnitInvitations = h.Registry.Bookings(r.Caller.ID()), h.Registry.UnansweredUnitInvitations(r.Caller.ID())
 	out.Received, out.ClockInDoubt = h.Registry.Received(r.Caller.ID()), h.Registry.Clock().IsInDoubt()
+	out.RestoredTo = h.Restore.RecentBackupAt(h.Registry.Now())
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)

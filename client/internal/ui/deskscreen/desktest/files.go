@@ -51,7 +51,7 @@ func (FakeFileDialogWithBrowser) Browser() filepicker.FileBrowser { return FakeF
 type FakeFileDialog struct{ Selection []admin.File }
 
 // Pick implements filepicker.FileChooser.
-func (s FakeFileDialog) Pick(onChosen func([]admin.File)) { onChosen(s.Selection) }
+func (s FakeFileDialog) Pick(_ bool, onChosen func([]admin.File)) { onChosen(s.Selection) }
 
 // PickFolder implements filepicker.FileChooser.
 func (s FakeFileDialog) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }

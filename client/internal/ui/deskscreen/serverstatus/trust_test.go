@@ -38,7 +38,9 @@ func showTrustedCertificate(b harness) {
 func TestAddTrustFiles(t *testing.T) {
 	r := fakeWithHealthyServer()
 	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		pick := desktest.FakeFileDialog{Selection: []admin.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}}}.Pick
+		pick := func(onChosen func([]admin.File)) {
+			onChosen([]admin.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}})
+		}
 		Trust(b.Host, r, pick).Push(b.Host, "")
 		if !b.ShowsText(i18n.T("trust.no_certificates")) {
 			t.Error("the empty list is not explained")

@@ -30,6 +30,8 @@ type PageHeader struct {
 	Tabs        []string
 	SelectedTab int
 	OnTab       func(int)
+	// OneLineTitle clamps the title to one line, so that the tabs do not move when the actions change their width.
+	OneLineTitle bool
 	// IsCompact selects the form for a phone.
 	IsCompact bool
 }
@@ -44,10 +46,16 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	if h.IsCompact {
 		style, padX, padY = StyleCardTitle, 16, 4
 	}
-	if style.MaxLines = 2; utf8.RuneCountInString(h.Title) > maxWholeTitle {
+	if style.MaxLines = 2; h.OneLineTitle {
+		style.MaxLines = 1
+	}
+	length := utf8.RuneCountInString(h.Title)
+	if length > maxWholeTitle {
 		if style.Size = theme.CardTitleTextSize; h.IsCompact {
 			style.Size = theme.BodyTextSize
 		}
+	}
+	if length > maxWholeTitle*style.MaxLines/2 {
 		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(header, h.Title) }})
 	}
 	titles := Column(0, NewText(h.Title, style), NewText(h.Subtitle, StyleSecondary))

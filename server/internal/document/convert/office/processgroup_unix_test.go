@@ -60,7 +60,7 @@ func killServerAndCheckForSurvivors(t *testing.T, command []string, gate *os.Fil
 	}
 	defer func() { _ = output.Close() }()
 	server := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestNothingOutlivesTheServer$") //nolint:gosec // the test binary
-	server.Env = append(os.Environ(), "PHONGHOP_TEST_COMMAND="+strings.Join(command, "\n"))
+	server.Env = append(os.Environ(), "TMPDIR="+t.TempDir(), "PHONGHOP_TEST_COMMAND="+strings.Join(command, "\n"))
 	server.Stderr = stderr
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
