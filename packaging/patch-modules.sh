@@ -46,7 +46,7 @@ apply() {
 }
 
 copy fyne.io/fyne/v2 fyne .
-apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe
+apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe textpixels
 mkdir "$work/fyne/internal/textcache"
 cp $patches/fyne/textcache/textcache.go "$work/fyne/internal/textcache/"
 cp $patches/fyne/lang/lang.go "$work/fyne/lang/lang_wasm.go"

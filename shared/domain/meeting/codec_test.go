@@ -51,7 +51,7 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// The golden files pin the stored form of events. From release 0.1.0 on, keep a copy of a file before it changes, so that
+// The golden files pin the stored form of events. Keep a copy of a file before it changes, so that
 // TestEveryGoldenFileIsStillRead reads both.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range meeting.EventKinds() {

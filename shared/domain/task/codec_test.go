@@ -40,7 +40,7 @@ func sampleValue(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// The golden files pin the stored form of events. From release 0.1.0 on, never change one.
+// The golden files pin the stored form of events. Never change one.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
 		want := sampleValue(reflect.TypeOf(task.SampleEventBody(kind)), "value").Interface().(task.Body)
